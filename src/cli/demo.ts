@@ -1,3 +1,5 @@
+// `fleet-role demo` plans a server move in a temporary repository, for a user who has no inventory or cluster yet.
+
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
@@ -6,47 +8,49 @@ import type { Logger } from '../log.js';
 import { removeDirectory } from '../remove-directory.js';
 import type { Options } from './arguments.js';
 
-const VERSIONS = [
-  { sign: '-', servers: ['node1', 'node2', 'node3'], agents: ['node4', 'node5'] },
-  { sign: '+', servers: ['node1', 'node3', 'node4'], agents: ['node2', 'node5'] },
-];
-
-function inventory(servers: readonly string[], agents: readonly string[]): string {
-  return [
-    '[server]',
-    ...servers,
-    '[agent]',
-    ...agents,
-    '[all:vars]',
-    'fleet_role_enabled=true',
-    'api_endpoint=node1',
-    '',
-  ].join('\n');
+interface Roles {
+  readonly servers: readonly string[];
+  readonly agents: readonly string[];
 }
 
-/** Edits an example inventory in a temporary repository, and calls `plan` with the inputs that plan the edit. */
+const BEFORE: Roles = { servers: ['node1', 'node2', 'node3'], agents: ['node4', 'node5'] };
+const AFTER: Roles = { servers: ['node1', 'node3', 'node4'], agents: ['node2', 'node5'] };
+
+/** Calls `plan` with the inputs that plan the example edit, and returns its exit code. */
 export async function runDemo(plan: (inputs: Options) => Promise<number>, logger: Logger): Promise<number> {
-  const directory = mkdtempSync(join(tmpdir(), 'fleet-role-demo-'));
+  const repository = mkdtempSync(join(tmpdir(), 'fleet-role-demo-'));
+  try {
+    git(repository, 'init', '--quiet');
+    logger.info('This demo plans an edit of an example inventory. No host is contacted.');
+
+    commitInventory(repository, BEFORE);
+    logger.info(`- ${describeRoles(BEFORE)}`);
+
+    commitInventory(repository, AFTER);
+    logger.info(`+ ${describeRoles(AFTER)}`);
+
+    const groups = { 'server-groups': 'server', 'agent-groups': 'agent' };
+    return await plan({ mode: 'plan', repository, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups });
+  } finally {
+    await removeDirectory(repository);
+  }
+}
+
+function commitInventory(repository: string, { servers, agents }: Roles): void {
+  const groups = ['[server]', ...servers, '[agent]', ...agents];
+  const variables = ['[all:vars]', 'fleet_role_enabled=true', 'api_endpoint=node1'];
+  writeFileSync(join(repository, 'hosts.ini'), `${[...groups, ...variables].join('\n')}\n`);
+  git(repository, 'add', 'hosts.ini');
+  git(repository, 'commit', '--quiet', '--message', 'Edit the inventory');
+}
+
+function describeRoles({ servers, agents }: Roles): string {
+  return `[server] ${servers.join(' ')}   [agent] ${agents.join(' ')}`;
+}
+
+function git(repository: string, ...args: readonly string[]): void {
   // The user's hooks, signing key and GIT_DIR must not apply to the example repository.
   const env = { PATH: process.env.PATH, GIT_CONFIG_GLOBAL: devNull, GIT_CONFIG_NOSYSTEM: '1' };
   const identity = ['-c', 'user.name=demo', '-c', 'user.email=demo@example.org'];
-  const git = (...args: string[]): string =>
-    execFileSync('git', [...identity, ...args], { cwd: directory, env, encoding: 'utf8' });
-  const commit = (text: string): void => {
-    writeFileSync(join(directory, 'hosts.ini'), text);
-    git('add', 'hosts.ini');
-    git('commit', '--quiet', '--message', 'Edit the inventory');
-  };
-  try {
-    git('init', '--quiet');
-    logger.info('This demo plans an edit of an example inventory. No host is contacted.');
-    for (const { sign, servers, agents } of VERSIONS) {
-      commit(inventory(servers, agents));
-      logger.info(`${sign} [server] ${servers.join(' ')}   [agent] ${agents.join(' ')}`);
-    }
-    const groups = { 'server-groups': 'server', 'agent-groups': 'agent' };
-    return await plan({ mode: 'plan', repository: directory, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups });
-  } finally {
-    await removeDirectory(directory);
-  }
+  execFileSync('git', [...identity, ...args], { cwd: repository, env, encoding: 'utf8' });
 }

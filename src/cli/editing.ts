@@ -1,18 +1,61 @@
-// What the commands that edit the working tree need in place of `invoke`.
+// What `init`, `move` and `export` share. They edit the operator's working tree and publish no report, so they do not
+// run through `invoke` as the other commands do.
 
 import { tmpdir } from 'node:os';
 import { basename, dirname } from 'node:path';
-import type { Io, Operator } from '../commands/io.js';
+import { audienceOf, type Io, type Operator } from '../commands/io.js';
+import { withRepository } from '../commands/run.js';
 import { UserError } from '../errors.js';
+import type { FindInputs } from '../fleet/read-fleet.js';
 import { locate } from '../git/location.js';
 import type { Repository } from '../git/repository.js';
 import { maskSecret } from '../github/logger.js';
 import type { CommitFiles } from '../inventory/paths.js';
+import { createSops } from '../loading/sops.js';
 import type { Logger } from '../log.js';
 import type { Settings } from '../settings/settings.js';
 import { Checkout } from './inventory-editor/checkout.js';
+import { type Project, readProject } from './inventory-editor/project.js';
 
-export function openCheckout({ repository }: Settings, command: string): Checkout {
+/** The operator's clone, and what a command needs to read it. */
+export interface Workspace {
+  readonly settings: Settings;
+  readonly io: Io;
+  /** Reads and writes the files on disk, including those that git ignores. */
+  readonly checkout: Checkout;
+  /** Reads commits and the working tree as a plan does. */
+  readonly repository: Repository;
+}
+
+/**
+ * Opens the operator's clone for the duration of `work`.
+ * @param command the name of the command, for messages.
+ * @throws UserError if the repository has no working tree on this machine.
+ */
+export async function withWorkspace<T>(
+  command: string,
+  settings: Settings,
+  operator: Operator | undefined,
+  logger: Logger,
+  work: (workspace: Workspace) => Promise<T>,
+): Promise<T> {
+  const checkout = openCheckout(settings, command);
+  const io = createQuietIo(operator, logger);
+  return withRepository(settings, io, (repository) => work({ settings, io, checkout, repository }));
+}
+
+/** The inputs that select and decrypt the inventory. The operator's own files may use any SOPS key service. */
+export function inventoryInputs({ settings, io }: Workspace): FindInputs {
+  return { ...settings, sops: createSops({ env: io.env, temp: io.temp, isTrusted: true }) };
+}
+
+/** @throws UserError with the inventory's errors. */
+export async function readWorkspaceProject(workspace: Workspace): Promise<Project> {
+  const { checkout, repository, io } = workspace;
+  return readProject(checkout, await repository.workTree(), inventoryInputs(workspace), audienceOf(io));
+}
+
+function openCheckout({ repository }: Settings, command: string): Checkout {
   const { isLocal, at } = locate(repository, process.env);
   if (isLocal && basename(at) === '.git') return new Checkout(dirname(at), command);
   throw new UserError(
@@ -20,7 +63,8 @@ export function openCheckout({ repository }: Settings, command: string): Checkou
   );
 }
 
-export function quietIo(operator: Operator | undefined, logger: Logger): Io {
+/** An `Io` that shows no progress and is never cancelled. */
+function createQuietIo(operator: Operator | undefined, logger: Logger): Io {
   return {
     ...operator,
     env: process.env,

@@ -10,9 +10,13 @@ import { CommitReader } from '../../inventory/commit-reader.js';
 import { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, filesToRead, normalizePath, withExports } from '../../inventory/paths.js';
 import { formatList } from '../../text/lists.js';
+import { withFile } from '../inventory-editor/ignored-files.js';
 import { isRoleVariable } from '../move/role-variables.js';
+import type { Export } from './export-source.js';
+import { EXPORTED, formatExport } from './listing.js';
 
-export function affectsRuns(name: string): boolean {
+/** Whether a variable can change what fleet-role does. */
+function affectsRuns(name: string): boolean {
   return (
     isReadVariable(name) ||
     VERSION_VARIABLES.includes(name) ||
@@ -22,37 +26,44 @@ export function affectsRuns(name: string): boolean {
 }
 
 /**
- * Warns about the variables that `complete` has and `exported` lacks.
- * @throws UserError if that would give a host another role than the playbook does.
+ * Returns warnings about the variables that affect fleet-role, and that the exports omit.
+ * @throws UserError if a host would get another role than the playbook gives it.
  */
 export async function checkOmitted(
   sources: readonly string[],
-  exported: CommitFiles,
-  complete: CommitFiles,
+  files: CommitFiles,
+  exports: readonly Export[],
   inputs: FindInputs,
 ): Promise<readonly string[]> {
-  const [ours, theirs] = [await read(exported, sources, inputs), await read(complete, sources, inputs)];
-  const nodes = nodesOf(theirs, inputs);
-  const hosts = nodes.length > 0 ? nodes.map(([name]) => name) : theirs.groups.namesOf('all');
+  const treeWith = (textOf: (each: Export) => string): CommitFiles =>
+    exports.reduce((tree, each) => withFile(tree, each.path, textOf(each)), files);
+  const isRelevant = (name: string): boolean => EXPORTED.includes(name) || affectsRuns(name);
+  const exportedTree = treeWith(({ after }) => after);
+  const completeTree = treeWith(({ listing }) => formatExport(listing, '', isRelevant));
+  const exported = await readInventory(exportedTree, sources, inputs);
+  const complete = await readInventory(completeTree, sources, inputs);
+
+  const roles = listRoles(complete, inputs);
+  const hosts = roles.length > 0 ? roles.map(([name]) => name) : complete.groups.namesOf('all');
   const differs = (host: string, name: string): boolean =>
-    !isDeepStrictEqual(ours.valuesOf(host, name)[0]?.written, theirs.valuesOf(host, name)[0]?.written);
-  const names = [...new Set(hosts.flatMap((host) => theirs.namesOf(host).filter((name) => differs(host, name))))];
+    !isDeepStrictEqual(exported.valuesOf(host, name)[0]?.written, complete.valuesOf(host, name)[0]?.written);
+  const names = [...new Set(hosts.flatMap((host) => complete.namesOf(host).filter((name) => differs(host, name))))];
   if (names.length === 0) return [];
   const advice = `The source sets ${formatList(names, names.length)}, which an export omits. Set the same in group_vars or host_vars`;
-  if (!isDeepStrictEqual(nodesOf(ours, inputs), nodes))
+  if (!isDeepStrictEqual(listRoles(exported, inputs), roles))
     throw new UserError(
       `${advice}, and export again. The roles would otherwise differ from your playbook's, so nothing was written.`,
     );
   return [`Warning: ${advice}, so that fleet-role sees it.`];
 }
 
-function nodesOf(inventory: Inventory, inputs: FindInputs): readonly (readonly [name: string, role: string])[] {
+function listRoles(inventory: Inventory, inputs: FindInputs): readonly (readonly [name: string, role: string])[] {
   return declareClusters(inventory, inputs).clusters.flatMap(({ hosts }) =>
     hosts.map(({ name, role }) => [name, role] as const),
   );
 }
 
-async function read(files: CommitFiles, sources: readonly string[], inputs: FindInputs): Promise<Inventory> {
+async function readInventory(files: CommitFiles, sources: readonly string[], inputs: FindInputs): Promise<Inventory> {
   const own = withExports(files.entries, sources);
   const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
   const paths = filesToRead(files.entries, [{ path: '', files: own }], playbookDir);

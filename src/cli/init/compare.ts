@@ -1,28 +1,78 @@
+// Before it writes anything, init can compare the inventory with the running clusters. That also tests SSH and sudo.
+
 import { withConfidentialOutput } from '../../commands/confidential-output.js';
-import type { CommandContext } from '../../commands/context.js';
+import { type CommandContext, createContext } from '../../commands/context.js';
+import { INTERRUPTS } from '../../commands/interrupts.js';
 import type { Io } from '../../commands/io.js';
 import { Progress } from '../../commands/progress.js';
 import { status } from '../../commands/status.js';
 import { UserError } from '../../errors.js';
+import type { Cluster } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-url.js';
+import { localRun } from '../../github/events.js';
 import { terminalOptions } from '../../github/logger.js';
 import type { Assessment } from '../../reconcile/assess.js';
 import { documentOf } from '../../report/document.js';
 import { statusToTerminal } from '../../report/status-terminal.js';
 import { joinUrlsOf } from '../../report/topology.js';
 import { formatList } from '../../text/lists.js';
+import { withWorkTree } from '../editing.js';
+import type { FileEdit } from '../inventory-editor/checkout.js';
+import { withFile } from '../inventory-editor/ignored-files.js';
+import type { Project } from '../inventory-editor/project.js';
 import { phaseView } from '../live-progress.js';
-import { print, show } from './display.js';
+import { print, say, show } from './display.js';
+import type { InitSession } from './session.js';
 
 /**
- * Shows the running clusters, which also tests SSH and sudo. `context` must be that of a status.
- * Returns the join URLs that the nodes use.
+ * Compares the inventory with the running clusters if --observe or the user says so. Returns the join URLs that the
+ * nodes use, or null if the hosts were not contacted.
+ * @param pendingEdit an edit that is not written yet, and that leaves some hosts out of the cluster.
+ * @param offeredAddress the shared API address that init will offer to declare.
  * @throws UserError unless every host is healthy in its declared role.
  */
-export async function compareWithCluster(
-  context: CommandContext,
-  offered: string | null = null,
-): Promise<readonly string[]> {
+export async function offerComparison(
+  session: InitSession,
+  project: Project,
+  pendingEdit: FileEdit | null,
+  offeredAddress: string | null,
+): Promise<readonly string[] | null> {
+  if (!(await wantsComparison(session))) {
+    say('The hosts were not contacted. To check them, add --observe.');
+    return null;
+  }
+  // The hosts must be those that the workflow will see. It gets the inventory's path, which only an ignored ansible.cfg
+  // may name here, and it reads the pending edit.
+  const settings = { ...session.settings, inventory: project.inputs.inventory };
+  let { repository } = session;
+  if (pendingEdit !== null)
+    repository = withWorkTree(repository, withFile(project.files, pendingEdit.path, pendingEdit.after));
+  return cancelOnInterrupt(async (signal) => {
+    const context = await createContext(settings, localRun(settings), { ...session.io, signal }, repository);
+    return compareWithCluster(context, offeredAddress);
+  });
+}
+
+async function wantsComparison({ options, settings, questions }: InitSession): Promise<boolean> {
+  if ('observe' in options) return settings.observe;
+  if (questions === null) return false;
+  return questions.confirm('Log in to the hosts to check this? Nothing is changed.', true);
+}
+
+/** An interrupt must close the SSH connections, which would otherwise outlive the process. */
+async function cancelOnInterrupt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const cancel = new AbortController();
+  const abort = (): void => cancel.abort();
+  for (const signal of INTERRUPTS) process.on(signal, abort);
+  try {
+    return await work(cancel.signal);
+  } finally {
+    for (const signal of INTERRUPTS) process.off(signal, abort);
+  }
+}
+
+/** Runs and shows a status, and returns the join URLs that the nodes use. */
+async function compareWithCluster(context: CommandContext, offeredAddress: string | null): Promise<readonly string[]> {
   const progress = new Progress(phaseView(context.io.logger), context.settings);
   const io: Io = { ...context.io, during: (...args) => progress.during(...args) };
   const assessments: Assessment[] = [];
@@ -35,6 +85,7 @@ export async function compareWithCluster(
       'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',
     );
   }
+
   const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
   const joinUrls: string[] = [];
   for (const { input, observed } of assessments) {
@@ -45,19 +96,26 @@ export async function compareWithCluster(
         `Warning: ${cluster.name} runs on ${datastore}, not ${cluster.datastore}. Set github_runner_cluster_datastore: ${datastore}.`,
       );
     }
-    const declared = ['', ...joinUrlsOf(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
-    const urls = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
-    joinUrls.push(...urls);
-    // init goes on to offer to declare the shared address.
-    const isOffered = (url: string): boolean => parseJoinUrl(url)?.host === offered;
-    const others = [...new Set(urls)].filter((url) => !declared.includes(url) && !isOffered(url));
-    if (others.length > 0) {
+    const urlsInUse = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
+    joinUrls.push(...urlsInUse);
+    const undeclared = findUndeclaredUrls(cluster, urlsInUse, offeredAddress);
+    if (undeclared.length > 0) {
       lines.push(
-        `Warning: nodes of ${cluster.name} join through ${formatList(others)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`,
+        `Warning: nodes of ${cluster.name} join through ${formatList(undeclared)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`,
       );
     }
   }
   if (context.io.signal.aborted) throw new UserError('Cancelled. Nothing was written.');
   show([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
   return joinUrls;
+}
+
+/** A URL with the offered address needs no warning, because init is about to offer to declare it. */
+function findUndeclaredUrls(
+  cluster: Cluster,
+  urls: readonly string[],
+  offeredAddress: string | null,
+): readonly string[] {
+  const declared = ['', ...joinUrlsOf(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
+  return [...new Set(urls)].filter((url) => !declared.includes(url) && parseJoinUrl(url)?.host !== offeredAddress);
 }

@@ -1,86 +1,121 @@
+// Checks the operands of `fleet-role move FROM TO` against the inventory.
+//
+// Usually FROM is a server and TO an agent. If it is the other way round, the operator has either swapped the operands
+// or made this move already, and may be repeating it to add --lost. Only the git history tells these apart: after an
+// earlier move, FROM is a server in an older commit.
+
 import { UserError } from '../../errors.js';
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
-import type { Cluster, Host } from '../../fleet/fleet.js';
+import type { Cluster, Host, Role } from '../../fleet/fleet.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { listNames } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
+import type { History } from './history.js';
 
 /** `fleet-role move FROM TO`, by inventory name. */
 export interface Request {
   readonly from: string;
   readonly to: string;
+  /** Set by --lost: `from` is dead, so the apply may remove it from etcd without reaching it. */
   readonly isLost: boolean;
 }
 
 export interface Move extends Request {
   readonly cluster: Cluster;
-  /** The inventory already has the requested roles. */
+  /** The inventory already has the requested roles, so at most the list of lost hosts changes. */
   readonly isDeclared: boolean;
-  /** The edit adds `from` to the list of lost hosts. A name that is left from an earlier outage is listed again. */
+  /** The edit adds `from` to the list of lost hosts. If an earlier outage left it there, it is listed twice. */
   readonly addsName: boolean;
   /** The server that comes first afterwards. It is `to` only if no other server remains. */
   readonly first: string;
 }
 
-/** The committed versions of the inventory. */
-export interface History {
-  readonly isShallow: boolean;
-  /** The newest version of the cluster in which the host is a server; null if there is none. */
-  lastAsServer(host: string): Promise<Cluster | null>;
+/** @throws UserError unless the operands are, or were, a server and an agent of one cluster. */
+export async function resolveMove(project: Project, request: Request, history: History): Promise<Move> {
+  const { from, to, isLost } = request;
+  const clusterOfFrom = findClusterOf(project, from);
+  const cluster = findClusterOf(project, to);
+  if (cluster === undefined) throw unknownHostError(project, to, 'agent', clusterOfFrom);
+  if (clusterOfFrom !== undefined && clusterOfFrom !== cluster) {
+    const choices = describeChoices([clusterOfFrom], 'agent');
+    throw new UserError(`${from} is in ${clusterOfFrom.name}, but ${to} is in ${cluster.name}. ${choices}`);
+  }
+
+  const isFromServer = cluster.servers.includes(from);
+  const isToServer = cluster.servers.includes(to);
+  if (isFromServer && isToServer)
+    throw new UserError(`${to} is already a server. ${describeChoices([cluster], 'agent')}`);
+
+  // The newest version of the cluster in which `from` is a server.
+  let lastAsServer: Cluster | null = cluster;
+  if (!isFromServer) {
+    if (!isToServer) throw notAServerError(project, request, cluster);
+    lastAsServer = await history.lastAsServer(from);
+    // A shallow clone lacks the history, so the operator is believed.
+    const wasServer = lastAsServer !== null || cluster.lostHosts?.includes(from) || history.isShallow;
+    if (!wasServer) throw notAServerError(project, request, cluster);
+  }
+
+  const first = chooseFirstServer(cluster, from);
+  if (isLost && first === undefined)
+    throw new UserError(`${from} is the only server, so ${to} has no other server to join. See docs/recovery.md.`);
+  const addsName = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
+  return { ...request, cluster, isDeclared: isToServer, addsName, first: first?.name ?? to };
 }
 
-/**
- * Checks the operands. A move that was made earlier looks like one with swapped or mistyped operands, so the
- * history has to tell them apart.
- * @throws UserError unless they are, or were, a server and an agent of one cluster.
- */
-export async function resolveMove(
-  { fleet, inventory, source }: Project,
-  request: Request,
-  history: History,
-): Promise<Move> {
-  const { from, to, isLost } = request;
-  const [own, cluster] = [from, to].map((name) => fleet.clusters.find((each) => hostIn(each, name)));
-  const choices = (role: Host['role']): string => {
-    const known = own ?? cluster;
-    const hosts = (known ? [known] : fleet.clusters).flatMap((each) => each.hosts);
-    const names = hosts.flatMap((host) => (host.role === role ? host.name : []));
-    if (names.length === 0) return `The cluster has no ${role}. See docs/operations.md#add-a-node.`;
-    return `${role === 'server' ? 'The first host must be a server' : 'The second host must be an agent'}: ${listNames(names, 20)}.`;
-  };
-  const unknown = (name: string, role: Host['role']): UserError =>
-    new UserError(
-      `The host ${JSON.stringify(name)} is not in ${inventory.groups.hosts.has(name) ? 'a cluster group' : 'the inventory'}. ${choices(role)} This run read ${source.path || '.'}.`,
-    );
-  if (cluster === undefined) throw unknown(to, 'agent');
-  if (own !== undefined && own !== cluster)
-    throw new UserError(`${from} is in ${own.name}, but ${to} is in ${cluster.name}. ${choices('agent')}`);
-  const [isServer, isDeclared] = [cluster.servers.includes(from), cluster.servers.includes(to)];
-  if (isServer && isDeclared) throw new UserError(`${to} is already a server. ${choices('agent')}`);
-  const lastAsServer = isServer ? cluster : isDeclared ? await history.lastAsServer(from) : null;
-  // A shallow clone cannot tell, so the operator is believed.
-  const wasServer = lastAsServer !== null || cluster.lostHosts?.includes(from) || history.isShallow;
-  if (!isServer && !(isDeclared && wasServer)) {
-    if (own === undefined) throw unknown(from, 'server');
-    if (!isDeclared) {
-      const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
-      throw new UserError(`${from} is an agent. ${choices('server')}${isLost ? ifReplaced : ''}`);
-    }
-    const swapped = quoteCommands({ kind: 'move', host: to, to: from, lost: isLost });
-    const condition = isLost ? `A lost agent needs no move. Only if ${to} is the lost one` : `To replace ${to}`;
-    throw new UserError(`${from} is an agent and ${to} is a server. ${condition}, name it first: ${swapped}.`);
+function findClusterOf({ fleet }: Project, host: string): Cluster | undefined {
+  return fleet.clusters.find((cluster) => hostIn(cluster, host));
+}
+
+/** Prefers the current bootstrap server, and then a server that the inventory does not mark as a joining one. */
+function chooseFirstServer(cluster: Cluster, oldServer: string): Host | undefined {
+  const remaining = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== oldServer);
+  return (
+    remaining.find(({ bootstrap }) => bootstrap) ??
+    remaining.find(({ declaredBootstrap, serverUrl }) => declaredBootstrap !== false && serverUrl === null) ??
+    remaining[0]
+  );
+}
+
+/** An entry in the list of lost hosts that was there when the host was last a server is about an earlier outage. */
+function isListedForThisOutage(host: string, cluster: Cluster, lastAsServer: Cluster | null): boolean {
+  const earlierEntries = lastAsServer === null ? 0 : countInLostHosts(lastAsServer, host);
+  return countInLostHosts(cluster, host) > earlierEntries;
+}
+
+/** The error for a first operand that is not a server, and was not replaced by the second one either. */
+function notAServerError(project: Project, { from, to, isLost }: Request, cluster: Cluster): UserError {
+  if (hostIn(cluster, from) === undefined) return unknownHostError(project, from, 'server', cluster);
+  if (!cluster.servers.includes(to)) {
+    const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
+    return new UserError(`${from} is an agent. ${describeChoices([cluster], 'server')}${isLost ? ifReplaced : ''}`);
   }
-  const candidates = cluster.hosts.filter(({ name, role }) => role === 'server' && name !== from);
-  if (isLost && candidates.length === 0)
-    throw new UserError(`${from} is the only server, so ${to} has no other server to join. See docs/recovery.md.`);
-  const first =
-    candidates.find(({ bootstrap }) => bootstrap) ??
-    candidates.find(({ declaredBootstrap, serverUrl }) => declaredBootstrap !== false && serverUrl === null) ??
-    candidates[0];
-  // If the name was listed as often when the host was last a server, it is about an earlier outage.
-  const isListed = countInLostHosts(cluster, from) > (lastAsServer === null ? 0 : countInLostHosts(lastAsServer, from));
-  const addsName = isLost && !isListed;
-  return { ...request, cluster, isDeclared, addsName, first: first?.name ?? to };
+  const swapped = quoteCommands({ kind: 'move', host: to, to: from, lost: isLost });
+  const condition = isLost ? `A lost agent needs no move. Only if ${to} is the lost one` : `To replace ${to}`;
+  return new UserError(`${from} is an agent and ${to} is a server. ${condition}, name it first: ${swapped}.`);
+}
+
+/** @param cluster the cluster of the other operand, if that is in one. */
+function unknownHostError(
+  { fleet, inventory, source }: Project,
+  name: string,
+  role: Role,
+  cluster: Cluster | undefined,
+): UserError {
+  const place = inventory.groups.hosts.has(name) ? 'a cluster group' : 'the inventory';
+  const choices = describeChoices(cluster === undefined ? fleet.clusters : [cluster], role);
+  return new UserError(
+    `The host ${JSON.stringify(name)} is not in ${place}. ${choices} This run read ${source.path || '.'}.`,
+  );
+}
+
+/** Lists the hosts that would be valid as the operand with this role. */
+function describeChoices(clusters: readonly Cluster[], role: Role): string {
+  const hosts = clusters.flatMap((cluster) => cluster.hosts).filter((host) => host.role === role);
+  const names = hosts.map(({ name }) => name);
+  if (names.length === 0) return `The cluster has no ${role}. See docs/operations.md#add-a-node.`;
+  const rule = role === 'server' ? 'The first host must be a server' : 'The second host must be an agent';
+  return `${rule}: ${listNames(names, 20)}.`;
 }
 
 export function hostIn(cluster: Cluster | undefined, name: string): Host | undefined {

@@ -1,0 +1,10 @@
+import type { Options } from '../arguments.js';
+import type { Workspace } from '../editing.js';
+import type { Questions } from './questions.js';
+
+/** What every stage of one run of init works with. */
+export interface InitSession extends Workspace {
+  readonly options: Options;
+  /** Null without a terminal, and with --yes. */
+  readonly questions: Questions | null;
+}

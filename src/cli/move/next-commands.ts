@@ -1,0 +1,104 @@
+import { relative, resolve } from 'node:path';
+import { join } from 'shlex';
+import type { Block } from '../../report/block.js';
+import { formatList } from '../../text/lists.js';
+import type { Checkout } from '../inventory-editor/checkout.js';
+import type { Draft } from '../inventory-editor/draft.js';
+import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
+import type { Project } from '../inventory-editor/project.js';
+import { text } from './display.js';
+import type { Move } from './request.js';
+
+/**
+ * Says what was written, and how to commit and apply it from the current directory. It must be called before the edit
+ * is written, because it looks for the operator's own uncommitted edits.
+ * @param fleetBranch null for the default branch.
+ */
+export function nextCommands(
+  draft: Draft,
+  move: Move,
+  fleetBranch: string | null,
+  applyCommand: string,
+): readonly Block[] {
+  const { checkout } = draft.before;
+  const written = draft.edits.map(({ path }) => path);
+  const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
+  const commit = commitCommands(checkout, [...written, ...editedEarlier], commitSubject(move, editedEarlier));
+  const notes = text(...describeEdit(checkout, move, written, editedEarlier));
+
+  if (hasWorkflow(draft.before)) {
+    const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
+    return [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+  }
+  const lines = [...commit];
+  if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}')) lines.push(checkout.gitCommand('push'));
+  lines.push(applyCommand);
+  return [...notes, commandBlock('Commit and apply:', lines)];
+}
+
+/** The plan covered the whole working tree, such as an earlier move, so the commit has to include those edits too. */
+function findUncommittedInventoryFiles(
+  { checkout, source }: Project,
+  { cluster }: Move,
+  written: readonly string[],
+): readonly string[] {
+  const variablesFiles = cluster.hosts.flatMap(({ sources }) => [...sources.values()].map(({ file }) => file));
+  const inventoryFiles = [...written, ...source.files, ...variablesFiles];
+  return [...checkout.uncommitted()].filter((path) => inventoryFiles.includes(path));
+}
+
+function describeEdit(
+  checkout: Checkout,
+  { from, to, isLost, isDeclared, cluster }: Move,
+  written: readonly string[],
+  editedEarlier: readonly string[],
+): readonly string[] {
+  const lines = [`Wrote ${formatList(written)}.`];
+  // If the edit changes the roles too, its plan gives this advice.
+  if (isLost && isDeclared) lines.push(`If ${from} is off, keep it off until the apply has finished.`);
+  if (cluster.lostHosts?.includes(to)) lines.push(`${to} is no longer declared lost. The apply needs it to be up.`);
+  if (editedEarlier.length > 0)
+    lines.push(`The commit will include your earlier edits of ${formatList(editedEarlier)}.`);
+  return [...lines, ...plainTokenWarnings(checkout, editedEarlier)];
+}
+
+function commitSubject({ from, to, isLost, isDeclared }: Move, editedEarlier: readonly string[]): string {
+  if (isDeclared && editedEarlier.length === 0) return `Declare ${from} lost`;
+  return `Replace the ${isLost ? 'lost ' : ''}server ${from} with ${to}`;
+}
+
+function commitCommands(checkout: Checkout, paths: readonly string[], subject: string): readonly string[] {
+  const fromCurrentDirectory = (path: string): string =>
+    checkout.containsWorkingDirectory ? relative('.', resolve(checkout.root, path)) : path;
+  const files = [...new Set(paths)].map(fromCurrentDirectory);
+  return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
+}
+
+function hasWorkflow({ files, checkout }: Project): boolean {
+  return [...files.entries.keys()].some(
+    (path) => path.startsWith('.github/workflows/') && /fleet-role/.test(checkout.read(path) ?? ''),
+  );
+}
+
+function pullRequestCommands(
+  { checkout, files }: Project,
+  { from, to }: Move,
+  fleetBranch: string | null,
+  commit: readonly string[],
+): readonly string[] {
+  const lines: string[] = [];
+  const currentBranch = checkout.currentBranch();
+  if (currentBranch === null || currentBranch === (fleetBranch ?? checkout.defaultBranch())) {
+    // The name includes the commit, because the same two hosts may have been moved on a branch that still exists.
+    const topic = `move-${from}-${to}-${files.commit.slice(0, 7)}`.replace(/[^\w-]/g, '-');
+    lines.push(checkout.gitCommand('switch', '-c', topic));
+  }
+  lines.push(...commit, checkout.gitCommand('push', '-u', 'origin', 'HEAD'));
+  const create = 'gh pr create --fill';
+  lines.push(checkout.containsWorkingDirectory ? create : `(${join(['cd', checkout.root])} && ${create})`);
+  return lines;
+}
+
+function commandBlock(title: string, lines: readonly string[]): Block {
+  return { kind: 'preformatted', isCommand: true, title, lines };
+}

@@ -14,7 +14,7 @@ import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
 import { groupVarsOf, neighbourOf, setForAll } from '../inventory-editor/group-all.js';
 import { type Project, topologyOf } from '../inventory-editor/project.js';
-import { toYaml } from '../inventory-editor/text/yaml.js';
+import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
 /**

@@ -1,3 +1,9 @@
+// A draft is an edit of the working tree, in memory. After each change, the edited files are read back as an inventory,
+// so that the next change and the final check see what Ansible would see.
+//
+// A change that cannot be made, for example in an encrypted file, does not throw. It is recorded as a blocker, and the
+// draft goes on, so that the operator gets instructions for the whole edit.
+
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
@@ -6,7 +12,6 @@ import { hasCredential } from '../../inventory/credentials.js';
 import { exportCommand, exportedSource } from '../../inventory/exports.js';
 import { isOwn, type Variable } from '../../inventory/inventory.js';
 import { isYamlInventory } from '../../inventory/inventory-files.js';
-import { folderOf, joinPath } from '../../inventory/paths.js';
 import type { Value } from '../../inventory/value.js';
 import type { SourceLocation } from '../../problem.js';
 import { isCredentialName } from '../../text/secret-names.js';
@@ -14,26 +19,32 @@ import type { FileEdit } from './checkout.js';
 import { findGenerated, type WhyGenerated } from './generated-files.js';
 import { withFile } from './ignored-files.js';
 import type { Project } from './project.js';
-import { type Format, insertLines, isEntryOf, splitRange } from './text/entries.js';
+import { isEntryOf } from './text/entries.js';
+import type { Format } from './text/format.js';
+import { splitRange } from './text/host-ranges.js';
 import { INI } from './text/ini.js';
+import { withFinalNewline } from './text/lines.js';
 import { YAML } from './text/yaml.js';
+import { findHostVarsFile } from './variables-files.js';
 
 /** Returns the new text of a file, or null if the file has a shape that cannot be edited. */
 type Change = (text: string, format: Format) => string | null;
 
-/**
- * An edit of the working tree, in memory, which is read back as an inventory after each change. Each change is also kept
- * in words, in case the operator has to make it.
- */
+/** What a variables file that does not exist yet starts with. */
+const NEW_FILE = '---\n';
+
 export class Draft {
+  /** The project as it is on disk. */
   readonly before: Project;
-  /** The project as of the last `reread`. */
+  /** The project with the edits, as of the last time that they were read back. */
   after: Project;
+  /** Each change in words, for an operator who has to make the edit by hand. */
   readonly instructions: string[] = [];
-  /** Why the edit must not be written. */
+  /** The reasons why the edit must not be written, as sentences. */
   readonly obstacles = new Set<string>();
-  #edits = new Map<string, FileEdit>();
   readonly whyGenerated: WhyGenerated;
+  /** By path. */
+  #edits = new Map<string, FileEdit>();
 
   static async open(project: Project): Promise<Draft> {
     return new Draft(project, await findGenerated(project));
@@ -45,12 +56,55 @@ export class Draft {
     this.after = project;
   }
 
+  /** The files whose text has changed. */
   get edits(): readonly FileEdit[] {
     return [...this.#edits.values()].filter(({ before, after }) => before !== after);
   }
 
+  /** The host's cluster in the edited inventory. */
   clusterOf(host: string): Cluster | undefined {
     return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
+  }
+
+  /** Sets a variable for one host: where the host sets it, or where other hosts do, or else in the host's entry. */
+  async set(host: string, name: string, value: Value): Promise<void> {
+    const { inventory } = this.after;
+    const [current] = inventory.valuesOf(host, name);
+    if (current !== undefined && isOwn(current)) return this.replace(host, current, value);
+
+    const hostVars = findHostVarsFile(this.after, this.whyGenerated, host, name);
+    let file: string | null;
+    if (hostVars !== undefined && this.#tryEdit(hostVars, (text, format) => format.assign(text, null, name, value))) {
+      file = hostVars;
+    } else {
+      // An entry that has variables already is preferred to the host's first entry.
+      const [inlineVariable] = inventory.groups.hosts.get(host)?.values() ?? [];
+      const location = inlineVariable ?? inventory.groups.hostsOf('all').get(host) ?? NO_LOCATION;
+      this.#assignInEntry(host, location, name, value);
+      file = location.file;
+    }
+    this.instructions.push(`Set ${describeAssignment(file, name, value)} for the host ${host} in ${file}.`);
+    await this.reread();
+  }
+
+  /** Changes the value of an assignment that applies to `host`, wherever that is. It may be that of a group. */
+  async replace(host: string, variable: Variable, value: Value): Promise<void> {
+    this.instructions.push(`Set ${describeAssignment(variable.file, variable.name, value)}${describePlace(variable)}.`);
+    this.#reassign(host, variable, value);
+    await this.reread();
+  }
+
+  /** Removes an assignment that applies to `host`. */
+  async remove(host: string, variable: Variable): Promise<void> {
+    this.instructions.push(`Remove ${variable.name}${describePlace(variable)}.`);
+    this.#reassign(host, variable, undefined);
+    await this.reread();
+  }
+
+  /** Changes the text of a file, or records why that is impossible. `after` stays as it is until `reread`. */
+  edit(path: string | null, change: Change): void {
+    if (path !== null && this.#tryEdit(path, change)) return;
+    this.obstacles.add(this.#explainUneditable(path));
   }
 
   /** Keeps an edit only if its result can be read and `isRight` accepts that. Returns whether the edit was kept. */
@@ -65,32 +119,7 @@ export class Draft {
     return false;
   }
 
-  /** False if the file cannot be edited, or if `change` returns null. */
-  #tryEdit(path: string, change: Change): boolean {
-    const { checkout, source } = this.before;
-    const known = this.#edits.get(path);
-    if (known === undefined && (!checkout.isPlainText(path) || this.whyGenerated(path) !== null)) return false;
-    const before = known === undefined ? checkout.read(path) : known.before;
-    const text = known?.after ?? before ?? '---\n';
-    const format = source.files.includes(path) && !isYamlInventory(path, text) ? INI : YAML;
-    const after = format.isEditable(text) ? change(insertLines(text, text.length, []), format) : null;
-    if (after !== null) this.#edits.set(path, { path, before, after });
-    return after !== null;
-  }
-
-  edit(path: string | null, change: Change): void {
-    if (path !== null && this.#tryEdit(path, change)) return;
-    this.obstacles.add(this.#obstacleIn(path));
-  }
-
-  #obstacleIn(path: string | null): string {
-    if (path === null || !this.before.checkout.isPlainText(path))
-      return `${path} is encrypted, ignored by git or not in UTF-8.`;
-    const [why, origin] = [this.whyGenerated(path), exportedSource(path)];
-    if (why === null) return `${path} cannot be edited safely. It may be encrypted, or use a YAML alias.`;
-    return `${why} Make the edit where the data comes from, such as in tags or Terraform, and then ${origin === null ? 'generate the file again' : `run "${exportCommand(origin)}"`}.`;
-  }
-
+  /** Updates `after` from the edited files. */
   async reread(): Promise<void> {
     const edited = await this.#readBack();
     if (edited !== null) this.after = edited;
@@ -98,83 +127,75 @@ export class Draft {
       this.obstacles.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
   }
 
+  /** A variable's `source` is `host NAME` or `group NAME` in an inventory file, and else the path of its file. */
+  #reassign(host: string, variable: Variable, value: Value | undefined): void {
+    const { name, source, file } = variable;
+    if (source === `host ${host}`) {
+      this.#assignInEntry(host, variable, name, value);
+      return;
+    }
+    const owner = source === file ? null : { group: source.slice('group '.length) };
+    this.edit(file, (text, format) => format.assign(text, owner, name, value));
+  }
+
+  /** A host can have an entry in several groups. This edits the one that includes the location. */
+  #assignInEntry(host: string, { file, line }: SourceLocation, name: string, value: Value | undefined): void {
+    this.edit(file, (text, format) => {
+      const lineNumberAt = (offset: number): number => text.slice(0, offset).split('\n').length;
+      const entry = format
+        .hostEntries(text)
+        .findLast((each) => isEntryOf(each, host) && lineNumberAt(each.start) <= (line ?? 0));
+      if (entry === undefined) return null;
+      return format.assign(splitRange(text, entry, host), { host, group: entry.group }, name, value);
+    });
+  }
+
+  /** False if the file cannot be edited, or if `change` returns null. */
+  #tryEdit(path: string, change: Change): boolean {
+    const { checkout, source } = this.before;
+    const earlierEdit = this.#edits.get(path);
+    if (earlierEdit === undefined && (!checkout.isPlainText(path) || this.whyGenerated(path) !== null)) return false;
+
+    const before = earlierEdit === undefined ? checkout.read(path) : earlierEdit.before;
+    const text = earlierEdit?.after ?? before ?? NEW_FILE;
+    const format = source.files.includes(path) && !isYamlInventory(path, text) ? INI : YAML;
+    if (!format.isEditable(text)) return false;
+
+    const after = change(withFinalNewline(text), format);
+    if (after === null) return false;
+    this.#edits.set(path, { path, before, after });
+    return true;
+  }
+
+  #explainUneditable(path: string | null): string {
+    if (path === null || !this.before.checkout.isPlainText(path))
+      return `${path} is encrypted, ignored by git or not in UTF-8.`;
+    const why = this.whyGenerated(path);
+    if (why === null) return `${path} cannot be edited safely. It may be encrypted, or use a YAML alias.`;
+    const plugin = exportedSource(path);
+    const regenerate = plugin === null ? 'generate the file again' : `run "${exportCommand(plugin)}"`;
+    return `${why} Make the edit where the data comes from, such as in tags or Terraform, and then ${regenerate}.`;
+  }
+
   /** Null if the edits have made the inventory unreadable. */
   async #readBack(): Promise<Project | null> {
     const files = this.edits.reduce((all, { path, after }) => withFile(all, path, after), this.before.files);
     const { inputs } = this.before;
     const { fleet, inventory: found } = await readFleet(files, inputs, null);
-    // Half-way through a move there may be no agent, and so no cluster to discover. Naming a group gets the inventory.
+    // Half-way through a move there may be no agent, so discovery finds no cluster and returns no inventory. With a
+    // named server group, it returns the inventory anyway.
     const inventory = found ?? (await readFleet(files, { ...inputs, serverGroups: ['all'] }, null)).inventory;
     if (inventory === null || inventory.problems.length > this.before.inventory.problems.length) return null;
     return { ...this.before, files, fleet, inventory };
   }
-
-  /** Changes an assignment that `host` sees, in its place. An undefined value removes it. */
-  async replace(host: string, variable: Variable, value: Value | undefined): Promise<void> {
-    const { name, source, file } = variable;
-    const place = `${source === file ? '' : ` for the ${source}`} in ${file}`;
-    this.instructions.push(
-      value === undefined ? `Remove ${name}${place}.` : `Set ${spell(file, name, value)}${place}.`,
-    );
-    if (source === `host ${host}`) this.#assignInline(host, variable, name, value);
-    else
-      this.edit(file, (text, { assign }) =>
-        assign(text, source === file ? null : { group: source.slice('group '.length) }, name, value),
-      );
-    await this.reread();
-  }
-
-  /** Sets a variable for one host: where the host sets it, or where other hosts do, or else in the host's entry. */
-  async set(host: string, name: string, value: Value): Promise<void> {
-    const { inventory } = this.after;
-    const [current] = inventory.valuesOf(host, name);
-    if (current !== undefined && isOwn(current)) return this.replace(host, current, value);
-    const path = this.#hostVarsFor(host, name);
-    const isInHostVars =
-      path !== undefined && this.#tryEdit(path, (text, { assign }) => assign(text, null, name, value));
-    const [inline] = inventory.groups.hosts.get(host)?.values() ?? [];
-    const location = inline ?? inventory.groups.hostsOf('all').get(host) ?? NO_LOCATION;
-    if (!isInHostVars) this.#assignInline(host, location, name, value);
-    const file = isInHostVars ? path : location.file;
-    this.instructions.push(`Set ${spell(file, name, value)} for the host ${host} in ${file}.`);
-    await this.reread();
-  }
-
-  /** The host's counterpart of the file in host_vars in which another host sets the variable. A host with a generated entry always gets one. */
-  #hostVarsFor(host: string, name: string): string | undefined {
-    const { inventory, checkout } = this.after;
-    const entry = inventory.groups.hostsOf('all').get(host)?.file;
-    const fallback =
-      entry && this.whyGenerated(entry) !== null ? joinPath(folderOf(entry), `host_vars/${host}.yml`) : undefined;
-    const fileOf = (other: string): string => inventory.valuesOf(other, name)[0]?.file ?? '';
-    // The counterpart of an encrypted file would be a plain one with a name such as vault.yml.
-    const model = inventory.groups
-      .namesOf('all')
-      .find((other) => fileOf(other).includes(`host_vars/${other}`) && checkout.isPlainText(fileOf(other)));
-    const path =
-      model === undefined ? fallback : fileOf(model).replace(`host_vars/${model}`, () => `host_vars/${host}`);
-    if (path === undefined) return undefined;
-    // Ansible reads only the first of these that exists, so a new one could hide another.
-    const stem = `${path.slice(0, path.indexOf(`host_vars/${host}`))}host_vars/${host}`;
-    const existing = ['', '.yml', '.yaml', '.json'].map((ending) => stem + ending).find((each) => checkout.stat(each));
-    return existing === undefined || path.startsWith(`${existing}/`) ? path : existing;
-  }
-
-  /** Edits the host's entry that includes this location. */
-  #assignInline(host: string, { file, line }: SourceLocation, name: string, value: Value | undefined): void {
-    this.edit(file, (text, { hostEntries, assign }) => {
-      const entry = hostEntries(text).findLast(
-        (each) => isEntryOf(each, host) && text.slice(0, each.start).split('\n').length <= (line ?? 0),
-      );
-      return entry === undefined
-        ? null
-        : assign(splitRange(text, entry, host), { host, group: entry.group }, name, value);
-    });
-  }
 }
 
-function spell(file: string | null, name: string, value: Value): string {
-  return isCredentialName(name) || hasCredential(value)
-    ? name
-    : assignment({ file, line: null }, name, value as Literal);
+function describePlace({ source, file }: Variable): string {
+  return source === file ? ` in ${file}` : ` for the ${source} in ${file}`;
+}
+
+/** An assignment in the syntax of the file, or only the variable's name if its value may be a secret. */
+function describeAssignment(file: string | null, name: string, value: Value): string {
+  if (isCredentialName(name) || hasCredential(value)) return name;
+  return assignment({ file, line: null }, name, value as Literal);
 }

@@ -12,7 +12,7 @@ import type { ValueMap } from '../../inventory/value.js';
 import { changedVariables } from './changed-variables.js';
 import type { Draft } from './draft.js';
 import type { Project } from './project.js';
-import type { Format } from './text/entries.js';
+import type { Format } from './text/format.js';
 
 /** Returns false if no file can take the variables. `isAcceptable` is the caller's own check of the result. */
 export async function setForAll(

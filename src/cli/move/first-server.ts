@@ -46,7 +46,8 @@ async function passFlag(draft: Draft, name: string, from: string, to: string, fi
   const assignment = (): Variable | undefined => draft.after.inventory.valuesOf(from, name)[0];
   const own = assignment();
   const ofAgent = isTrue(before, to, name) ? undefined : ownValueOf(before, to, name);
-  if (own !== undefined && isOwn(own)) await draft.replace(from, own, ofAgent);
+  if (own !== undefined && isOwn(own))
+    await (ofAgent === undefined ? draft.remove(from, own) : draft.replace(from, own, ofAgent));
   const inherited = assignment();
   if (inherited !== undefined && !isOwn(inherited) && isTrue(draft.after.inventory, from, name))
     await draft.set(from, name, false);

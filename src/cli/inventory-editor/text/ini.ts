@@ -1,65 +1,87 @@
+// Sets and removes variables in an INI inventory, as text. A host has its variables on its own line, as in `n3
+// ansible_port=2222`. A group has one line for each variable, in a section such as `[all:vars]`.
+
 import { quote } from 'shlex';
 import { INI_HEADER } from '../../../inventory/inventory-files.js';
 import type { Value } from '../../../inventory/value.js';
-import { type Format, type HostEntry, insertLines, isEntryOf, type Owner, removeEntry, splice } from './entries.js';
+import { type HostEntry, isEntryOf, removeEntry } from './entries.js';
+import type { Format, Owner } from './format.js';
+import { insertLines, splice } from './lines.js';
 
-export const INI: Format = { isEditable: () => true, hostEntries: (text) => entriesOf(text, 'hosts'), assign };
+export const INI: Format = { isEditable: () => true, hostEntries: (text) => listEntries(text, 'hosts'), assign };
 
 /** A word of a host's line with the space before it, by shell rules. Matching ends at a comment. */
 const WORD = /[ \t]*(?:[^\s#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/gy;
 
-function entriesOf(text: string, wanted: 'hosts' | 'vars'): readonly HostEntry[] {
+/** The lines of every `[group]` section, or of every `[group:vars]` section. */
+function listEntries(text: string, wanted: 'hosts' | 'vars'): readonly HostEntry[] {
   const entries: HostEntry[] = [];
-  let [group, section] = ['ungrouped', 'hosts'];
+  let group = 'ungrouped';
+  let section = 'hosts';
   for (const { 0: line, index: start } of text.matchAll(/[^\n]*\n/g)) {
     const header = INI_HEADER.exec(line.trim());
+    if (header !== null) {
+      group = header[1] ?? '';
+      section = header[2] ?? 'hosts';
+      continue;
+    }
+    // A comment or a blank line has no key.
     const key = /^\s*["']?([^\s#;="']+)/.exec(line)?.[1];
-    if (header !== null) [, group = '', section = 'hosts'] = header;
-    else if (section === wanted && key !== undefined)
+    if (section === wanted && key !== undefined)
       entries.push({ style: 'ini', group, key, start, end: start + line.length });
   }
   return entries;
 }
 
 function assign(text: string, owner: Owner, name: string, value: Value | undefined): string | null {
-  const host = owner?.host;
-  const entry = entriesOf(text, host === undefined ? 'vars' : 'hosts').findLast(
-    (each) => each.group === owner?.group && (host === undefined ? each.key === name : isEntryOf(each, host)),
-  );
-  if (entry === undefined) {
-    const isNewForAll = host === undefined && owner?.group === 'all' && value !== undefined;
-    return isNewForAll ? addForAll(text, `${name}=${literal(value, true)}`) : null;
-  }
+  // A variables file is never INI.
+  if (owner === null) return null;
+  const { host, group } = owner;
+  if (host === undefined) return assignForGroup(text, group, name, value);
+  const entry = listEntries(text, 'hosts').findLast((each) => each.group === group && isEntryOf(each, host));
+  if (entry === undefined) return null;
   const line = text.slice(entry.start, entry.end);
-  if (host !== undefined) return splice(text, entry.start, entry.end, assignOnHostLine(line, name, value));
+  return splice(text, entry.start, entry.end, assignOnHostLine(line, name, value));
+}
+
+/** Captures the equals sign, and the value up to a comment or the end of the line. */
+const ASSIGNED_VALUE = /(=[ \t]*)(.*?)(?=\s+#|\s*$)/;
+
+function assignForGroup(text: string, group: string, name: string, value: Value | undefined): string | null {
+  const entry = listEntries(text, 'vars').findLast((each) => each.group === group && each.key === name);
+  if (entry === undefined) {
+    if (value === undefined || group !== 'all') return null;
+    return addForAll(text, `${name}=${literal(value, true)}`);
+  }
   if (value === undefined) return withoutEmptyAllVars(removeEntry(text, entry));
   // Ansible drops a comment only after a Python literal, so a string in quotes must stay in quotes.
-  const edited = line.replace(
-    /(=[ \t]*)(.*?)(?=\s+#|\s*$)/,
-    (_, equals: string, old: string) => equals + literal(value, /^["']/.test(old)),
-  );
-  return splice(text, entry.start, entry.end, edited);
+  const line = text
+    .slice(entry.start, entry.end)
+    .replace(ASSIGNED_VALUE, (_, equals: string, old: string) => equals + literal(value, /^["']/.test(old)));
+  return splice(text, entry.start, entry.end, line);
 }
 
 function addForAll(text: string, line: string): string {
-  const last = entriesOf(text, 'vars').findLast(({ group }) => group === 'all');
+  const last = listEntries(text, 'vars').findLast(({ group }) => group === 'all');
   if (last !== undefined) return insertLines(text, last.end, [line]);
   const header = /^\[all:vars\][^\n]*\n/m.exec(text);
   if (header !== null) return insertLines(text, header.index + header[0].length, [line]);
   return insertLines(text, text.length, ['', '[all:vars]', line]);
 }
 
-/** Removing the variable that `addForAll` has added at the end of a file restores that file. */
+/** `addForAll` may have appended `[all:vars]` for a variable. Without that variable, the header goes too. */
 function withoutEmptyAllVars(text: string): string {
   return text.replace(/(?<=\n)\r?\n\[all:vars\]\r?\n$/, '');
 }
 
 function assignOnHostLine(line: string, name: string, value: Value | undefined): string {
   const words: readonly string[] = line.match(WORD) ?? [];
+  const commentAndLineBreak = line.slice(words.join('').length);
   const index = words.findLastIndex((word) => word.trimStart().startsWith(`${name}=`));
   const space = /^\s+/.exec(words[index] ?? '')?.[0] ?? ' ';
-  const word = value === undefined ? '' : `${space}${name}=${quote(literal(value, false))}`;
-  return (index < 0 ? [...words, word] : words.with(index, word)).join('') + line.slice(words.join('').length);
+  const assignment = value === undefined ? '' : `${space}${name}=${quote(literal(value, false))}`;
+  const edited = index < 0 ? [...words, assignment] : words.with(index, assignment);
+  return edited.join('') + commentAndLineBreak;
 }
 
 /** Only Python's spelling gives a boolean. `false` would be a string, which a playbook's condition takes as true. */

@@ -44,8 +44,8 @@ beforeAll(async () => {
     add(id, 'before', files, expected.inventory);
     const project = await projectOf(join(root, id, 'before'), files, expected.inventory);
     for (const { words } of PAIRS.filter((pair) => pair.id === id)) {
-      const { edits, obstacles } = await draftOf(project, words);
-      expect([...obstacles], `${id}: ${words}`).toEqual([]);
+      const { edits, blockers } = await draftOf(project, words);
+      expect([...blockers], `${id}: ${words}`).toEqual([]);
       add(
         id,
         words,

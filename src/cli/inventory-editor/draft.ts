@@ -41,7 +41,7 @@ export class Draft {
   /** Each change in words, for an operator who has to make the edit by hand. */
   readonly instructions: string[] = [];
   /** The reasons why the edit must not be written, as sentences. */
-  readonly obstacles = new Set<string>();
+  readonly blockers = new Set<string>();
   readonly whyGenerated: WhyGenerated;
   /** By path. */
   #edits = new Map<string, FileEdit>();
@@ -104,7 +104,7 @@ export class Draft {
   /** Changes the text of a file, or records why that is impossible. `after` stays as it is until `reread`. */
   edit(path: string | null, change: Change): void {
     if (path !== null && this.#tryEdit(path, change)) return;
-    this.obstacles.add(this.#explainUneditable(path));
+    this.blockers.add(this.#explainUneditable(path));
   }
 
   /** Keeps an edit only if its result can be read and `isRight` accepts that. Returns whether the edit was kept. */
@@ -123,8 +123,8 @@ export class Draft {
   async reread(): Promise<void> {
     const edited = await this.#readBack();
     if (edited !== null) this.after = edited;
-    else if (this.obstacles.size === 0)
-      this.obstacles.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
+    else if (this.blockers.size === 0)
+      this.blockers.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
   }
 
   /** A variable's `source` is `host NAME` or `group NAME` in an inventory file, and else the path of its file. */

@@ -47,10 +47,10 @@ export function warningBlocks(draft: Draft, move: Move): readonly Block[] {
 }
 
 /** The report of an edit that cannot be written: the reasons, and how to make it by hand. */
-export function manualEdit({ obstacles, instructions }: Draft): readonly Block[] {
+export function manualEdit({ blockers, instructions }: Draft): readonly Block[] {
   const items = [...new Set(instructions)].map((each) => ({ code: null, text: each }));
   return [
-    ...text('Nothing was written.', ...obstacles),
+    ...text('Nothing was written.', ...blockers),
     { kind: 'list', title: 'To make the edit by hand', items },
     ...text('Then check it with "fleet-role plan".'),
   ];

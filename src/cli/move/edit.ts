@@ -14,17 +14,17 @@ import { requireDecrypted, requireJoinAddress } from './unread-files.js';
 import { unwantedEffects } from './verify.js';
 
 /**
- * Writes nothing. The draft may be written only if it has no obstacles.
+ * Writes nothing. The draft may be written only if it has no blockers.
  * @throws UserError if the result depends on a file that could not be decrypted.
  */
 export async function draftMove(project: Project, move: Move): Promise<Draft> {
   if (!move.isDeclared) requireJoinAddress(project, move);
   const relocations = move.isDeclared ? [] : planRelocations(project.inventory, move);
   const draft = await draftWith(project, move, relocations);
-  if (draft.obstacles.size === 0 || relocations.length === 0 || move.cluster.groups?.roles === undefined) return draft;
+  if (draft.blockers.size === 0 || relocations.length === 0 || move.cluster.groups?.roles === undefined) return draft;
   // Where a variable assigns the roles, each host can override that of its group instead.
   const overriding = await draftWith(project, move, []);
-  return overriding.obstacles.size === 0 ? overriding : draft;
+  return overriding.blockers.size === 0 ? overriding : draft;
 }
 
 async function draftWith(project: Project, move: Move, relocations: readonly Relocation[]): Promise<Draft> {
@@ -40,6 +40,6 @@ async function draftWith(project: Project, move: Move, relocations: readonly Rel
     await repointEndpoint(draft, move);
   }
   await editLostHosts(draft, move);
-  if (draft.obstacles.size === 0) for (const effect of unwantedEffects(draft, move, moved)) draft.obstacles.add(effect);
+  if (draft.blockers.size === 0) for (const effect of unwantedEffects(draft, move, moved)) draft.blockers.add(effect);
   return draft;
 }

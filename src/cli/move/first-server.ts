@@ -92,9 +92,9 @@ export async function repointEndpoint(draft: Draft, { from, first, cluster }: Mo
       // techno-tim's playbook announces apiserver_endpoint as a virtual address.
       const isPlain = url === null && variable.written === variable.value && name !== 'apiserver_endpoint';
       if (isPlain && !variable.isConfidential) await draft.replace(host, variable, address);
-      // After an earlier obstacle, a template such as `groups.server[0]` has not seen the new groups.
-      else if (draft.obstacles.size === 0 || variable.written === variable.value) {
-        draft.obstacles.add(`Nodes would still join through ${from}, because of ${name}.`);
+      // After an earlier blocker, a template such as `groups.server[0]` has not seen the new groups.
+      else if (draft.blockers.size === 0 || variable.written === variable.value) {
+        draft.blockers.add(`Nodes would still join through ${from}, because of ${name}.`);
         draft.instructions.push(
           `Point ${name} in ${variable.file} to ${first}, or to an address that all servers share.`,
         );

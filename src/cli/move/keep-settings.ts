@@ -34,10 +34,10 @@ export async function keepSettings(draft: Draft, host: string): Promise<void> {
     const value = before === null ? undefined : copyableValue(draft, host, before, changed);
     if (value !== undefined) await draft.set(host, name, value);
     else if (before !== null) {
-      draft.obstacles.add(`${host} would lose its ${name}, which is not copied because it may be a secret.`);
+      draft.blockers.add(`${host} would lose its ${name}, which is not copied because it may be a secret.`);
       draft.instructions.push(...copyInstructions(draft, host, changed));
     } else if (after !== null && !HARMLESS.test(name)) {
-      draft.obstacles.add(`${host} would inherit ${name} from ${groupOf(after)}, and has no value of its own.`);
+      draft.blockers.add(`${host} would inherit ${name} from ${groupOf(after)}, and has no value of its own.`);
       draft.instructions.push(`Set ${name} for ${host} to the value that it uses now.`);
     }
   }

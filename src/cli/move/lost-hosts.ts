@@ -13,7 +13,7 @@ import type { Move } from './request.js';
 
 /** Adds the old server to the list of lost hosts if it is lost, and takes the new server off that list. */
 export async function editLostHosts(draft: Draft, move: Move): Promise<void> {
-  if (move.addsName) await addLostHost(draft, move);
+  if (move.addsLostHost) await addLostHost(draft, move);
   for (const { name } of move.cluster.hosts) await removeFromListsOf(draft, name, move.to);
 }
 
@@ -51,7 +51,7 @@ async function createList(draft: Draft, host: string): Promise<void> {
   const { source } = draft.before;
   draft.instructions.push(`Set ${LOST_HOSTS} to ${JSON.stringify([host])} for the group all.`);
   if (!(await setForAll(draft, { [LOST_HOSTS]: [host] })))
-    draft.obstacles.add(`Neither ${source.path} nor its group_vars can be edited safely.`);
+    draft.blockers.add(`Neither ${source.path} nor its group_vars can be edited safely.`);
 }
 
 /** The assignments of the variable that apply to a host in the draft, with the highest precedence first. */

@@ -73,7 +73,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
   // 2. Draft the edit in memory.
   const draft = await draftMove(project, move);
   const showMasked = createMaskedOutput(session, draft);
-  if (draft.obstacles.size > 0) {
+  if (draft.blockers.size > 0) {
     showMasked(manualEdit(draft));
     return 1;
   }

@@ -25,7 +25,7 @@ export interface Move extends Request {
   /** The inventory already has the requested roles, so at most the list of lost hosts changes. */
   readonly isDeclared: boolean;
   /** The edit adds `from` to the list of lost hosts. If an earlier outage left it there, it is listed twice. */
-  readonly addsName: boolean;
+  readonly addsLostHost: boolean;
   /** The server that comes first afterwards. It is `to` only if no other server remains. */
   readonly first: string;
 }
@@ -59,8 +59,8 @@ export async function resolveMove(project: Project, request: Request, history: H
   const first = chooseFirstServer(cluster, from);
   if (isLost && first === undefined)
     throw new UserError(`${from} is the only server, so ${to} has no other server to join. See docs/recovery.md.`);
-  const addsName = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
-  return { ...request, cluster, isDeclared: isToServer, addsName, first: first?.name ?? to };
+  const addsLostHost = isLost && !isListedForThisOutage(from, cluster, lastAsServer);
+  return { ...request, cluster, isDeclared: isToServer, addsLostHost, first: first?.name ?? to };
 }
 
 function findClusterOf({ fleet }: Project, host: string): Cluster | undefined {

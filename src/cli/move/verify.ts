@@ -12,14 +12,14 @@ import { isRoleVariable } from './role-variables.js';
 
 /** How the edited inventory, as it is read back, differs from the request. `moved` are the hosts that changed groups. */
 export function unwantedEffects(draft: Draft, move: Move, moved: readonly string[]): readonly string[] {
-  const { from, to, first, addsName, isDeclared } = move;
+  const { from, to, first, addsLostHost, isDeclared } = move;
   const cluster = draft.clusterOf(to);
   const isRejection = ({ code }: Warning): boolean => code === 'collection-rejects';
   // A playbook that fails already is no reason to hold up the move.
   const rejections = move.cluster.warnings.some(isRejection) ? [] : (cluster?.warnings.filter(isRejection) ?? []);
   const problems = [...draft.after.fleet.clusters.flatMap((each) => each.problems), ...rejections];
   if (problems.length > 0) return problems.map(({ message, code }) => `${message} [${code}]`);
-  const lost = [...(move.cluster.lostHosts ?? []).filter((name) => name !== to), ...(addsName ? [from] : [])];
+  const lost = [...(move.cluster.lostHosts ?? []).filter((name) => name !== to), ...(addsLostHost ? [from] : [])];
   return [
     ...hostEffects(draft, move),
     ...variableEffects(draft, move, moved),

@@ -69,8 +69,8 @@ async function play({ files: original, inventory }, steps, root: string): Promis
       if (from === undefined || to === undefined) continue;
       const isLost = kind === 'lost' && servers.length > 1;
       const words = `${from} ${to}${isLost ? ' --lost' : ''}`;
-      const { edits, obstacles } = await draftOf(project, words);
-      expect([...obstacles], words).toEqual([]);
+      const { edits, blockers } = await draftOf(project, words);
+      expect([...blockers], words).toEqual([]);
       await write(edits);
       if (kind !== 'back') moves.push([from, to]);
       Object.assign(roles, { [from]: 'agent', [to]: 'server' });

@@ -24,8 +24,8 @@ async function draft(files: Files, words = 'n3 n4') {
 
 test.each(LAYOUTS)('edits %s, once', async (_, words, files) => {
   const [before, after] = [versionOf(files, 'before'), versionOf(files, 'after')];
-  const { edits, obstacles } = await draft(before, words);
-  expect([...obstacles]).toEqual([]);
+  const { edits, blockers } = await draft(before, words);
+  expect([...blockers]).toEqual([]);
   expect({ ...before, ...Object.fromEntries(edits.map((edit) => [edit.path, edit.after])) }).toEqual(after);
   expect((await draft(after, words)).edits).toEqual([]);
 });
@@ -61,10 +61,10 @@ test.each([
   ],
   [new Vault({ password: VAULT_PASSWORD }).encryptSync(INI), 'hosts is encrypted', 'Move n4'],
 ])('leaves edit %# to the operator', async (hosts, obstacle, instruction) => {
-  const { obstacles, instructions } = await draft({ hosts });
-  expect([...obstacles].join()).toContain(obstacle);
+  const { blockers, instructions } = await draft({ hosts });
+  expect([...blockers].join()).toContain(obstacle);
   expect(instructions.join()).toContain(instruction);
-  expect([...obstacles, ...instructions].join()).not.toContain('hunter2');
+  expect([...blockers, ...instructions].join()).not.toContain('hunter2');
 });
 
 test.each([

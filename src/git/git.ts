@@ -3,6 +3,9 @@ import { exec } from '@actions/exec';
 import { messageOf } from '../errors.js';
 import type { Logger } from '../log.js';
 
+type Environment = Readonly<Record<string, string | undefined>>;
+type GitSetting = readonly [name: string, value: string];
+
 export interface Git {
   /** Runs a local command in `gitDir` (a bare repository or a `.git` directory), and returns its stdout. */
   run(gitDir: string, args: readonly string[], input?: string): Promise<Buffer>;
@@ -40,17 +43,22 @@ const COMMON_ARGS = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false']
  * @param settings ordered overrides of git's configuration. They are passed in the environment because other users on
  * the machine can read process arguments.
  */
-export function createGit(
-  environment: Readonly<Record<string, string | undefined>>,
-  settings: readonly (readonly [name: string, value: string])[],
-  logger: Logger,
-): Git {
+export function createGit(environment: Environment, settings: readonly GitSetting[], logger: Logger): Git {
+  const env = buildEnvironment(environment, settings);
+  return {
+    run: (gitDir, args, input) => runLocal(env, logger, gitDir, args, input),
+    fetch: (gitDir, args, signal) => runFetch(env, logger, gitDir, args, signal),
+  };
+}
+
+function buildEnvironment(inherited: Environment, settings: readonly GitSetting[]): Record<string, string> {
+  // The inherited variables may override these timeouts, but not the variables after them.
   const env: Record<string, string> = {
     GIT_SSH_COMMAND: 'ssh -o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=15 -o ServerAliveCountMax=4',
     GIT_HTTP_LOW_SPEED_LIMIT: '1',
     GIT_HTTP_LOW_SPEED_TIME: '60',
   };
-  for (const [name, value] of Object.entries(environment)) {
+  for (const [name, value] of Object.entries(inherited)) {
     if (value !== undefined && INHERITED_VARIABLES.test(name)) env[name] = value;
   }
   Object.assign(env, {
@@ -68,66 +76,79 @@ export function createGit(
     env[`GIT_CONFIG_KEY_${index}`] = name;
     env[`GIT_CONFIG_VALUE_${index}`] = value;
   }
+  return env;
+}
 
-  const run: Git['run'] = (gitDir, args, input) =>
-    new Promise((resolve, reject) => {
-      logger.debug(`git ${args.join(' ')}`);
-      const output: Buffer[] = [];
-      let bytes = 0;
-      let errors = '';
-      const fail = (error: Error): void => {
-        logger.debug(`git: ${error.message}`);
-        reject(error);
-      };
-      const stdout = (data: Buffer): void => {
-        bytes += data.length;
-        if (bytes <= OUTPUT_LIMIT) output.push(data);
-        // `exec` cannot kill the child. Its output is discarded until this process exits.
-        else fail(new Error(`git produced more than ${OUTPUT_LIMIT} bytes of output`));
-      };
-      const stderr = (data: Buffer): void => {
-        errors += data.toString();
-      };
-      const options = { env, silent: true, listeners: { stdout, stderr } };
-      // Writing to a command that does not read stdin causes a broken pipe.
-      const stdin = input === undefined ? {} : { input: Buffer.from(input) };
-      exec('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, ...args], { ...options, ...stdin }).then(
-        () => resolve(Buffer.concat(output)),
-        (error: unknown) => fail(new GitError(errors, messageOf(error))),
-      );
+function runLocal(
+  env: Record<string, string>,
+  logger: Logger,
+  gitDir: string,
+  args: readonly string[],
+  input?: string,
+): Promise<Buffer> {
+  return new Promise((resolve, reject) => {
+    logger.debug(`git ${args.join(' ')}`);
+    const output: Buffer[] = [];
+    let bytes = 0;
+    let errors = '';
+    const fail = (error: Error): void => {
+      logger.debug(`git: ${error.message}`);
+      reject(error);
+    };
+    const stdout = (data: Buffer): void => {
+      bytes += data.length;
+      if (bytes <= OUTPUT_LIMIT) output.push(data);
+      // `exec` cannot kill the child. Its output is discarded until this process exits.
+      else fail(new Error(`git produced more than ${OUTPUT_LIMIT} bytes of output`));
+    };
+    const stderr = (data: Buffer): void => {
+      errors += data.toString();
+    };
+    const options = { env, silent: true, listeners: { stdout, stderr } };
+    // Writing to a command that does not read stdin causes a broken pipe.
+    const stdin = input === undefined ? {} : { input: Buffer.from(input) };
+    exec('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, ...args], { ...options, ...stdin }).then(
+      () => resolve(Buffer.concat(output)),
+      (error: unknown) => fail(new GitError(errors, messageOf(error))),
+    );
+  });
+}
+
+function runFetch(
+  env: Record<string, string>,
+  logger: Logger,
+  gitDir: string,
+  args: readonly string[],
+  signal?: AbortSignal,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    logger.debug(`git fetch ${args.join(' ')}`);
+    // A blocked transport helper outlives git, so they get a process group that can be killed as a whole.
+    const child = spawn('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, 'fetch', ...args], {
+      env,
+      detached: process.platform !== 'win32',
+      stdio: ['ignore', 'ignore', 'pipe'],
     });
-
-  const fetch: Git['fetch'] = (gitDir, args, signal) =>
-    new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
-      logger.debug(`git fetch ${args.join(' ')}`);
-      // A blocked transport helper outlives git, so they get a process group that can be killed as a whole.
-      const child = spawn('git', [...COMMON_ARGS, `--git-dir=${gitDir}`, 'fetch', ...args], {
-        env,
-        detached: process.platform !== 'win32',
-        stdio: ['ignore', 'ignore', 'pipe'],
-      });
-      const kill = (): void => {
-        try {
-          if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-        } catch {
-          // The group has already exited, or the platform has no process groups.
-          child.kill('SIGKILL');
-        }
-        child.stderr.destroy();
-      };
-      signal?.addEventListener('abort', kill);
-      let errors = '';
-      child.stderr.setEncoding('utf8').on('data', (text: string) => {
-        errors += text;
-      });
-      child.on('error', reject).on('close', (code, killedBy) => {
-        signal?.removeEventListener('abort', kill);
-        if (code === 0) return resolve();
-        logger.debug(`git: ${errors.trim()}`);
-        reject(new GitError(errors, `git exited with ${code ?? killedBy}`));
-      });
+    const kill = (): void => {
+      try {
+        if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+      } catch {
+        // The group has already exited, or the platform has no process groups.
+        child.kill('SIGKILL');
+      }
+      child.stderr.destroy();
+    };
+    signal?.addEventListener('abort', kill);
+    let errors = '';
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      errors += text;
     });
-
-  return { run, fetch };
+    child.on('error', reject).on('close', (code, killedBy) => {
+      signal?.removeEventListener('abort', kill);
+      if (code === 0) return resolve();
+      logger.debug(`git: ${errors.trim()}`);
+      reject(new GitError(errors, `git exited with ${code ?? killedBy}`));
+    });
+  });
 }

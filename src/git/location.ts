@@ -34,13 +34,18 @@ export function locate(input: string | null, environment: Environment): Location
   // As in git, `host:path` is remote and `./host:path` is local.
   if (!/^[^/]+:/.test(name)) return local(resolve(workspace, name), name);
   const url = URL.canParse(name) ? new URL(name) : null;
-  if (url !== null && (url.password !== '' || (url.username !== '' && url.protocol.startsWith('http')))) {
+  if (url !== null && hasCredentials(url)) {
     // The message omits the URL because it contains a secret.
     throw new UserError(
       `The ${optionNamed('repository')} has credentials in its URL. Remove them. Use the ${option('token')} for GitHub, and an SSH key or a git credential helper for other servers.`,
     );
   }
   return remote(name, name);
+}
+
+/** The user name of an HTTP URL may be a token. That of an SSH URL, such as `git`, is no secret. */
+function hasCredentials({ username, password, protocol }: URL): boolean {
+  return password !== '' || (username !== '' && protocol.startsWith('http'));
 }
 
 /** GITHUB_SERVER_URL without a trailing slash. */

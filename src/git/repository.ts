@@ -1,5 +1,8 @@
-import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, mkdtempSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+// Reads the fleet repository with the git program. A local repository is read in place. From a remote, only what a run
+// needs is fetched, into temporary bare repositories: the files of one commit without its history, or the history of
+// two commits without their files.
+
+import { mkdtempSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf, UserError } from '../errors.js';
 import { type OptionName, optionNamed } from '../options.js';
@@ -7,8 +10,10 @@ import { removeDirectory } from '../remove-directory.js';
 import type { CommitPlace } from '../state/state.js';
 import { findInClone } from './commit-place.js';
 import { type RetryOptions, rethrowFetchError, retryFetch } from './fetch.js';
+import { type FileEntry, linesOf, parseTree, readWorkTreeEntry } from './file-entries.js';
 import { createGit, type Git } from './git.js';
 import { type Location, locate, serverUrl } from './location.js';
+import { branchName, branchRef, fleetBranchRef } from './refs.js';
 
 export interface CommitFiles {
   /** The full SHA. For a working tree, this is the SHA of HEAD. */
@@ -23,15 +28,6 @@ export interface CommitFiles {
    * @throws CommitError if a file exceeds FILE_LIMIT or the total exceeds COMMIT_LIMIT.
    */
   read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>;
-}
-
-export interface FileEntry {
-  /** Neither a symbolic link nor a submodule (`module`) is followed. */
-  readonly type: 'file' | 'link' | 'module';
-  /** The git object ID. Equal IDs mean equal content. */
-  readonly oid: string;
-  /** Bytes. */
-  readonly size: number;
 }
 
 /**
@@ -72,8 +68,8 @@ export interface Repository {
   /** Where a clone has a commit that `head` does not descend from. */
   placeOf(commit: string, head: string): Promise<CommitPlace>;
   /**
-   * The newest commit of the fleet branch, which is read again at each call. A clone is not fetched, and may have several:
-   * that of the local branch, that of its remote branch, and that of the current branch's upstream.
+   * The newest commit of the fleet branch, which is read again at each call. A clone is not fetched, and may have
+   * several: that of the local branch, that of its remote branch, and that of the current branch's upstream.
    * @param branch null for the default branch.
    */
   branchTips(branch: string | null): Promise<readonly string[]>;
@@ -139,6 +135,7 @@ class GitRepository implements Repository {
   readonly #location: Location;
   readonly #git: Git;
   readonly #makeFolder: () => string;
+  /** The temporary directory for fetches and checkouts. It is created on first use. */
   #folder: string | null = null;
   /** Git directories, keyed by fetch scope and commits. */
   readonly #fetched = new Map<string, Promise<string>>();
@@ -168,6 +165,7 @@ class GitRepository implements Repository {
       const name = isLocal ? ref : 'FETCH_HEAD';
       const found = await this.#git.run(gitDir, ['rev-list', '--max-count=1', '--end-of-options', name, '--']);
       const commit = found.toString().trim();
+      // Reading the commit by its SHA needs no second fetch.
       this.#fetched.set(`files ${commit}`, Promise.resolve(gitDir));
       return commit;
     } catch (error) {
@@ -195,13 +193,14 @@ class GitRepository implements Repository {
   }
 
   async branchTips(branch: string | null): Promise<readonly string[]> {
-    const name = branch?.replace(/^refs\/heads\//, '');
     if (this.isRemote) {
-      const ref = name === undefined ? 'HEAD' : `refs/heads/${name}`;
+      const ref = fleetBranchRef(branch);
+      // The branch may have moved since it was last fetched.
       this.#fetched.delete(`files ${ref}`);
       return [await this.resolve(ref, 'branch')];
     }
-    const refs = ['@{upstream}', ...(name === undefined ? DEFAULT_BRANCHES : [`origin/${name}`, `refs/heads/${name}`])];
+    const fleetBranches = branch === null ? DEFAULT_BRANCHES : [`origin/${branchName(branch)}`, branchRef(branch)];
+    const refs = ['@{upstream}', ...fleetBranches];
     const tips = await Promise.all(refs.map((ref) => this.resolve(ref, 'branch').catch(rethrowFetchError)));
     return [...new Set(tips.filter((tip) => tip !== undefined))];
   }
@@ -241,7 +240,7 @@ class GitRepository implements Repository {
     const ignored = forced.length === 0 ? [] : await list('--', ...forced);
     const entries = new Map<string, FileEntry>();
     for (const path of [...visible, ...ignored]) {
-      const entry = entryAt(join(root, path));
+      const entry = readWorkTreeEntry(join(root, path));
       if (entry !== null) entries.set(path, entry);
     }
     return this.#filesOf(commit, entries, async (files) => files.map(([path]) => readFileSync(join(root, path))));
@@ -260,7 +259,10 @@ class GitRepository implements Repository {
     return (await this.#git.run(at, ['remote'])).length === 0 ? 'no-remote' : 'no';
   }
 
-  /** @param load returns file contents in the order requested. */
+  /**
+   * Wraps a listing with a `read` that caches contents and enforces the read limits.
+   * @param load returns file contents in the order requested.
+   */
   #filesOf(
     commit: string,
     entries: ReadonlyMap<string, FileEntry>,
@@ -300,13 +302,14 @@ class GitRepository implements Repository {
       files.map(([, { oid }]) => `${oid}\n`).join(''),
     );
     // Each object is printed as `ID TYPE SIZE\nCONTENT\n`.
-    let end = -1;
+    let headerStart = 0;
     return files.map(([path]) => {
-      const start = output.indexOf('\n', end + 1) + 1;
-      const size = / blob (\d+)\n$/.exec(output.toString('latin1', end + 1, start))?.[1];
+      const contentStart = output.indexOf('\n', headerStart) + 1;
+      const size = / blob (\d+)\n$/.exec(output.toString('latin1', headerStart, contentStart))?.[1];
       if (size === undefined) throw this.#unreadable(commit, `the content of ${path} is missing`);
-      end = start + Number(size);
-      return output.subarray(start, end);
+      const contentEnd = contentStart + Number(size);
+      headerStart = contentEnd + 1;
+      return output.subarray(contentStart, contentEnd);
     });
   }
 
@@ -391,40 +394,3 @@ class GitRepository implements Repository {
 }
 
 type PathAndEntry = readonly [path: string, entry: FileEntry];
-
-/** Splits on line feeds only, because paths may contain other line separators. */
-function linesOf(output: Buffer): string[] {
-  return output.toString().split('\n').slice(0, -1);
-}
-
-/** Parses `git ls-tree -r -l` lines: `MODE TYPE ID SIZE\tPATH`. A submodule's size is `-`. */
-function parseTree(listing: Buffer): Map<string, FileEntry> {
-  const entries = new Map<string, FileEntry>();
-  for (const line of linesOf(listing)) {
-    const tab = line.indexOf('\t');
-    const [mode, , oid = '', size] = line.slice(0, tab).split(/ +/);
-    const type = mode === '120000' ? 'link' : mode === '160000' ? 'module' : 'file';
-    entries.set(line.slice(tab + 1), { type, oid, size: Number(size) || 0 });
-  }
-  return entries;
-}
-
-/** Returns null if the path does not exist or one of its parent directories is a symbolic link. */
-function entryAt(path: string): FileEntry | null {
-  // A directory may have been replaced by a file since the last commit, or the reverse.
-  if (!existsSync(dirname(path)) || realpathSync(dirname(path)) !== dirname(path)) return null;
-  const found = statSync(dirname(path)).isDirectory() ? lstatSync(path, { throwIfNoEntry: false }) : undefined;
-  if (found === undefined) return null;
-  if (found.isDirectory()) return existsSync(join(path, '.git')) ? { type: 'module', oid: '', size: 0 } : null;
-  // Reading a named pipe would block.
-  if (!found.isFile() && !found.isSymbolicLink()) return null;
-  return {
-    type: found.isSymbolicLink() ? 'link' : 'file',
-    size: found.size,
-    // Computed lazily because a repository may contain gigabytes of unrelated files.
-    get oid() {
-      const content = found.isSymbolicLink() ? readlinkSync(path, 'buffer') : readFileSync(path);
-      return createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex');
-    },
-  };
-}

@@ -1,3 +1,6 @@
+// Decrypts SOPS files with the `sops` program. A file's metadata names its key services, such as a Vault server, and
+// sops sends credentials to them. The files of a pull request are not trusted with that, so only age keys decrypt them.
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { devNull } from 'node:os';
@@ -21,7 +24,7 @@ const EXIT_NO_KEY = 128;
 /** The metadata that sops needs to decrypt with age. None of it can name a server. */
 const LOCAL_METADATA = /^(?:age|lastmodified|mac|mac_only_encrypted|version|(?:un)?encrypted_(?:suffix|regex))$/;
 
-/** Decrypts with the `sops` program, once per distinct content. It is synchronous because files are read on demand. */
+/** Each distinct content is decrypted once. The result is synchronous, because variables are read on demand. */
 export function createSops(options: SopsOptions): SopsDecrypter {
   const results = new Map<string, SopsResult>();
   // Inputs contain secrets that sops does not need.

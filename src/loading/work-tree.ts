@@ -19,6 +19,8 @@ export async function readWorkTree(
   const visible = { files: await repository.workTree(), ignoredInventory: null };
   const path = normalizePath(inventory ?? '');
   if (!path || inventoryAt(visible.files.entries, path) !== null) return visible;
+
+  // Git ignores the inventory, or it does not exist. Look again, with each directory that may hold its variables.
   const parents = path.split('/').map((_, depth, names) => names.slice(0, depth).join('/'));
   const directories = [
     ...parents.flatMap((parent) => [parent, joinPath(parent, 'playbooks')]),
@@ -30,7 +32,7 @@ export async function readWorkTree(
 }
 
 /** Drops the changed paths that differ only in line endings, which git may convert on checkout. */
-export async function editedFiles(
+export async function withoutLineEndingChanges(
   changed: readonly string[],
   commit: CommitFiles,
   workTree: CommitFiles,

@@ -43,7 +43,7 @@ export interface FinalReport {
 interface Body {
   readonly status?: 'in_progress' | 'completed';
   readonly conclusion?: Verdict['conclusion'];
-  readonly output: ReturnType<typeof outputOf>;
+  readonly output: ReturnType<typeof toApiOutput>;
 }
 
 /** Milliseconds between progress updates. */
@@ -63,12 +63,15 @@ export class CheckRun {
   readonly #logger: Logger;
   readonly #saveState: (open: OpenCheckRun | null) => void;
   #id: number | null = null;
-  /** Suppresses further requests. */
+  /** Set if the token may not create a check run. No further request is sent then. */
   #creationDenied = false;
   /** The last progress report that GitHub accepted, as JSON. */
   #shown = '';
+  /** Renders the progress report that is waiting to be sent; null if there is none. */
   #latest: (() => CheckRunOutput) | null = null;
+  /** Runs until the next progress update is due. */
   #timer: NodeJS.Timeout | null = null;
+  /** The queue of progress updates, which are sent one at a time. */
   #sending: Promise<unknown> = Promise.resolve();
 
   /** `saveState` receives the check run when it opens, and null when it closes. */
@@ -85,7 +88,7 @@ export class CheckRun {
   }
 
   async open(output: CheckRunOutput): Promise<void> {
-    await this.#send({ status: 'in_progress', output: outputOf(output) });
+    await this.#send({ status: 'in_progress', output: toApiOutput(output) });
     const { owner, repo } = this.#target;
     if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id });
   }
@@ -106,7 +109,7 @@ export class CheckRun {
     this.#latest = null;
     const text = JSON.stringify(output);
     if (output === undefined || text === this.#shown) return;
-    if (await this.#send({ output: outputOf(output) })) this.#shown = text;
+    if (await this.#send({ output: toApiOutput(output) })) this.#shown = text;
   }
 
   async close({ output, annotations, conclusion }: FinalReport): Promise<void> {
@@ -116,16 +119,18 @@ export class CheckRun {
     if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id, outcome: { conclusion, title: output.title } });
     // An update in flight must not overwrite the final report.
     await this.#sending;
+    // There is one request for each batch of annotations, and one even if there are none.
     let offset = 0;
     do {
       const batch = annotations.slice(offset, offset + ANNOTATIONS_PER_REQUEST);
-      const body = { status: 'completed', conclusion, output: outputOf(output, batch) } as const;
+      const body = { status: 'completed', conclusion, output: toApiOutput(output, batch) } as const;
       if (!(await this.#send(body))) return;
       offset += ANNOTATIONS_PER_REQUEST;
     } while (offset < annotations.length);
     this.#saveState(null);
   }
 
+  /** Creates or updates the check run. Returns whether GitHub accepted the request. */
   async #send(body: Body): Promise<boolean> {
     if (this.#creationDenied) return false;
     const { owner, repo, name, headSha, detailsUrl } = this.#target;
@@ -176,7 +181,7 @@ export async function closeAbandonedCheckRun(
   }
 }
 
-function outputOf(output: CheckRunOutput, annotations: readonly Annotation[] = []) {
+function toApiOutput(output: CheckRunOutput, annotations: readonly Annotation[] = []) {
   return {
     ...output,
     annotations: annotations.map(({ path, line, level, title, message }) => {

@@ -1,3 +1,7 @@
+// Keeps one GitHub issue open for as long as a fleet has drift. Its body has three parts: a marker that identifies the
+// fleet, a line with the state that subscribers have been told about, and the latest report. The first two are HTML
+// comments.
+
 import { createHash } from 'node:crypto';
 import type { Severity } from '../diagnosis/views/drift.js';
 import { isWorse } from '../diagnosis/views/drift.js';
@@ -16,13 +20,21 @@ export interface DriftIssueOptions {
   readonly legacyKey?: string;
   readonly runUrl: string | null;
   /** The rendered report. Null means that there is no drift, and must not be used for unknown state. */
-  readonly drift: {
-    readonly title: string;
-    readonly body: string;
-    readonly severity: Severity;
-    /** The servers that are not known to work. */
-    readonly servers: readonly string[];
-  } | null;
+  readonly drift: Drift | null;
+}
+
+interface Drift {
+  readonly title: string;
+  readonly body: string;
+  readonly severity: Severity;
+  /** The servers that are not known to work. */
+  readonly servers: readonly string[];
+}
+
+interface Issue {
+  readonly number: number;
+  readonly title: string;
+  readonly body?: string | null;
 }
 
 /**
@@ -52,8 +64,8 @@ function readIssue(title: string, body: string): Announced & { readonly report: 
   const stored = STATE_LINE.exec(lines[0] ?? '')?.[1];
   const fields = new URLSearchParams(stored);
   // Earlier releases stored no state, and gave an inconclusive check this title.
-  const severity = (fields.get('severity') ??
-    (title === 'fleet-role could not check for drift' ? 'unknown' : 'error')) as Severity;
+  const severityFromTitle = title === 'fleet-role could not check for drift' ? 'unknown' : 'error';
+  const severity = (fields.get('severity') ?? severityFromTitle) as Severity;
   return {
     severity,
     servers: fields.getAll('server'),
@@ -67,46 +79,17 @@ function hasWorsened(before: Announced, now: Announced): boolean {
   return isWorse(now.severity, before.severity) || now.servers.some((name) => !before.servers.includes(name));
 }
 
-/**
- * Opens or updates the fleet's drift issue, and closes it when the drift is resolved. An edit notifies nobody, so a worse
- * state also gets a comment. API errors are logged as notices.
- */
+/** Opens or updates the fleet's drift issue, and closes it when the drift is resolved. API errors are only logged. */
 export async function syncDriftIssue(options: DriftIssueOptions): Promise<void> {
-  const { github, logger, owner, repo, fleet, runUrl, drift } = options;
-  const { issues } = github.rest;
-  // Encoding prevents the key from closing the HTML comment.
-  const marker = `<!-- fleet-role drift of ${encodeURIComponent(fleet)} -->`;
-  const hash = createHash('sha256')
-    .update(options.legacyKey ?? fleet)
-    .digest('hex');
-  const markers = [marker, `<!-- fleet-role drift ${hash.slice(0, 16)} -->`];
-  const runLink = runUrl === null ? '' : `\n\n[Workflow run](${runUrl}).`;
+  const { logger, drift } = options;
   try {
-    const labelled = { owner, repo, labels: LABEL, state: 'open', per_page: 100 } as const;
-    const open = (await github.paginate(issues.listForRepo, labelled)).filter(({ body }) =>
-      markers.some((each) => body?.startsWith(each)),
-    );
+    const openIssues = await findOpenIssues(options);
     if (drift === null) {
-      const body = `The drift is resolved.${runLink}`;
-      for (const { number } of open) {
-        await issues.createComment({ owner, repo, issue_number: number, body });
-        await issues.update({ owner, repo, issue_number: number, state: 'closed' });
-      }
-      return;
-    }
-    const now = { ...drift, isUnchecked: drift.severity === 'unknown' };
-    const report = drift.body.trim() + runLink;
-    const text = { title: drift.title, body: `${marker}\n${stateLine(now)}\n${report}` };
-    if (open.length === 0) await issues.create({ owner, repo, ...text, labels: [LABEL] });
-    for (const { number, title, body } of open) {
-      const issue = { owner, repo, issue_number: number };
-      const before = readIssue(title, body ?? '');
-      // The comment comes first, so that the next run repeats one that has failed.
-      if (hasWorsened(before, now)) await issues.createComment({ ...issue, body: report });
-      // An inconclusive check never replaces a report of known drift.
-      const keepsReport = now.isUnchecked && isWorse(before.severity, 'unknown');
-      const kept = { body: `${marker}\n${stateLine({ ...before, isUnchecked: true })}\n${before.report}` };
-      await issues.update({ ...issue, ...(keepsReport ? kept : text) });
+      for (const issue of openIssues) await closeIssue(options, issue);
+    } else if (openIssues.length === 0) {
+      await createIssue(options, drift);
+    } else {
+      for (const issue of openIssues) await updateIssue(options, issue, drift);
     }
   } catch (error) {
     const reason =
@@ -117,4 +100,65 @@ export async function syncDriftIssue(options: DriftIssueOptions): Promise<void> 
     // Pending work does not fail the job, so nothing else would draw attention to it.
     if (drift?.severity === 'pending') logger.warning(drift.title);
   }
+}
+
+async function findOpenIssues({ github, owner, repo, fleet, legacyKey }: DriftIssueOptions): Promise<readonly Issue[]> {
+  const hash = createHash('sha256')
+    .update(legacyKey ?? fleet)
+    .digest('hex');
+  const markers = [markerOf(fleet), `<!-- fleet-role drift ${hash.slice(0, 16)} -->`];
+  const query = { owner, repo, labels: LABEL, state: 'open', per_page: 100 } as const;
+  const labelled = await github.paginate(github.rest.issues.listForRepo, query);
+  return labelled.filter(({ body }) => markers.some((marker) => body?.startsWith(marker)));
+}
+
+async function createIssue(options: DriftIssueOptions, drift: Drift): Promise<void> {
+  const { github, owner, repo, fleet, runUrl } = options;
+  const body = formatBody(fleet, stateOf(drift), formatReport(drift, runUrl));
+  await github.rest.issues.create({ owner, repo, title: drift.title, body, labels: [LABEL] });
+}
+
+async function updateIssue(options: DriftIssueOptions, issue: Issue, drift: Drift): Promise<void> {
+  const { github, owner, repo, fleet, runUrl } = options;
+  const { issues } = github.rest;
+  const target = { owner, repo, issue_number: issue.number };
+  const before = readIssue(issue.title, issue.body ?? '');
+  const now = stateOf(drift);
+  const report = formatReport(drift, runUrl);
+  // An edit notifies nobody, so a worse state also gets a comment. The comment comes before the edit, so that the next
+  // run repeats it if it fails.
+  if (hasWorsened(before, now)) await issues.createComment({ ...target, body: report });
+  if (now.isUnchecked && isWorse(before.severity, 'unknown')) {
+    // An inconclusive check never replaces a report of known drift.
+    await issues.update({ ...target, body: formatBody(fleet, { ...before, isUnchecked: true }, before.report) });
+  } else {
+    await issues.update({ ...target, title: drift.title, body: formatBody(fleet, now, report) });
+  }
+}
+
+async function closeIssue({ github, owner, repo, runUrl }: DriftIssueOptions, { number }: Issue): Promise<void> {
+  const target = { owner, repo, issue_number: number };
+  await github.rest.issues.createComment({ ...target, body: `The drift is resolved.${formatRunLink(runUrl)}` });
+  await github.rest.issues.update({ ...target, state: 'closed' });
+}
+
+function stateOf({ severity, servers }: Drift): Announced {
+  return { severity, servers, isUnchecked: severity === 'unknown' };
+}
+
+/** Encoding prevents the key from closing the HTML comment. */
+function markerOf(fleet: string): string {
+  return `<!-- fleet-role drift of ${encodeURIComponent(fleet)} -->`;
+}
+
+function formatBody(fleet: string, state: Announced, report: string): string {
+  return `${markerOf(fleet)}\n${stateLine(state)}\n${report}`;
+}
+
+function formatReport({ body }: Drift, runUrl: string | null): string {
+  return body.trim() + formatRunLink(runUrl);
+}
+
+function formatRunLink(runUrl: string | null): string {
+  return runUrl === null ? '' : `\n\n[Workflow run](${runUrl}).`;
 }

@@ -1,4 +1,15 @@
+// Decides what a run does, from the GitHub event that started it. With `mode: auto`:
+//
+//   pull request               plan, compared with the merge base
+//   merge queue, manual run    plan
+//   push to the fleet branch   apply, compared with the last applied commit
+//   push to another branch     plan
+//   schedule                   drift
+//
+// Only merged commits may change hosts, so a mode that does is refused anywhere but on the fleet branch.
+
 import { UserError } from '../errors.js';
+import { branchName, branchRef, fleetBranchRef } from '../git/refs.js';
 import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../operations/command-properties.js';
 import { byFrontEnd, commandFor, optionNamed, optionNoun, optionValue } from '../options.js';
 import type { Settings } from '../settings/settings.js';
@@ -7,7 +18,9 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The webhook fields that fleet-role reads. Scheduled runs omit most of them. */
 export interface Payload {
+  /** What happened to the pull request, such as `closed`. */
   readonly action?: string;
+  /** For a push, the branch's previous and new commit, and whether the branch was deleted. */
   readonly before?: string;
   readonly after?: string;
   readonly deleted?: boolean;
@@ -62,6 +75,7 @@ export type BaseSpec =
    */
   | { readonly kind: 'record'; readonly before: string | null };
 
+/** The base is each cluster's last applied commit, with no fallback. */
 const RECORD: BaseSpec = { kind: 'record', before: null };
 
 /**
@@ -77,9 +91,7 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
   const isPullRequest = pull !== undefined || event.startsWith('pull_request');
   if (event === 'push' && payload.deleted) return { kind: 'nothing', reason: `the push deleted ${ref}` };
 
-  // Scheduled workflows run on the default branch only, and their payload may not name it.
-  const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
-  const fleetRef = fullRef(inputs.branch ?? defaultBranch);
+  const fleetRef = findFleetRef(event, ref, payload, inputs);
   const mode = inputs.mode === 'auto' ? defaultMode(event, ref === fleetRef) : inputs.mode;
   if (COMMANDS[mode].isDestructive && event !== 'workflow_dispatch')
     throw new UserError(
@@ -90,22 +102,32 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
     return { kind: 'nothing', reason: `pull request ${pull?.number} is closed` };
   }
 
-  if (writes) checkBranch(mode, event, isPullRequest, ref, fleetRef);
-  const isOwnRepository = isOwn(env, inputs);
-  const commit = commitOf(event, env, payload);
+  if (writes) requireFleetBranch(mode, event, isPullRequest, ref, fleetRef);
+  const isOwnRepository = readsOwnRepository(env, inputs);
+  const commit = findEventCommit(event, env, payload);
   const contactsHosts =
     pull === undefined ? needsHosts(COMMANDS[mode], inputs.observe) : pullRequestContactsHosts(pull, mode, inputs);
-  const base = isOwnRepository ? baseOf(payload, mode) : RECORD;
+  // The event's commits are those of the workflow's repository. Of another one, the run reads the fleet branch.
+  const head = isOwnRepository ? commit : fleetBranchRef(inputs.branch);
+  const base = isOwnRepository ? chooseBase(payload, mode) : RECORD;
   return {
     kind: 'run',
     mode,
     contactsHosts,
     trustsInventory: !isPullRequest,
     isOwnRepository,
-    head: inputs.ref ?? (isOwnRepository ? commit : fleetHead(inputs)),
+    head: inputs.ref ?? head,
     base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
     checkCommit: commit,
   };
+}
+
+/** The full ref of the fleet branch; null if neither the inputs nor the event name it. */
+function findFleetRef(event: string, ref: string, payload: Payload, inputs: EventInputs): string | null {
+  // Scheduled workflows run on the default branch only, and their payload may not name it.
+  const defaultBranch = payload.repository?.default_branch ?? (event === 'schedule' ? ref : null);
+  const branch = inputs.branch ?? defaultBranch;
+  return branch === null ? null : branchRef(branch);
 }
 
 /** The context of a run outside a workflow. */
@@ -113,7 +135,8 @@ export function localRun(inputs: EventInputs): RunContext {
   const mode = inputs.mode === 'auto' ? 'plan' : inputs.mode;
   const contactsHosts = needsHosts(COMMANDS[mode], inputs.observe);
   // Uncommitted changes can be planned but not applied, because later runs must be able to read the applied commit.
-  const head = ['edit', 'present'].includes(COMMANDS[mode].inventory) ? null : fleetHead(inputs);
+  const readsWorkTree = ['edit', 'present'].includes(COMMANDS[mode].inventory);
+  const head = readsWorkTree ? null : fleetBranchRef(inputs.branch);
   const base = contactsHosts ? RECORD : ({ kind: 'fork' } as const);
   return {
     kind: 'run',
@@ -127,11 +150,6 @@ export function localRun(inputs: EventInputs): RunContext {
   };
 }
 
-/** The tip of the fleet branch. The full ref rules out a tag of the same name. A remote's HEAD is its default branch. */
-export function fleetHead({ branch }: Pick<EventInputs, 'branch'>): string {
-  return fullRef(branch) ?? 'HEAD';
-}
-
 function defaultMode(event: string, isFleetBranch: boolean): Mode {
   switch (event) {
     case 'pull_request':
@@ -142,19 +160,24 @@ function defaultMode(event: string, isFleetBranch: boolean): Mode {
       return 'drift';
     case 'push':
       return isFleetBranch ? 'apply' : 'plan';
-    default:
-      throw new UserError(
-        `The ${event} event has no default mode. Set the ${byFrontEnd({ action: optionNamed('mode'), cli: 'command' })} to ${modesWhere(
-          (each) => !each.isDestructive,
-        )
-          .join(', ')
-          .replace(/, (?=\w+$)/, ' or ')}.`,
-      );
+    default: {
+      const setting = byFrontEnd({ action: optionNamed('mode'), cli: 'command' });
+      const modes = modesWhere((each) => !each.isDestructive)
+        .join(', ')
+        .replace(/, (?=\w+$)/, ' or ');
+      throw new UserError(`The ${event} event has no default mode. Set the ${setting} to ${modes}.`);
+    }
   }
 }
 
 /** Restricts the modes that change hosts to the fleet branch, so that only merged changes reach the hosts. */
-function checkBranch(mode: Mode, event: string, isPullRequest: boolean, ref: string, fleetRef: string | null): void {
+function requireFleetBranch(
+  mode: Mode,
+  event: string,
+  isPullRequest: boolean,
+  ref: string,
+  fleetRef: string | null,
+): void {
   if (isPullRequest) {
     throw new UserError(
       `Cannot run ${mode} on a pull request (event ${event}). Use ${commandFor('plan')} here, and run ${mode} after the merge.`,
@@ -167,11 +190,14 @@ function checkBranch(mode: Mode, event: string, isPullRequest: boolean, ref: str
   }
   if (ref === fleetRef) return;
   throw new UserError(
-    `Cannot run ${mode} on ${ref} because the fleet branch is ${fleetRef.slice(HEADS.length)}. Run the workflow on that branch, or change the ${optionNamed('branch')}.`,
+    `Cannot run ${mode} on ${ref} because the fleet branch is ${branchName(fleetRef)}. Run the workflow on that branch, or change the ${optionNamed('branch')}.`,
   );
 }
 
-/** Requires `observe`. Forks are excluded because their inventory would control which addresses are contacted. */
+/**
+ * A pull request contacts hosts only with `observe`. One from a fork never does, because its inventory would control
+ * which addresses are contacted.
+ */
 function pullRequestContactsHosts(
   { head, base }: NonNullable<Payload['pull_request']>,
   mode: Mode,
@@ -190,7 +216,7 @@ function pullRequestContactsHosts(
   return allowed && (COMMANDS[mode].access === 'optional' || requiresHosts);
 }
 
-function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {
+function chooseBase({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {
   if (pull !== undefined) return { kind: 'merge-base', branch: pull.base.ref, tip: pull.base.sha };
   if (group !== undefined) return { kind: 'ref', ref: group.base_sha };
   // For a new branch, `before` is all zeros.
@@ -199,7 +225,11 @@ function baseOf({ pull_request: pull, merge_group: group, before }: Payload, mod
 }
 
 /** The event's commit, which is the default head and receives the check run. */
-function commitOf(event: string, env: Environment, { pull_request: pull, head_commit: pushed }: Payload): string {
+function findEventCommit(
+  event: string,
+  env: Environment,
+  { pull_request: pull, head_commit: pushed }: Payload,
+): string {
   // GITHUB_SHA is a synthetic merge commit for a pull request, and the tag object for an annotated tag.
   const sha = pull?.head.sha ?? (event === 'push' ? pushed?.id : null) ?? env.GITHUB_SHA;
   if (!sha)
@@ -208,7 +238,7 @@ function commitOf(event: string, env: Environment, { pull_request: pull, head_co
 }
 
 /** Whether the fleet repository is the workflow's own. */
-function isOwn(env: Environment, { repository }: EventInputs): boolean {
+function readsOwnRepository(env: Environment, { repository }: EventInputs): boolean {
   if (repository === null) return true;
   // GitHub repository names are case-insensitive.
   const server = `${env.GITHUB_SERVER_URL || 'https://github.com'}/`.toLowerCase();
@@ -217,12 +247,6 @@ function isOwn(env: Environment, { repository }: EventInputs): boolean {
     .replace(server, '')
     .replace(/\.git$/, '');
   return name === env.GITHUB_REPOSITORY?.toLowerCase();
-}
-
-const HEADS = 'refs/heads/';
-
-function fullRef(branch: string | null): string | null {
-  return branch === null || branch.startsWith(HEADS) ? branch : `${HEADS}${branch}`;
 }
 
 /** The page of a repository, given as `owner/name` or a URL; null unless it is on the workflow's server. */

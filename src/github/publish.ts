@@ -1,3 +1,6 @@
+// Publishes the end of a run to every destination that exists: the check run, the step's outputs, the job summary and
+// the log. A run ends with a report, with an error that prevented a report, or with nothing to do.
+
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { annotationsOf } from '../report/annotations.js';
@@ -13,6 +16,7 @@ import { statusToTerminal } from '../report/status-terminal.js';
 import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
 import { isOnRunner } from './logger.js';
+import type { Outputs } from './outputs.js';
 import { annotateLines, checkOutputSize, SUMMARY_OUTPUT_BYTES, writeJobSummary, writeOutputs } from './outputs.js';
 import { recordPlan } from './reviewed-plan.js';
 
@@ -32,12 +36,15 @@ export interface Destinations {
 
 /** Keeps the title short enough for GitHub's list of checks. */
 const TITLE_BYTES = 200;
+/** Reserved for the heading of a summary. */
+const HEADING_BYTES = 100;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
   const title = truncate(visible(titleOf(report)), TITLE_BYTES);
   return { title, summary: toMarkdown(documentOf(report), LIMITS.checkRun, docs, sourceOf(report)) };
 }
 
+/** Where the report's file names link to; null if its inventory is not on GitHub. */
 function sourceOf({ repositoryUrl, isWorkTree, plan }: RunReport): WebSource | null {
   // A drift check reads the inventory of the last applied commit.
   const commit = COMMANDS[plan.mode].report === 'drift' ? (plan.base ?? plan.head) : plan.head;
@@ -53,38 +60,59 @@ export async function publishReport(
   annotate: boolean,
   destinations: Destinations,
 ): Promise<Verdict> {
-  const { checkRun, logger, terminal, docs, pullRequest, loggedBlocks } = destinations;
+  const { checkRun, logger, docs } = destinations;
+  const { plan, status } = report;
   const verdict = verdictOf(report);
-  const { mode, clusters } = report.plan;
-  const annotations = annotate && COMMANDS[mode].report !== 'explanation' ? annotationsOf(report.plan) : [];
-  const record = COMMANDS[mode].report === 'proposal' &&
-    pullRequest !== undefined && { text: recordPlan(report.plan, pullRequest) };
-  const output = { ...checkRunOutput(report, docs), ...record };
-  await checkRun?.close({ output, annotations, conclusion: verdict.conclusion });
-  const url = checkRun?.url ?? null;
-  if (url === null && isOnRunner()) annotateLines(logger, annotations);
+  const hasFailed = verdict.exitCode === 1;
+  await publishCheckRun(report, verdict, annotate, destinations);
+
   const blocks = documentOf(report);
-  const [failure] = report.failures;
-  const [reason] = clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
-  const { status } = report;
-  const cause = status === undefined ? reason?.message : firstError(status);
-  const failed = verdict.exitCode === 1;
-  await write((bytes) => toMarkdown(blocks, bytes, docs, sourceOf(report)), mode, logger, {
+  await writeOutputsAndSummary((bytes) => toMarkdown(blocks, bytes, docs, sourceOf(report)), plan.mode, logger, {
     result: verdict.result,
     changed: verdict.changed,
-    plan: status === undefined ? planToJson(report.plan) : null,
+    plan: status === undefined ? planToJson(plan) : null,
     status,
-    checkRunUrl: url,
-    failedStep: failure?.step ?? '',
-    failureReason: failed ? visible(failure?.reason ?? cause ?? titleOf(report)) : '',
+    checkRunUrl: checkRun?.url ?? null,
+    failedStep: report.failures[0]?.step ?? '',
+    failureReason: hasFailed ? visible(findFailureReason(report) ?? titleOf(report)) : '',
   });
-  const shown = loggedBlocks?.(report) ?? blocks;
-  const text = status === undefined ? toTerminal(shown, terminal) : statusToTerminal(shown, terminal);
+
+  logReport(report, destinations.loggedBlocks?.(report) ?? blocks, destinations);
+  if (hasFailed && isOnRunner()) logger.error(titleOf(report));
+  return verdict;
+}
+
+/** Closes the check run. Without one, a runner gets the annotations through its log. */
+async function publishCheckRun(
+  report: RunReport,
+  { conclusion }: Verdict,
+  annotate: boolean,
+  { checkRun, logger, docs, pullRequest }: Destinations,
+): Promise<void> {
+  const reportKind = COMMANDS[report.plan.mode].report;
+  const annotations = annotate && reportKind !== 'explanation' ? annotationsOf(report.plan) : [];
+  let output = checkRunOutput(report, docs);
+  // The apply after the merge reads this record, to see which changes were reviewed.
+  if (reportKind === 'proposal' && pullRequest !== undefined)
+    output = { ...output, text: recordPlan(report.plan, pullRequest) };
+  await checkRun?.close({ output, annotations, conclusion });
+  const url = checkRun?.url ?? null;
+  if (url === null && isOnRunner()) annotateLines(logger, annotations);
+}
+
+function findFailureReason({ failures, status, plan }: RunReport): string | null | undefined {
+  const [failure] = failures;
+  if (failure !== undefined) return failure.reason;
+  if (status !== undefined) return firstError(status);
+  const [problem] = plan.clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
+  return problem?.message;
+}
+
+function logReport({ status }: RunReport, blocks: readonly Block[], { terminal, logger }: Destinations): void {
+  const text = status === undefined ? toTerminal(blocks, terminal) : statusToTerminal(blocks, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);
   else logger.info(text);
-  if (failed && isOnRunner()) logger.error(titleOf(report));
-  return verdict;
 }
 
 /** Renders a report within GitHub's size limit for issues and comments. */
@@ -105,27 +133,28 @@ export async function publishFailure({ reason, advice }: Failure, destinations: 
     checkRunUrl: checkRun?.url ?? null,
     failureReason: visible(reason),
   } as const;
-  await write((bytes) => toMarkdown(blocks, bytes, docs), 'failed', logger, outputs);
+  await writeOutputsAndSummary((bytes) => toMarkdown(blocks, bytes, docs), 'failed', logger, outputs);
   logger.error(advice === null ? reason : `${reason} ${advice}`);
 }
 
 /** Publishes the result of an event that requires no work. */
 export async function publishSkipped(reason: string, { logger, docs }: Destinations): Promise<void> {
   const text = `Nothing to do: ${reason}.`;
-  await write((bytes) => toMarkdown([{ kind: 'text', lines: [text] }], bytes, docs), '', logger, {
+  await writeOutputsAndSummary((bytes) => toMarkdown([{ kind: 'text', lines: [text] }], bytes, docs), '', logger, {
     ...EMPTY_OUTPUTS,
     result: 'unchanged',
   });
   logger.info(text);
 }
 
-async function write(
+/** @param markdown renders the report within a size limit. The `summary` output may need a shorter version. */
+async function writeOutputsAndSummary(
   markdown: (bytes: number) => string,
   heading: string,
   logger: Logger,
-  outputs: Omit<Parameters<typeof writeOutputs>[0], 'summary'>,
+  outputs: Omit<Outputs, 'summary'>,
 ): Promise<void> {
-  const render = (bytes: number): string => `## fleet-role ${heading}\n\n${markdown(bytes - 100)}\n`;
+  const render = (bytes: number): string => `## fleet-role ${heading}\n\n${markdown(bytes - HEADING_BYTES)}\n`;
   const full = render(LIMITS.jobSummary);
   const isTooLarge = isOnRunner() && Buffer.byteLength(full) > SUMMARY_OUTPUT_BYTES;
   const values = { ...outputs, summary: isTooLarge ? render(SUMMARY_OUTPUT_BYTES) : full };

@@ -26,6 +26,7 @@ export function isRateLimit({ status, message = '', response }: ApiError): boole
 export class RateLimitGate {
   readonly #logger: Logger | undefined;
   readonly #signal: AbortSignal | undefined;
+  /** The time, as from `Date.now`, before which no request is sent. */
   #opensAt = 0;
   #lastError: unknown;
 
@@ -50,6 +51,7 @@ export class RateLimitGate {
         const isLimited = isRateLimit(error as ApiError);
         const retryAfter = Number((error as ApiError).response?.headers['retry-after']);
         if (retryAfter >= 0) this.closeFor(retryAfter);
+        // The throttling plugin may have closed the gate already, with a delay from GitHub's other headers.
         else if (isLimited && this.#opensAt === opensAt) this.closeFor(DEFAULT_WAIT_SECONDS);
         if (!isLimited || retries === MAX_RETRIES) throw error;
       }

@@ -1,3 +1,7 @@
+// Lets an apply check that its role changes were reviewed, for the input `require-reviewed-plan`. The plan of a pull
+// request records a digest of each change in its check run. After the merge, the apply finds that pull request, and
+// looks up its own changes among those digests.
+
 import { createHash } from 'node:crypto';
 import { showsRoleChange } from '../operations/step-properties.js';
 import type { Plan } from '../plan/plan.js';
@@ -37,6 +41,7 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
   const { owner, repo, commit, branch, inventory, appId } = query;
   const { repos, checks } = github.rest;
   const page = { owner, repo, per_page: 100 };
+  // The permission that the next request needs, for the advice if GitHub denies it.
   let permission = 'pull-requests: read';
   try {
     const pulls = await github.paginate(repos.listPullRequestsAssociatedWithCommit, { ...page, commit_sha: commit });
@@ -47,15 +52,16 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
     const pull = merged.find((_, index) => mergeCommits[index] === commit);
     if (pull === undefined)
       return unreviewed(`${commit.slice(0, 12)} is not the merge of a pull request into ${branch}.`);
+
     permission = 'checks: write';
     const runs = await github.paginate(checks.listForRef, { ...page, ref: pull.head.sha, filter: 'all' });
-    const plans = runs
-      .toSorted((a, b) => b.id - a.id)
-      .flatMap(({ app, name, output }) => {
-        const [, number, path, changes = ''] = RECORD.exec(output.text ?? '') ?? [];
-        const isTrusted = appId === null ? app?.slug === 'github-actions' : app?.id === appId;
-        return isTrusted && Number(number) === pull.number && path === digest(inventory) ? [{ name, changes }] : [];
-      });
+    const plans: { readonly name: string; readonly changes: string }[] = [];
+    for (const { app, name, output } of runs.toSorted((a, b) => b.id - a.id)) {
+      const [, pullNumber, inventoryDigest, changes = ''] = RECORD.exec(output.text ?? '') ?? [];
+      const isTrusted = appId === null ? app?.slug === 'github-actions' : app?.id === appId;
+      const isThisPlan = Number(pullNumber) === pull.number && inventoryDigest === digest(inventory);
+      if (isTrusted && isThisPlan) plans.push({ name, changes });
+    }
     if (plans.length === 0) {
       return unreviewed(`Pull request ${pull.number} has no recorded plan of ${inventory} on its last commit.`);
     }

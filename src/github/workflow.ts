@@ -1,4 +1,5 @@
 import { context } from '@actions/github';
+import { branchName } from '../git/refs.js';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { worstCluster } from '../report/drift.js';
@@ -10,6 +11,7 @@ import type { Settings } from '../settings/settings.js';
 import type { Review } from '../state/state.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
+import type { DriftIssueOptions } from './drift-issue.js';
 import { syncDriftIssue } from './drift-issue.js';
 import { type RunContext, runUrl } from './events.js';
 import { syncPlanComment } from './plan-comment.js';
@@ -18,8 +20,11 @@ import { findReview } from './reviewed-plan.js';
 
 /** The GitHub API features that are available to a workflow run with a token. */
 export interface Workflow {
+  /** Null if the input `check-run` is false. */
   readonly checkRun: CheckRun | null;
+  /** Which changes the plan of the pull request that was merged as `commit` has shown. */
   readonly findReview: (commit: string, inventory: string | null) => Promise<Review>;
+  /** Opens, updates or closes the drift issue. A run that failed leaves it as it is. */
   updateDriftIssue(report: RunReport, verdict: Verdict): Promise<void>;
   /** Does nothing unless the input `comment` is set and the run plans a pull request. */
   commentPlan(report: RunReport): Promise<void>;
@@ -42,6 +47,8 @@ export function connectWorkflow(
   const name = checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
   const target = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
   const checkRun = settings.checkRun ? new CheckRun(github, { ...context.repo, ...target }, logger, onCheckRun) : null;
+
+  /** @param isRelevant false if no comment should be created. An existing one is updated in any case. */
   const comment = async (render: () => string, isRelevant: boolean): Promise<void> => {
     const pullRequest = context.payload.pull_request?.number;
     if (!settings.comment || COMMANDS[event.mode].report !== 'proposal' || pullRequest === undefined) return;
@@ -50,30 +57,48 @@ export function connectWorkflow(
     const markdown = `### ${prose(name)}\n\n${render()}${link}`;
     await syncPlanComment({ github, logger, ...context.repo, pullRequest, key, markdown, isRelevant });
   };
+
   return {
     checkRun,
     commentPlan(report: RunReport) {
       const { sameInventory, plan } = report;
+      // An inventory in another repository usually has no base here, which does not mean that it was edited.
       const isEdited = !sameInventory && (event.isOwnRepository || plan.base !== null);
       return comment(() => renderIssue(report, docsUrl()).body, isEdited && !plan.clusters.every(isUnchanged));
     },
     commentFailure: ({ reason }: Failure) =>
       comment(() => prose(`The latest commit could not be planned. ${reason}`), false),
     findReview(commit: string, inventory: string | null) {
-      const branch = context.ref.replace(/^refs\/heads\//, '');
+      const branch = branchName(context.ref);
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
     },
     async updateDriftIssue(report, { result }) {
       if (result === 'failed') return;
-      const inventory = report.plan.inventory ?? '';
-      const fleet = `${repository ?? ''} ${inventory}${checkName === null ? '' : ` ${checkName}`}`;
-      const legacyKey = `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`;
-      const severity = worstCluster(report.plan)?.drift?.severity;
-      const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
-      const drift = severity === undefined ? null : { ...renderIssue(report, docsUrl()), severity, servers };
-      await syncDriftIssue({ github, logger, ...context.repo, fleet, legacyKey, runUrl: runUrl(process.env), drift });
+      const keys = driftIssueKeys(settings, report.plan.inventory ?? '');
+      const drift = describeDrift(report);
+      await syncDriftIssue({ github, logger, ...context.repo, ...keys, runUrl: runUrl(process.env), drift });
     },
   };
+}
+
+/** An open issue is found again by these keys, so their format is fixed. */
+function driftIssueKeys(
+  { repository, checkName }: Settings,
+  inventory: string,
+): Pick<DriftIssueOptions, 'fleet' | 'legacyKey'> {
+  const nameSuffix = checkName === null ? '' : ` ${checkName}`;
+  return {
+    fleet: `${repository ?? ''} ${inventory}${nameSuffix}`,
+    legacyKey: `${checkName ?? 'fleet-role drift'} ${repository ?? process.env.GITHUB_REPOSITORY} ${inventory}`,
+  };
+}
+
+/** Null if no cluster has drift. */
+function describeDrift(report: RunReport): DriftIssueOptions['drift'] {
+  const severity = worstCluster(report.plan)?.drift?.severity;
+  if (severity === undefined) return null;
+  const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
+  return { ...renderIssue(report, docsUrl()), severity, servers };
 }
 
 /** The URL of the message reference for the version of the Action in use. */

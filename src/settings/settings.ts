@@ -1,65 +1,92 @@
+// Validates the inputs of a run, which are the same for the Action and the CLI. action.yml describes each of them.
+
 import { UserError } from '../errors.js';
-import { isUserName } from '../fleet/topology/connection.js';
-import { hasControlCharacter } from '../fleet/variable-reader.js';
 import { COMMAND_INPUTS, commandNamed, MODES, type Mode, modesWhere } from '../operations/command-properties.js';
-import { bareOption, byFrontEnd, type OptionName, option, optionNamed } from '../options.js';
-import { IGNORABLE_CHECKS } from '../preflight/check.js';
+import { byFrontEnd, option, optionNamed } from '../options.js';
 import { formatList } from '../text/lists.js';
-import { translateInputs } from './deprecated-inputs.js';
+import {
+  createInputReader,
+  parseBecomePassword,
+  parseDuration,
+  parseIgnoredChecks,
+  parseList,
+  parseMirrorUrl,
+  parseParallelism,
+  parseSnapshotPath,
+  parseUserName,
+} from './input-values.js';
 
 export const DRAIN_MODES = ['wait', 'evict', 'none'] as const;
 
 /** The validated inputs of the Action or CLI. Empty inputs take their defaults. */
 export interface Settings {
   readonly mode: 'auto' | Mode;
+  /** The inventory name of the one host that the command is about. */
   readonly host: string | null;
-  /** These two apply only to recover. */
+  /** For recover: the etcd snapshot to restore, as a path on the host or a name. */
   readonly snapshot: string | null;
+  /** The cluster's name, which confirms a destructive command in place of the prompt. */
   readonly confirm: string | null;
+  /** Gives up an unfinished recovery, restart or upgrade. */
   readonly abandon: boolean;
   /** The shell command that restarts or upgrades one host. */
   readonly command: string | null;
+  /** Accepts a node on which `command` succeeds without restarting k3s. */
   readonly allowUnchanged: boolean;
   /** Replaces the base URL of k3s's release downloads. It has no trailing slash. */
   readonly k3sMirror: string | null;
   /** `owner/name`, a git URL or a path. Null selects the workflow's repository. */
   readonly repository: string | null;
+  /** The commit to read, and the one to compare it with. Null leaves them to the event. */
   readonly ref: string | null;
   readonly baseRef: string | null;
+  /** The fleet branch. Null selects the default branch. */
   readonly branch: string | null;
+  /** The GitHub token. */
   readonly token: string | null;
+  /** These two are paths from the repository root. Null leaves them to discovery. */
   readonly inventory: string | null;
   readonly playbookDir: string | null;
+  /** Deprecated: whether groups or the order of the hosts assign the roles. */
   readonly layout: 'auto' | 'ordered' | 'groups';
   /** The three group lists override discovery by group name, unless they are empty. */
   readonly clusterGroups: readonly string[];
   readonly serverGroups: readonly string[];
   readonly agentGroups: readonly string[];
   readonly vaultPassword: string | null;
+  /** A plan contacts the hosts. */
   readonly observe: boolean;
+  /** Runs a disk write test on each agent, to rate it as a server candidate. */
   readonly measure: boolean;
   /** Unparsed PEM text. */
   readonly sshPrivateKey: string | null;
   readonly sshKnownHosts: string | null;
   readonly sshUser: string | null;
   readonly becomePassword: string | null;
+  /** Whether to create a GitHub check run, and its name if that is not the default. */
   readonly checkRun: boolean;
   readonly checkName: string | null;
+  /** Posts the plan as a comment on the pull request. */
   readonly comment: boolean;
-  /** `declared` leaves it to the inventory. */
+  /** Which nodes an apply restarts to activate pending changes. `declared` leaves it to the inventory. */
   readonly rollout: 'declared' | 'none' | 'servers' | 'all';
   readonly installGuards: 'auto' | 'always' | 'never';
   readonly drain: (typeof DRAIN_MODES)[number];
+  /** The label selector of the GitHub Actions runner pods, whose jobs a drain waits for. */
   readonly runnerSelector: string;
   /** All timeouts are in seconds. */
   readonly drainTimeout: number;
   readonly stepTimeout: number;
   readonly lockTimeout: number;
   readonly parallelism: number;
+  /** An apply refuses a role change that the plan of the merged pull request did not show. */
   readonly requireReviewedPlan: boolean;
+  /** Allows an unreachable server to be removed. */
   readonly forceUnreachable: boolean;
   readonly allowRollback: boolean;
+  /** The codes of the preflight checks whose failure does not stop the run. */
   readonly ignorePreflight: readonly string[];
+  /** A drift check keeps a GitHub issue up to date. */
   readonly driftIssue: boolean;
   readonly dryRun: boolean;
 }
@@ -69,40 +96,21 @@ export interface Settings {
  * @throws UserError with the name of the invalid input and its accepted values.
  */
 export function readSettings(readInput: (name: string) => string): Settings {
-  const read = translateInputs(readInput);
-  const text = (name: OptionName): string | null => {
-    const value = read(name).trim();
-    return value === '' ? null : value;
-  };
-  const line = (name: OptionName): string | null => {
-    const value = text(name);
-    if (value === null || !hasControlCharacter(value)) return value;
-    throw new UserError(`The ${optionNamed(name)} is ${quote(value)}. Use one line without control characters.`);
-  };
-  const choice = <T extends string>(name: OptionName, choices: readonly T[], fallback: T): T => {
-    const value = text(name);
-    if (value === null) return fallback;
-    const found = choices.find((candidate) => candidate === value);
-    if (found === undefined)
-      throw new UserError(`The ${optionNamed(name)} is ${quote(value)}. Use one of ${choices.join(', ')}.`);
-    return found;
-  };
-  const boolean = (name: OptionName, fallback: boolean, accepted = 'true or false'): boolean => {
-    const value = text(name);
-    if (value === null) return fallback;
-    if (/^(?:true|True|TRUE)$/.test(value)) return true;
-    if (/^(?:false|False|FALSE)$/.test(value)) return false;
-    throw new UserError(`The ${optionNamed(name)} is ${quote(value)}. Use ${accepted}.`);
+  const { text, line, choice, boolean } = createInputReader(readInput);
+  const readRollout = (): Settings['rollout'] => {
+    const value = text('rollout');
+    if (value === 'all' || value === 'none') return value;
+    return boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared';
   };
   const settings: Settings = {
     mode: choice('mode', ['auto', ...MODES], 'auto'),
     host: line('host'),
-    snapshot: snapshotPath(line('snapshot')),
+    snapshot: parseSnapshotPath(line('snapshot')),
     confirm: line('confirm'),
     abandon: boolean('abandon', false),
     command: text('command'),
     allowUnchanged: boolean('allow-unchanged', false),
-    k3sMirror: mirrorUrl(line('k3s-mirror')),
+    k3sMirror: parseMirrorUrl(line('k3s-mirror')),
     repository: line('repository'),
     ref: line('ref'),
     baseRef: line('base-ref'),
@@ -111,38 +119,42 @@ export function readSettings(readInput: (name: string) => string): Settings {
     inventory: line('inventory'),
     playbookDir: line('playbook-dir'),
     layout: choice('layout', ['auto', 'ordered', 'groups'], 'auto'),
-    clusterGroups: readList('cluster-groups', text('cluster-groups')),
-    serverGroups: readList('server-groups', text('server-groups')),
-    agentGroups: readList('agent-groups', text('agent-groups')),
+    clusterGroups: parseList('cluster-groups', text('cluster-groups')),
+    serverGroups: parseList('server-groups', text('server-groups')),
+    agentGroups: parseList('agent-groups', text('agent-groups')),
     vaultPassword: text('vault-password'),
     observe: boolean('observe', false),
     measure: boolean('measure', false),
     sshPrivateKey: text('ssh-private-key'),
     sshKnownHosts: text('ssh-known-hosts'),
-    sshUser: userName(line('ssh-user')),
-    becomePassword: becomePassword(text('become-password')),
+    sshUser: parseUserName(line('ssh-user')),
+    becomePassword: parseBecomePassword(text('become-password')),
     checkRun: boolean('check-run', true),
     checkName: line('check-name'),
     comment: boolean('comment', false),
-    rollout:
-      (['all', 'none'] as const).find((each) => each === text('rollout')) ??
-      (boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared'),
+    rollout: readRollout(),
     installGuards: choice('install-guards', ['auto', 'always', 'never'], 'auto'),
     drain: choice('drain', DRAIN_MODES, 'wait'),
     runnerSelector: line('runner-selector') ?? 'actions-ephemeral-runner=True',
-    drainTimeout: duration('drain-timeout', text('drain-timeout'), 3600, 1),
+    drainTimeout: parseDuration('drain-timeout', text('drain-timeout'), { fallback: 3600, min: 1 }),
     // k3s may need most of five minutes for one membership change (docs/development/k3s-facts.md).
-    stepTimeout: duration('step-timeout', text('step-timeout'), 600, 300),
-    lockTimeout: duration('lock-timeout', text('lock-timeout'), 1800, 1),
-    parallelism: parallelism(text('parallelism') ?? '20'),
+    stepTimeout: parseDuration('step-timeout', text('step-timeout'), { fallback: 600, min: 300 }),
+    lockTimeout: parseDuration('lock-timeout', text('lock-timeout'), { fallback: 1800, min: 1 }),
+    parallelism: parseParallelism(text('parallelism') ?? '20'),
     requireReviewedPlan: boolean('require-reviewed-plan', false),
     forceUnreachable: boolean('force-unreachable', false),
     allowRollback: boolean('allow-rollback', false),
-    ignorePreflight: readIgnoredChecks(text('ignore-preflight')),
+    ignorePreflight: parseIgnoredChecks(text('ignore-preflight')),
     driftIssue: boolean('drift-issue', false),
     dryRun: boolean('dry-run', false),
   };
+  checkHost(settings);
+  checkCommandInputs(settings);
+  return settings;
+}
 
+/** Whether a host is required, optional or forbidden depends on the mode. */
+function checkHost(settings: Settings): void {
   const command = commandNamed(settings.mode);
   if (command?.host === 'required' && settings.host === null) {
     throw new UserError(
@@ -156,6 +168,11 @@ export function readSettings(readInput: (name: string) => string): Settings {
     );
     throw new UserError(`Only ${modes} accept a host. Remove the ${hostSource()}.`);
   }
+}
+
+/** Checks the inputs that only some modes accept, such as the shell command of a restart. */
+function checkCommandInputs(settings: Settings): void {
+  const command = commandNamed(settings.mode);
   const misplaced = COMMAND_INPUTS.find((name) => settings[name] && !command?.inputs.includes(name));
   if (misplaced !== undefined) {
     const modes = modesWhere(({ inputs }) => inputs.includes(misplaced))
@@ -169,93 +186,16 @@ export function readSettings(readInput: (name: string) => string): Settings {
     );
   }
   const isRestart = command?.inputs.includes('command') === true && !command.upgrades;
-  if (settings.allowUnchanged && (!isRestart || (settings.command === null && !settings.abandon))) {
+  const mayLeaveUnchanged = isRestart && (settings.command !== null || settings.abandon);
+  if (settings.allowUnchanged && !mayLeaveUnchanged) {
     throw new UserError(
       `Only a restart with the ${optionNamed('command')} can leave a node unchanged. Remove the ${optionNamed('allow-unchanged')}, or see docs/playbooks.md#one-node-at-a-time.`,
     );
   }
-  return settings;
 }
 
 function hostSource(): string {
   return byFrontEnd({ action: option('host'), cli: 'HOST argument' });
-}
-
-/** Accepts a location from `k3s etcd-snapshot list`. */
-function snapshotPath(value: string | null): string | null {
-  const path = value?.replace(/^file:\/\/(?=\/)/, '') ?? null;
-  if (path === null || path.startsWith('/') || !path.includes('/')) return path;
-  throw new UserError(
-    `The ${optionNamed('snapshot')} is ${quote(path)}. The file must be on the host to recover from: copy it there, and use its absolute path or its name in server/db/snapshots.`,
-  );
-}
-
-/** The value is not quoted in the error, because it may contain a password. */
-function mirrorUrl(value: string | null): string | null {
-  if (value === null) return null;
-  const url = URL.parse(value);
-  if (url !== null && /^https?:$/.test(url.protocol) && !(url.username || url.password || url.search || url.hash))
-    return url.href.replace(/\/+$/, '');
-  throw new UserError(
-    `The ${optionNamed('k3s-mirror')} must be an http or https URL without credentials or a query, such as https://mirror.example.org/k3s. fleet-role appends /VERSION/FILE to it.`,
-  );
-}
-
-function parallelism(value: string): number {
-  if (/^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= 200) return Number(value);
-  throw new UserError(`The ${optionNamed('parallelism')} is ${quote(value)}. Use a whole number from 1 to 200.`);
-}
-
-function becomePassword(value: string | null): string | null {
-  if (value === null || !/[\r\n]/.test(value)) return value;
-  throw new UserError(
-    `The sudo password${byFrontEnd({ action: ` (${bareOption('become-password')})`, cli: '' })} has several lines. Provide only the password.`,
-  );
-}
-
-function userName(value: string | null): string | null {
-  if (value === null || isUserName(value)) return value;
-  throw new UserError(
-    `The ${optionNamed('ssh-user')} is ${quote(value)}. Use a user name of letters, digits, "_", ".", "-".`,
-  );
-}
-
-function readList(input: OptionName, value: string | null): readonly string[] {
-  const names = (value ?? '')
-    .split(/[,\r\n]+/)
-    .map((name) => name.trim())
-    .filter((name) => name !== '');
-  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
-  if (duplicate !== undefined)
-    throw new UserError(`The ${optionNamed(input)} lists ${quote(duplicate)} twice. Remove the duplicate.`);
-  return names;
-}
-
-function readIgnoredChecks(value: string | null): readonly string[] {
-  const codes = readList('ignore-preflight', value);
-  const invalid = codes.find((code) => !IGNORABLE_CHECKS.some((each) => each === code));
-  if (invalid === undefined) return codes;
-  throw new UserError(
-    `The ${optionNamed('ignore-preflight')} lists ${quote(invalid)}, which is not a check that can be ignored. Quorum and fencing rules always apply. Use any of ${IGNORABLE_CHECKS.join(', ')}.`,
-  );
-}
-
-/** Parses `90`, `90s`, `5m` or `1h` into seconds. */
-function duration(name: OptionName, value: string | null, fallback: number, min: number): number {
-  if (value === null) return fallback;
-  const match = /^(\d{1,9})([smh]?)$/.exec(value);
-  const seconds =
-    match === null ? Number.NaN : Number(match[1]) * { '': 1, s: 1, m: 60, h: 3600 }[match[2] as '' | 's' | 'm' | 'h'];
-  // Node.js timers overflow at 2^31 milliseconds, which is about 24 days.
-  if (seconds >= min && seconds <= 2_000_000) return seconds;
-  throw new UserError(
-    `The ${optionNamed(name)} is ${quote(value)}. Use a duration such as 600, 10m or 1h, of at least ${min}s and at most 23 days.`,
-  );
-}
-
-function quote(value: string): string {
-  const text = JSON.stringify(value);
-  return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
 /** The values to mask before anything is logged: each secret input and its individual lines. */

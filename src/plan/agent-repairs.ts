@@ -10,7 +10,7 @@ function isPlainAgent(host: HostFacts): boolean {
 }
 
 /** Why an agent needs a restart to work again; null if it does not. A run tries that once. */
-export function agentRepairReason(facts: Facts, host: HostFacts): string | null {
+export function findAgentRepairReason(facts: Facts, host: HostFacts): string | null {
   // A recovery verifies the agents itself.
   if (!isPlainAgent(host) || host.wasStarted || facts.state.intent.recovery !== undefined) return null;
   if (trustsForeignCa(facts, host)) return 'The agent trusts the CA of another cluster.';

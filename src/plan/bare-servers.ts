@@ -7,7 +7,7 @@ import { isBareServer } from '../state/host-facts.js';
 // the first server, and joins any other without the safety rules. The host is therefore fenced before the installation.
 
 /** Fences the bare servers of a cluster that responds. Nothing runs on them, so this needs no preflight check. */
-export function planBareServers(facts: Facts): readonly Step[] {
+export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
   if (facts.members.identity === null) return [];
   return facts.hosts
     .filter((host) => isBareServer(host) && canFenceBeforeInstallation(facts, host))

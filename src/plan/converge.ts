@@ -5,9 +5,12 @@ import { hostsLeftDown, isDeferred } from '../state/absence.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { trustsForeignCa } from '../state/trust.js';
-import { planBareServers } from './bare-servers.js';
+import { planFencesBeforeInstallation } from './bare-servers.js';
+import { needsEtcdMigration } from './etcd-migration.js';
+import { planFileUpdates } from './file-updates.js';
 import type { NextSteps } from './host-plan.js';
-import { needsEtcdMigration, planFiles, planHost, planUnfencing } from './host-steps.js';
+import { planHost } from './host-steps.js';
+import { planUnfencing } from './member-removal.js';
 import { planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
 import { restoreQuorum } from './restore-quorum.js';
 import { checkClusterExists, clusterBlockers } from './rules/blockers.js';
@@ -58,7 +61,7 @@ export function planDrift(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
 function planWholeCluster(facts: Facts): NextSteps | null {
   const only = (steps: readonly Step[]): NextSteps | null => (steps.length === 0 ? null : { steps, refused: [] });
   // A second cluster is stopped whatever else blocks this run.
-  return only(planSuperseded(facts)) ?? planBlocked(facts) ?? only(planBareServers(facts));
+  return only(planSuperseded(facts)) ?? planBlocked(facts) ?? only(planFencesBeforeInstallation(facts));
 }
 
 function planBlocked(facts: Facts): NextSteps | null {
@@ -102,7 +105,7 @@ function planHosts(
     hosts.filter(isTargeted).flatMap((host) => [host, ...(host.isMember ? facts.joinUrls.joiningThrough(host) : [])]);
   const files = unblocked
     .filter((host) => needed?.includes(host) ?? true)
-    .flatMap((host) => [...planFiles(facts, host), ...(needed ? [] : planRecoveryFiles(facts, host))]);
+    .flatMap((host) => [...planFileUpdates(facts, host), ...(needed ? [] : planRecoveryFiles(facts, host))]);
   if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
 
   // The migration to etcd cannot be undone, so it waits until a host can be promoted.

@@ -2,7 +2,10 @@ import type { Refusal } from '../operations/refusal.js';
 import type { ClusterAction, HostAction, Step, StepAction } from '../operations/step.js';
 import type { HostFacts } from '../state/host-facts.js';
 
-/** The next steps for a host, or the reason why they are refused. The steps run in order, and the host is then observed again. */
+// The two results of the planner, and the functions that build them: a `HostPlan` for one host, and `NextSteps` for
+// the whole cluster. Each covers one round. The steps run, the cluster is observed, and the planner is asked again.
+
+/** The next steps for a host, which run in order, or the reason why they are refused. */
 export interface HostPlan {
   readonly steps: readonly Step[];
   readonly refused: Refusal | null;
@@ -12,6 +15,10 @@ export const NO_STEPS: HostPlan = { steps: [], refused: null };
 
 export function proceed(steps: readonly Step[]): HostPlan {
   return { steps, refused: null };
+}
+
+export function refuseHost(refused: Refusal): HostPlan {
+  return { steps: [], refused };
 }
 
 export function step(host: HostFacts, action: HostAction | ClusterAction, why = host.reasonForSteps): Step {
@@ -25,13 +32,18 @@ export interface NextSteps {
   readonly refused: readonly Refusal[];
 }
 
+export function runSteps(steps: readonly Step[]): NextSteps {
+  return { steps, refused: [] };
+}
+
+/** No further step runs. Without a refusal, that means that the run is complete. */
 export function stop(refused: readonly Refusal[]): NextSteps {
   return { steps: [], refused };
 }
 
-/** One batch. The cluster is observed again after it. */
-export function batch(host: string, why: string, ...actions: readonly (StepAction | false)[]): NextSteps {
-  return { steps: actions.flatMap((each): readonly Step[] => (each ? [{ ...each, host, why }] : [])), refused: [] };
+/** Steps on one host that run without an observation between them. */
+export function batch(host: string, why: string, ...actions: readonly StepAction[]): NextSteps {
+  return runSteps(actions.map((action) => ({ ...action, host, why })));
 }
 
 /** etcd rejects a membership change until its voters have been connected for five seconds. */

@@ -4,7 +4,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { isJoinUrlAssumed, mayKeepEndpoint } from './join-url-notes.js';
-import { outcomeOf } from './maintenance/outcome.js';
+import { computeOutcome } from './maintenance/outcome.js';
 import type { PlannedStep } from './planned-step.js';
 
 // What a plan costs. That depends on the state in which each step finds its host.
@@ -54,16 +54,16 @@ export const NO_IMPACT: Impact = {
 };
 
 /** `facts` is the state before the first of `planned`. */
-export function impactOf(facts: Facts, planned: readonly PlannedStep[]): Impact {
-  const { unchanged } = outcomeOf(facts, planned);
+export function computeImpact(facts: Facts, planned: readonly PlannedStep[]): Impact {
+  const { unchanged } = computeOutcome(facts, planned);
   const steps = planned.filter(({ action, host }) => action !== 'run-command' || !unchanged.includes(host));
   const byHost = <T>(selected: readonly PlannedStep[], map: (host: HostFacts, own: readonly PlannedStep[]) => T): T[] =>
     [...Map.groupBy(selected, ({ host }) => facts.host(host))].flatMap(([host, own]) => (host ? [map(host, own)] : []));
   const turns = byHost(
     steps.filter((step) => step.action === 'drain' || stopsService(step) || startsService(step)),
-    turnOf,
+    computeDisruption,
   );
-  const where = (test: (turn: Turn) => boolean): readonly string[] => turns.filter(test).map(({ host }) => host);
+  const where = (test: (turn: Disruption) => boolean): readonly string[] => turns.filter(test).map(({ host }) => host);
   return {
     drained: where(({ drains }) => drains),
     restarted: where(({ stops, starts }) => stops && starts),
@@ -71,11 +71,11 @@ export function impactOf(facts: Facts, planned: readonly PlannedStep[]): Impact 
     started: where(({ stops, starts }) => !stops && starts),
     interrupted: where(({ interrupts }) => interrupts),
     joinUrls: byHost(steps, (host, own) => (mayKeepEndpoint(facts, host) ? [] : newJoinUrl(facts, host, own))).flat(),
-    availability: availabilityOf(facts, steps),
+    availability: computeAvailability(facts, steps),
   };
 }
 
-interface Turn {
+interface Disruption {
   readonly host: string;
   readonly drains: boolean;
   readonly stops: boolean;
@@ -83,7 +83,7 @@ interface Turn {
   readonly interrupts: boolean;
 }
 
-function turnOf(host: HostFacts, steps: readonly PlannedStep[]): Turn {
+function computeDisruption(host: HostFacts, steps: readonly PlannedStep[]): Disruption {
   const stops = steps.some((step, index) => {
     if (!stopsService(step) || stopsIdleService(step)) return false;
     // Under systemd, pods outlive k3s. A removal ends them, and so may the operator's command.
@@ -116,7 +116,7 @@ function newJoinUrl(facts: Facts, host: HostFacts, steps: readonly PlannedStep[]
     : [{ host: name, url, isAssumed: isJoinUrlAssumed(facts, host) }];
 }
 
-function availabilityOf(facts: Facts, steps: readonly PlannedStep[]): Availability | null {
+function computeAvailability(facts: Facts, steps: readonly PlannedStep[]): Availability | null {
   const counted = steps.flatMap((step) => (step.voters === null ? [] : [{ step, ...step.voters }]));
   const moments = counted.map(({ step, before, after, healthy }, index) => {
     const { host, number } = step;

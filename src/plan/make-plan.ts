@@ -12,7 +12,7 @@ import { rolloutOf } from '../state/rollout.js';
 import { isMaintenance, rejoinTarget } from '../state/run.js';
 import type { Intent } from '../state/state.js';
 import { assumedDatastoreNotes } from './assumed-datastore.js';
-import { impactOf } from './impact.js';
+import { computeImpact } from './impact.js';
 import { assumedJoinNotes } from './join-url-notes.js';
 import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
@@ -21,10 +21,11 @@ import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase, offlineRefusals } from './offline.js';
 import { pendingNotes } from './pending-notes.js';
-import { type ClusterPlan, emptyPlan, type PlannedStep, planSteps } from './plan.js';
+import { type ClusterPlan, emptyPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
+import type { PlannedStep } from './planned-step.js';
 import { provisioningNotes } from './provisioning-notes.js';
-import { purposeOf } from './purpose.js';
+import { computePurpose } from './purpose.js';
 import { endsOutage } from './restore-quorum.js';
 import { withRunningVersions } from './running-versions.js';
 import { skippedServerNotes } from './skipped-server-notes.js';
@@ -91,7 +92,7 @@ export function outlineOf(
   changes: readonly Change[],
   steps: readonly PlannedStep[],
 ): Pick<ClusterPlan, 'purpose' | 'impact' | 'changes' | 'steps'> {
-  return { purpose: purposeOf(start, changes, steps), impact: impactOf(start, steps), changes, steps };
+  return { purpose: computePurpose(start, changes, steps), impact: computeImpact(start, steps), changes, steps };
 }
 
 function rejoinOf({ desired }: PlanInput, intent: Intent): readonly Change[] {

@@ -10,7 +10,7 @@ import { Facts } from '../state/facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
 import type { ClusterState } from '../state/state.js';
-import { simulateAgentTurns } from './agent-turns.js';
+import { simulateAgentRestarts } from './agent-turns.js';
 import { type Impact, NO_IMPACT } from './impact.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
@@ -32,12 +32,18 @@ export interface ClusterPlan {
   readonly preview: boolean;
   /** The base commit; null if there is none. */
   readonly base: string | null;
-  /** The edit pins a cluster that was enabled before, as `init` does. Only the hosts show whether it is adopted. */
+  /**
+   * Set in an offline plan whose edit names the groups of a cluster that was enabled before, as `init` does. The apply may
+   * then be an adoption, but only the hosts can show that.
+   */
   readonly mayAdopt?: boolean;
   /** The host of a rejoin, if it is a healthy voter and so gets no step. */
   readonly healthyRejoinTarget?: string;
+  /** What the steps are for, such as a promotion or a rollout. */
   readonly purpose: readonly Goal[];
+  /** What the steps disrupt. */
   readonly impact: Impact;
+  /** How each host differs from the base commit or, if the hosts were observed, from what it runs. */
   readonly changes: readonly Change[];
   readonly steps: readonly PlannedStep[];
   readonly refusals: readonly Refusal[];
@@ -45,7 +51,7 @@ export interface ClusterPlan {
   readonly preflight: Preflight;
   /** Only in a drift check. */
   readonly drift?: DriftRating;
-  /** Only in a drift check. One of the notes or refusals has it too. */
+  /** Only in a drift check. The circumstance that explains several problems, which a note or refusal states too. */
   readonly situation?: Situation;
 }
 
@@ -85,20 +91,20 @@ export function planSteps(start: ClusterState): {
   let next = nextSteps(state);
   while (next.steps.length > 0) {
     const before = state;
-    const turns = simulateAgentTurns(state, next.steps);
-    if (turns === null) {
+    const restarts = simulateAgentRestarts(state, next.steps);
+    if (restarts === null) {
       for (const each of next.steps) {
         const { after, voters } = simulateStep(each, state);
         state = after;
         add(each, voters);
       }
     } else {
-      state = turns.end;
-      // An agent's turn changes no voter.
+      state = restarts.end;
+      // The restart of an agent changes no voter, so all these steps share one count.
       const voters = votersBetween(before, state);
-      for (const each of turns.steps) add(each, voters);
+      for (const each of restarts.steps) add(each, voters);
     }
-    // The Nodes, the members and the last applied commit cannot be predicted, so any further step would be a guess.
+    // In an outage, the Nodes, the members and the last applied commit are unknown, so a further step would be a guess.
     if (restoresApi(next)) return { steps, refused: next.refused, end: before };
     if (steps.length > MAX_STEPS_PER_HOST * Math.max(1, state.desired.hosts.length)) {
       const last = steps.slice(-6).map(({ action, host }) => `${action} ${host}`);
@@ -121,8 +127,10 @@ export function simulateStep(
 }
 
 function votersBetween(before: ClusterState, after: ClusterState): PlannedStep['voters'] {
-  const [from, to] = [votersIn(before), votersIn(after)];
-  return from && to && { before: from.names, after: to.names, healthy: to.healthy };
+  const from = votersIn(before);
+  const to = votersIn(after);
+  if (from === null || to === null) return null;
+  return { before: from.names, after: to.names, healthy: to.healthy };
 }
 
 const byName = new Intl.Collator('en', { numeric: true });

@@ -1,5 +1,3 @@
-// Says where a role change may leave a host unlike what its provisioning tool would write.
-
 import { type Host, type Role, withArticle } from '../fleet/fleet.js';
 import { ANY_FLAG, type DeclaredFlag, type Flag, hasFlag, NODE_FLAGS } from '../fleet/node-flags.js';
 import { ONE_AT_A_TIME } from '../fleet/tools/tools.js';
@@ -10,7 +8,9 @@ import { isMaintenance } from '../state/run.js';
 import { listNames } from '../text/lists.js';
 import { roleFlags } from './role-flags.js';
 import { isMovedByEdit } from './role-taints.js';
-import { changesPositions, positionOf } from './server-position.js';
+import { changesPositions, computeServerPosition } from './server-position.js';
+
+// Says where a role change may leave a host unlike what its provisioning tool would write.
 
 export function isProvisioningNote({ code }: Note): boolean {
   return code === 'role-flags' || code === 'playbook-restarts';
@@ -107,7 +107,7 @@ function differsFromTool(facts: Facts, host: HostFacts): boolean {
   if (host.desiredRole !== 'server' || !changesPositions(desired)) return false;
   const isCustom = (each: HostFacts): boolean => each.isUp('server') && each.current?.serverForm === undefined;
   const sources = host.isUp('server') ? [host] : facts.hosts;
-  return positionOf(facts, host) === undefined || (observed.isLive && sources.some(isCustom));
+  return computeServerPosition(facts, host) === undefined || (observed.isLive && sources.some(isCustom));
 }
 
 /** Without an endpoint, the role points nodes at the first server's `node-ip`, whereas a join URL has its SSH address. */

@@ -6,7 +6,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { quorumOf } from '../state/members.js';
 import { runOf } from '../state/run.js';
-import { type Outcome, outcomeOf } from './maintenance/outcome.js';
+import { computeOutcome, type Outcome } from './maintenance/outcome.js';
 import { observedRole } from './observed-changes.js';
 import type { PlannedStep } from './planned-step.js';
 
@@ -71,7 +71,11 @@ export function changesRoles({ kind }: Goal): boolean {
 }
 
 /** `facts` is the state before the first of `steps`. Any run but an apply, a rejoin or a drift check has one goal. */
-export function purposeOf(facts: Facts, changes: readonly Change[], steps: readonly PlannedStep[]): readonly Goal[] {
+export function computePurpose(
+  facts: Facts,
+  changes: readonly Change[],
+  steps: readonly PlannedStep[],
+): readonly Goal[] {
   const { desired, observed } = facts.state;
   // Without a base commit or an observation, nothing is known to change.
   if (!desired.cluster.valid || (desired.base === null && !observed.isLive)) return [];
@@ -82,7 +86,14 @@ export function purposeOf(facts: Facts, changes: readonly Change[], steps: reado
     const versions = [...new Set(steps.flatMap((step) => ('version' in step && step.version) || []))];
     const isResumed = !request.abandons && facts.members.record?.maintenance !== undefined;
     return [
-      { kind, hosts: hostsOf(steps, [stopsService]), isResumed, request, versions, outcome: outcomeOf(facts, steps) },
+      {
+        kind,
+        hosts: hostsOf(steps, [stopsService]),
+        isResumed,
+        request,
+        versions,
+        outcome: computeOutcome(facts, steps),
+      },
     ];
   }
   if (run.kind === 'drain' || run.kind === 'uncordon') {

@@ -5,7 +5,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { isCrashing, isDisputed, membershipOf, runningMajority, votersToStart } from '../state/voters.js';
-import { step } from './host-steps.js';
+import { step } from './host-plan.js';
 
 /**
  * Starts stopped servers that still have their datastore, because an interrupted run may have fenced a server that

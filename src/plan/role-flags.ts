@@ -1,15 +1,15 @@
+import type { Host, Role } from '../fleet/fleet.js';
+import { ANY_FLAG, type DeclaredFlag, type FlagChange, hasFlag, NODE_FLAGS, replaces } from '../fleet/node-flags.js';
+import { memoize } from '../state/memoize.js';
+import type { Desired } from '../state/state.js';
+import { hasRoleKey } from '../state/taint.js';
+
 // Decides which node flags change with a host's role.
 //
 // The inventory gives the host one set of flags in its old role and another in its new one, and the difference is
 // applied to what the host has. For example, with `extra_agent_args: --node-label pool=runners` for the cluster, a
 // promotion removes that label and a demotion adds it. A label that the inventory gives to only some agents describes
 // those machines, so it stays, as does one that the inventory does not know.
-
-import type { Host, Role } from '../fleet/fleet.js';
-import { ANY_FLAG, type DeclaredFlag, type FlagChange, hasFlag, NODE_FLAGS, replaces } from '../fleet/node-flags.js';
-import { memoize } from '../state/memoize.js';
-import type { Desired } from '../state/state.js';
-import { hasRoleKey } from '../state/taint.js';
 
 /** With another value, k3s would be another node, or would not find its data. */
 const IDENTITY = /^(?:data-dir|node-name|with-node-id|rootless|vpn-auth(?:-file)?)$/;
@@ -82,6 +82,6 @@ export function roleFlags({ cluster, base, hosts }: Desired, name: string, role:
 }
 
 /** The part of a step that changes the host's configuration. */
-export function flagChangeOf({ add, remove, order }: FlagChange): { readonly flags?: FlagChange } {
+export function asStepFlags({ add, remove, order }: FlagChange): { readonly flags?: FlagChange } {
   return add.length + remove.length === 0 ? {} : { flags: { add, remove, order } };
 }

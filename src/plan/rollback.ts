@@ -3,7 +3,7 @@ import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
 import type { ClusterState, DesiredHost } from '../state/state.js';
-import type { PlannedStep } from './plan.js';
+import type { PlannedStep } from './planned-step.js';
 
 /** The hosts whose role change this run started and, because a step failed on any host, did not finish. */
 export function hostsToRollBack(

@@ -1,77 +1,89 @@
-import type { Refusal } from '../operations/refusal.js';
-import { adviceIn } from '../operations/refusal.js';
+import { adviceIn, type Refusal } from '../operations/refusal.js';
 import { inline, withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { runOf } from '../state/run.js';
-import { type HostPlan, type NextSteps, NO_STEPS, proceed } from './host-plan.js';
+import { type HostPlan, type NextSteps, NO_STEPS, proceed, stop } from './host-plan.js';
 import { snapshotFirst } from './snapshot.js';
-import { checkCordons, refuse } from './turn/checks.js';
+import { checkOtherServersUncordoned, refuse } from './turn/checks.js';
 import { awaitsWorkloads } from './turn/end.js';
-import { beginTurn, recordNode, type Turn, verifyTurn } from './turn/turn.js';
+import { beginRestart, type NodeRestart, type RestartAction, recordNode, verifyRestart } from './turn/turn.js';
 
-// The turns of an apply. A rollout selects the nodes that run with outdated settings, and a repair the agents that are
-// broken. A restart ends both conditions, so neither needs a queue: the Node's annotation shows whose turn is open.
+// The node restarts of an apply. A rollout restarts the nodes that run with outdated settings, and a repair restarts a
+// broken agent. A restart ends either condition, so unlike `fleet-role restart` they store no list of pending nodes.
+// An annotation on the Node shows that its restart has yet to be verified.
+//
+// For example, a container's guards are installed but not active. `planRollout` drains the node and recreates the
+// container, `verifyRollout` compares the node with what it was, and `checkActivated` confirms that the guards work.
 
-function turnOf(host: HostFacts, why: string): Turn {
-  const isRollout = host.pendingActivation !== null && ({ isRollout: true } as const);
-  return { host, why, restart: { action: 'restart-service', role: host.host.role, ...isRollout }, awaitsAtOnce: true };
+function buildRestart(host: HostFacts, why: string): NodeRestart {
+  const restart = { action: 'restart-service', role: host.host.role } as const;
+  const action: RestartAction = host.pendingActivation === null ? restart : { ...restart, isRollout: true };
+  return { host, why, action, awaitsAtOnce: true };
 }
 
-/** A second restart would achieve no more than the first, unless the settings have changed again. */
-function needsRolloutTurn(host: HostFacts): boolean {
+/** A run restarts a node once. A second restart would achieve no more, unless the join URL has changed since. */
+function needsRolloutRestart(host: HostFacts): boolean {
   return host.pendingActivation !== null && !host.did('restart-service', 'write-join-url');
 }
 
 /**
- * A turn waits for the other servers to reach their roles. A node that is cordoned meanwhile, as after its own promotion,
- * returns to service first.
+ * Whether the node's restart is what comes next for it. A rollout waits until all servers have joined or left etcd. A node
+ * that is cordoned meanwhile, as after its own promotion, returns to service first instead of waiting under its cordon.
  */
 export function isRolloutDue(facts: Facts, host: HostFacts): boolean {
-  if (!needsRolloutTurn(host)) return false;
-  const isTurnOpen = host.isCordonedByUs || awaitsWorkloads(facts, host);
-  return !(isTurnOpen && facts.hosts.some((each) => each.changesMembership));
+  if (!needsRolloutRestart(host)) return false;
+  const isRestartOpen = host.isCordonedByUs || awaitsWorkloads(facts, host);
+  return !(isRestartOpen && facts.hosts.some((each) => each.changesMembership));
 }
 
 export function planRepair(facts: Facts, host: HostFacts, why: string): HostPlan {
-  return asHostPlan(beginTurn(facts, { ...turnOf(host, why), isRepair: true }));
+  return asHostPlan(beginRestart(facts, { ...buildRestart(host, why), isRepair: true }));
 }
 
 export function planRollout(facts: Facts, host: HostFacts): HostPlan {
   const why = `A restart activates the ${host.pendingActivation}.`;
   if (!host.isInService) return planRepair(facts, host, why);
-  // A cordon that would stop a later server's turn stops the rollout before it begins.
-  const ahead = host.isMember ? facts.hosts.filter(needsRolloutTurn).flatMap((each) => checkCordons(facts, each)) : [];
-  if (ahead.length > 0) return halt(ahead);
-  const record = recordNode(host);
-  const { steps, refused } = beginTurn(facts, { ...turnOf(host, why), preparation: record });
-  if (refused.length > 0) return halt(refused);
-  // Only five snapshots are kept, so a repeated turn must not displace the one from before the first attempt.
-  const snapshot = host.isMember && record.length > 0 ? snapshotFirst(facts, 'The servers are about to restart.') : [];
+  if (host.isMember) {
+    // A cordon that would block the restart of a later server stops the rollout before it begins.
+    const pending = facts.hosts.filter(needsRolloutRestart);
+    const cordons = pending.flatMap((each) => checkOtherServersUncordoned(facts, each));
+    if (cordons.length > 0) return postponeRollout(cordons);
+  }
+  const preparation = recordNode(host);
+  const { steps, refused } = beginRestart(facts, { ...buildRestart(host, why), preparation });
+  if (refused.length > 0) return postponeRollout(refused);
+  // Only five snapshots are kept, so a repeated attempt must not displace the one from before the first.
+  const isFirstAttempt = preparation.length > 0;
+  const snapshot = host.isMember && isFirstAttempt ? snapshotFirst(facts, 'The servers are about to restart.') : [];
   return proceed([...snapshot, ...steps]);
 }
 
-/** Null unless the node's turn in this or an earlier rollout has yet to be verified. */
+/** Null unless the node's restart in this or an earlier rollout has yet to be verified. */
 export function verifyRollout(facts: Facts, host: HostFacts): HostPlan | null {
   const before = host.node?.beforeRestart;
   if (before === undefined || !host.isInService || host.isTakenOut || runOf(facts.state).kind !== 'apply') return null;
-  const next = verifyTurn(facts, turnOf(host, 'The node has not been seen to work since it was changed.'), before);
+  const next = verifyRestart(
+    facts,
+    buildRestart(host, 'The node has not been seen to work since it was changed.'),
+    before,
+  );
   return next && asHostPlan(next);
 }
 
-/** After the node's turn. What a restart fails to activate here, it would fail to activate on the next node too. */
+/** If a restart has failed to activate a setting on this node, it would fail on the next one too, so the run stops. */
 export function checkActivated(host: HostFacts): HostPlan {
-  if (host.pendingActivation === null || needsRolloutTurn(host)) return NO_STEPS;
+  if (host.pendingActivation === null || needsRolloutRestart(host)) return NO_STEPS;
   const message = `The restart of ${host.name} has not activated the ${host.pendingActivation}. Check what overrides its configuration, such as a Compose file of your own, then run this again.`;
-  return asHostPlan({ steps: [], refused: refuse('not-verified', host, message) });
+  return asHostPlan(stop(refuse('not-verified', host, message)));
 }
 
-function halt(refusals: readonly Refusal[]): HostPlan {
+function postponeRollout(refusals: readonly Refusal[]): HostPlan {
   const refused = refusals.map((each) => ({
     ...each,
     ...inline(withCause('The rollout has to wait.', adviceIn(each))),
   }));
-  return asHostPlan({ steps: [], refused });
+  return asHostPlan(stop(refused));
 }
 
 function asHostPlan({ steps, refused }: NextSteps): HostPlan {

@@ -3,8 +3,7 @@ import { lostServerProblems } from '../fleet/diff/lost-hosts.js';
 import { renameHint } from '../fleet/diff/renames.js';
 import { renumberingProblem } from '../fleet/diff/renumbering.js';
 import type { Cluster } from '../fleet/fleet.js';
-import { ROLE_SOURCE } from '../fleet/topology/declared-host.js';
-import { PREFIX } from '../fleet/variables.js';
+import { PREFIX, ROLE_SOURCE } from '../fleet/variables.js';
 import type { Problem } from '../problem.js';
 
 /** Returns the cluster, marked invalid if the edit from `before` is unsafe although each inventory is valid alone. */

@@ -14,46 +14,55 @@ import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { planApply } from '../converge.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { requireNotTakenOut } from '../rules/taken-out.js';
-import { checkHost, refuse, unapplied } from '../turn/checks.js';
-import { needsMaintenance, targetOf } from './selection.js';
+import { checkRestartable, refuse, refuseUntilApplied } from '../turn/checks.js';
+import { needsMaintenance, targetVersionOf } from './selection.js';
 import { abandon } from './unfinished.js';
 
-/** Why no node of the cluster may have its turn. A server that has just restarted needs time to answer. */
-export function maintenanceBlockers(facts: Facts): readonly Refusal[] {
-  const found = clusterBlockers(facts);
-  const blockers =
-    found.length > 0 ? found : (facts.members.identity === null ? checkClusterExists : checkAdopted)(facts);
-  return blockers.map((each) => (facts.state.observed.done.length > 0 ? { ...each, retryable: true } : each));
+// The checks of `restart` and `upgrade`, beyond those that every node restart has. Each returns its refusals, or none if
+// it passes.
+
+/** Why `restart`, `upgrade`, `drain` and `uncordon` may touch no node of the cluster. */
+export function nodeOperationBlockers(facts: Facts): readonly Refusal[] {
+  const blockers = checkCluster(facts);
+  // Once the run has taken a step, the cause may be a server that has just restarted and needs time to answer.
+  const hasBegun = facts.state.observed.done.length > 0;
+  return hasBegun ? blockers.map((each) => ({ ...each, retryable: true })) : blockers;
+}
+
+function checkCluster(facts: Facts): readonly Refusal[] {
+  const blockers = clusterBlockers(facts);
+  if (blockers.length > 0) return blockers;
+  return facts.members.identity === null ? checkClusterExists(facts) : checkAdopted(facts);
 }
 
 function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
   if (isAdopted) return [];
-  const adopt = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd) ? rolloutFor(state, hosts) : APPLY;
+  // The adoption of a server container includes a rollout, which activates its guards.
+  const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
+  const adopt = hasServerContainer ? rolloutFor(state, hosts) : APPLY;
   const cause = `No apply is on record for ${state.desired.cluster.name}.`;
   return [reportOf('adoption', { ...finding(cause, 'To adopt it first, run:', adopt), hosts: [] })];
 }
 
-/** A playbook that ran ahead of an apply would change roles without the membership rules. */
+/**
+ * Refuses while an apply has work to do. The operator's command may be a playbook, and a playbook that ran ahead of the
+ * apply would change roles without the membership rules.
+ */
 export function checkConverged(facts: Facts, contacted: readonly HostFacts[]): readonly Refusal[] {
   const { steps, refused } = planApply(facts, contacted);
-  // A node's turn includes the wait that an earlier run has left.
+  // An earlier run may have left a wait for a node's workloads. That needs no apply, because every restart ends with one.
   const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
-  return changed.length === 0 ? refused : [unapplied([...new Set(changed)])];
+  return changed.length === 0 ? refused : [refuseUntilApplied([...new Set(changed)])];
 }
 
-/** What would stop the run half way through `queue`. */
+/** What would stop the run half way through `queue`: at most one refusal for each host. */
 export function checkQueue(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): readonly Refusal[] {
-  return queue
-    .filter((host) => needsMaintenance(host, request))
-    .flatMap(
-      (host) =>
-        requireNotTakenOut(facts, host) ??
-        [
-          ...checkHost(facts, host),
-          ...checkOwnMachine(request, host),
-          ...checkUpgrade(facts, request, host, queue),
-        ].slice(0, 1),
-    );
+  const checkQueuedHost = (host: HostFacts): Refusal | undefined =>
+    requireNotTakenOut(facts, host) ??
+    checkRestartable(facts, host)[0] ??
+    checkOwnMachine(request, host)[0] ??
+    checkUpgrade(facts, request, host, queue)[0];
+  return queue.filter((host) => needsMaintenance(host, request)).flatMap((host) => checkQueuedHost(host) ?? []);
 }
 
 /** A command that reboots fleet-role's own machine would end the run, and leave that node drained and unverified. */
@@ -73,6 +82,7 @@ export function checkOwnMachine({ usesCommand, host: named }: MaintenanceRequest
   );
 }
 
+/** An upgrade needs an exact release as its target, and no agent may end up newer than a server. */
 function checkUpgrade(
   facts: Facts,
   { mode }: MaintenanceRequest,
@@ -81,16 +91,20 @@ function checkUpgrade(
 ): readonly Refusal[] {
   if (!COMMANDS[mode].upgrades) return [];
   const { name, role, k3sVersion: declared } = host.host;
-  const target = targetOf(host);
+  const target = targetVersionOf(host);
   if (target === null) {
     const example = host.node?.version ?? 'v1.34.1+k3s1';
     const fix = declareVersion(host.host, example);
     const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
     return refuse('no-target-version', host, message);
   }
-  const finalVersion = (each: HostFacts): string => (queue.includes(each) ? targetOf(each) : each.node?.version) ?? '';
+  if (role === 'server') return [];
+  const finalVersion = (each: HostFacts): string => {
+    const version = queue.includes(each) ? targetVersionOf(each) : each.node?.version;
+    return version ?? '';
+  };
   const older = facts.hosts.find((each) => each.desiredRole === 'server' && isOlderThan(finalVersion(each), target));
-  if (role === 'server' || older === undefined) return [];
+  if (older === undefined) return [];
   const message = `The agent ${name} cannot run ${target} while the server ${older.name} runs ${finalVersion(older)}. Upgrade the servers to that version first.`;
   return refuse('servers-first', host, message);
 }
@@ -100,7 +114,7 @@ export function isUnchanged(host: HostFacts, { instance }: ActiveHost): boolean 
   return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
 }
 
-/** Why a host on which k3s is the same process as before cannot finish its turn. */
+/** Why a host on which k3s is the same process as before cannot count as finished. */
 export function checkUnchanged(
   host: HostFacts,
   { mode, usesCommand, allowsUnchanged }: MaintenanceRequest,

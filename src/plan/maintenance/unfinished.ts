@@ -18,15 +18,17 @@ import { sentence } from '../../text/sentences.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
+/** The command that continues the record. */
 function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
   return { kind: 'maintenance', mode, ...(host !== null && { host }) };
 }
 
-/** What the operator has to add to `resume`. */
+/** The options that the operator has to add to `resume`, because the record does not store their command. */
 function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
   return `your ${flagOf('command')}${allowsUnchanged ? ` and ${flagOf('allow-unchanged')}` : ''}`;
 }
 
+/** The command that gives the record up. */
 export function abandon(record: MaintenanceRecord): MaintenanceCommand {
   return { ...resume(record), abandon: true };
 }
@@ -36,29 +38,35 @@ export function describeUnfinished(
   record: MaintenanceRecord,
 ): Note & Refusal & { readonly remedy: Remedy } {
   const { target, pending, active, snapshot, usesCommand } = record;
-  const message = [
-    `${target === null ? 'A restart' : `An upgrade to ${target}`} ${pending.length === 0 ? 'awaits its final health check' : `has not finished on ${abbreviate(pending)}`}.`,
-    ...(active !== null && facts.host(active.host)?.isCordonedByUs ? [`${active.host} is cordoned.`] : []),
-    ...(snapshot === null ? [] : [`The etcd snapshot from before it is ${snapshot}.`]),
-    `If its run has ended, continue with ${quoteCommands(resume(record))}${usesCommand ? ` and ${ownOptions(record)}` : ''}, or give it up with ${quoteCommands(abandon(record))}.`,
-  ].join(' ');
+  const work = target === null ? 'A restart' : `An upgrade to ${target}`;
+  const progress =
+    pending.length === 0 ? 'awaits its final health check' : `has not finished on ${abbreviate(pending)}`;
+  const sentences = [`${work} ${progress}.`];
+  if (active !== null && facts.host(active.host)?.isCordonedByUs) sentences.push(`${active.host} is cordoned.`);
+  if (snapshot !== null) sentences.push(`The etcd snapshot from before it is ${snapshot}.`);
+  const options = usesCommand ? ` and ${ownOptions(record)}` : '';
+  sentences.push(
+    `If its run has ended, continue with ${quoteCommands(resume(record))}${options}, or give it up with ${quoteCommands(abandon(record))}.`,
+  );
+  const message = sentences.join(' ');
   const remedy = { ...(usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { code: 'maintenance-pending', message, hosts: pending, remedy };
 }
 
+/** For a run that has finished every node except `hosts`, which are taken out or could not be reached. */
 export function describeDeferred(record: MaintenanceRecord, hosts: readonly HostFacts[]): Refusal {
   const names = namesOf(hosts);
-  const { true: out = [], false: asleep = [] } = Object.groupBy(hosts, ({ isTakenOut }) => `${isTakenOut}`);
-  const returns = out.map(({ name }) => uncordon(name));
-  const lead = [
-    ...(out.length === 0
-      ? []
-      : [`The ${record.mode} skips nodes that are taken out. Run ${quoteCommands(...returns)}`]),
-    ...(asleep.length === 0 ? [] : [describeSleeping(record, asleep)]),
-  ].join('. ');
-  const message = `${lead}, then run ${quoteCommands(resume(record))}${record.usesCommand ? ` with ${ownOptions(record)}` : ''}. It skips the finished nodes.`;
+  const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => uncordon(name));
+  const unreachable = hosts.filter((host) => !host.isTakenOut);
+  const fixes: string[] = [];
+  if (uncordons.length > 0) {
+    fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${quoteCommands(...uncordons)}`);
+  }
+  if (unreachable.length > 0) fixes.push(describeUnreachableHosts(record, unreachable));
+  const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
+  const message = `${fixes.join('. ')}, then run ${quoteCommands(resume(record))}${options}. It skips the finished nodes.`;
   const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
-  const actions = [...reconnect, ...returns, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
+  const actions = [...reconnect, ...uncordons, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
   return {
     code: 'maintenance-pending',
     message,
@@ -68,7 +76,8 @@ export function describeDeferred(record: MaintenanceRecord, hosts: readonly Host
   };
 }
 
-function describeSleeping(record: MaintenanceRecord, hosts: readonly HostFacts[]): string {
+/** Ends without a full stop, because the caller continues the sentence. */
+function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly HostFacts[]): string {
   const names = namesOf(hosts);
   const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
   const errors = hosts.flatMap(({ observation }) =>
@@ -84,9 +93,13 @@ export function maintenanceNotes(facts: Facts): readonly (Note & { readonly reme
   return record === null ? [] : [describeUnfinished(facts, record)];
 }
 
-/** Work on a host can outlive its run and the lock. Starting k3s there could catch an installation half way. */
+/**
+ * The operator's command can outlive its run and the lock. Until its time limit has passed, other commands are refused,
+ * because starting k3s on that host could catch an installation half way.
+ */
 export function checkDeadline(facts: Facts): readonly Refusal[] {
-  const [record, deadline] = [maintenanceOf(facts), openDeadline(facts)];
+  const record = maintenanceOf(facts);
+  const deadline = openDeadline(facts);
   if (!record?.active || deadline === null) return [];
   const { host } = record.active;
   const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${quoteCommands(abandon(record))}.`;

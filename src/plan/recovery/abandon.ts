@@ -6,10 +6,9 @@ import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
-import type { NextSteps } from '../host-plan.js';
-import { step } from '../host-steps.js';
-import { checkAccess, movedSurvivor } from './checks.js';
-import { isWritable, refusePending, unmark } from './superseded.js';
+import { type NextSteps, step } from '../host-plan.js';
+import { checkAccess, findMovedSurvivor } from './checks.js';
+import { isWritable, planMarkerRemoval, refusePending } from './superseded.js';
 
 /**
  * Returns the servers to their state before the recovery. Once the recovered cluster may have started, its reset
@@ -27,7 +26,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   // The servers start last, because one with a damaged datastore fails to.
   const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
   const ending = [
-    unmark(facts.hosts.filter((host) => isMeant(host.recovery.marker))),
+    planMarkerRemoval(facts.hosts.filter((host) => isMeant(host.recovery.marker))),
     stepsOn(unfenced, { action: 'start-service', role: 'server' }),
   ];
   if (marker === undefined || mayHaveStarted(facts, marker)) return firstOf(ending);
@@ -47,7 +46,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   if (refused.length > 0) return { steps: [], refused };
   const recorded = marked.filter((host) => host.recovery.record?.id === marker.id);
   const fenced = marked.filter((host) => host.hasFenceFile);
-  const origin = movedSurvivor(facts, marker) ?? survivor;
+  const origin = findMovedSurvivor(facts, marker) ?? survivor;
   const mayBeReset = fenced.filter(
     (host) => (host === origin || marker.host !== survivor.name) && !host.isUp('server') && !host.did('undo-reset'),
   );
@@ -72,7 +71,7 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
 function mayHaveStarted(facts: Facts, marker: RecoveryMarker): boolean {
   const records = facts.hosts.flatMap(({ recovery: { record } }) => (record?.id === marker.id ? record : []));
   if (records.length === 0) return false;
-  const survivor = movedSurvivor(facts, marker) ?? facts.host(marker.host);
+  const survivor = findMovedSurvivor(facts, marker) ?? facts.host(marker.host);
   if (records.some(({ member }) => member !== null) || survivor === undefined || !isWritable(survivor)) return true;
   return survivor.recovery.record?.id === marker.id && !survivor.hasFenceFile;
 }

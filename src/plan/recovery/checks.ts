@@ -37,7 +37,7 @@ import {
 import { listOf, namesOf } from '../../text/lists.js';
 import { sentence } from '../../text/sentences.js';
 import { accessBlocker, datastoreUnknownBlocker, identityBlocker } from '../rules/host-blockers.js';
-import { abandonment, describeSuperseded } from './superseded.js';
+import { abandonRecoveryCommand, describeSuperseded } from './superseded.js';
 
 // The reasons not to reset a cluster. All are checked before the first write.
 
@@ -76,7 +76,7 @@ function intactVoters(facts: Facts, { evidence, snapshot }: RecoveryRequest): re
 }
 
 /** Another server that passes the checks of a source: one that does not crash, if possible, with the latest write. */
-export function otherSurvivor(facts: Facts, request: RecoveryRequest): HostFacts | undefined {
+export function findOtherSurvivor(facts: Facts, request: RecoveryRequest): HostFacts | undefined {
   const { datastores } = request.evidence;
   const crashes = (host: HostFacts): number => Number(isCrashingInRecovery(host, request.evidence));
   const written = ({ name }: HostFacts): number => valueOr(datastores.get(name) ?? NOT_INSPECTED, null)?.modified ?? 0;
@@ -91,7 +91,7 @@ export function otherSurvivor(facts: Facts, request: RecoveryRequest): HostFacts
 }
 
 function withOtherSurvivor(facts: Facts, request: RecoveryRequest, refusal: Refusal): Refusal {
-  const other = refusal.code === 'unusable-survivor' ? otherSurvivor(facts, request) : undefined;
+  const other = refusal.code === 'unusable-survivor' ? findOtherSurvivor(facts, request) : undefined;
   if (other === undefined) return refusal;
   return {
     ...refusal,
@@ -116,7 +116,7 @@ export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
 
 /** No other recovery can begin until a pending one is given up. */
 function withAbandonment(facts: Facts, survivor: HostFacts, refusals: readonly Refusal[]): readonly Refusal[] {
-  const exit = facts.members.recoveries.pending.length > 0 ? [abandonment(facts, survivor.name)] : [];
+  const exit = facts.members.recoveries.pending.length > 0 ? [abandonRecoveryCommand(facts, survivor.name)] : [];
   const first = exit.length > 0 ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
   return orElse(
     refusals.map((each) => reworded(each, each.message + first)),
@@ -140,7 +140,12 @@ const checkNoQuorum: Check = (facts, survivor, { evidence }) => {
   if (serving.length > 0) {
     const cause = `${name} has quorum: its API responds on ${listOf(serving)}.`;
     return members.recoveries.pending.length > 0
-      ? refuse('has-quorum', serving, `${cause} To keep that cluster, run:`, abandonment(facts, survivor.name))
+      ? refuse(
+          'has-quorum',
+          serving,
+          `${cause} To keep that cluster, run:`,
+          abandonRecoveryCommand(facts, survivor.name),
+        )
       : refuse('has-quorum', serving, `${cause} To see whether a server needs a start or a rejoin, run:`, STATUS);
   }
   const foreign = hosts.filter(
@@ -188,7 +193,7 @@ const checkNotRestorable: Check = (facts, survivor, request) => {
         'quorum-restorable',
         stopped,
         `${cause} To start the servers that this recovery stopped, run:`,
-        abandonment(facts, survivor.name),
+        abandonRecoveryCommand(facts, survivor.name),
       )
     : refuse('quorum-restorable', stopped, `${cause} To start k3s there, run:`, ...startServers(stopped));
 };
@@ -316,7 +321,7 @@ const checkSameDatastore: Check = (facts, survivor, { snapshot, evidence }) => {
   if (snapshot !== null) return [];
   if (hasDamagedDatabase(evidence, survivor.name)) {
     const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
-    return refuse('unusable-survivor', [survivor], text, abandonment(facts, survivor.name), STATUS);
+    return refuse('unusable-survivor', [survivor], text, abandonRecoveryCommand(facts, survivor.name), STATUS);
   }
   const isForeign = valueOr(evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.isForeign === true;
   if (survivor.hasEtcdDatastore && !isForeign) return [];
@@ -330,7 +335,7 @@ const nodeNameIn = (member: string): string => member.replace(/-[\da-f]+$/, '');
  * The host that is now the machine on which the recovery began, if that is no longer its survivor. Every host has the
  * marker, so only the member name in it shows that two addresses were exchanged, or corrected, since.
  */
-export function movedSurvivor(facts: Facts, { host, formerMember }: RecoveryMarker): HostFacts | undefined {
+export function findMovedSurvivor(facts: Facts, { host, formerMember }: RecoveryMarker): HostFacts | undefined {
   const reported = facts.host(host)?.current?.nodeName;
   if (formerMember === null || reported == null || reported === nodeNameIn(formerMember)) return undefined;
   return facts.hosts.find(({ current }) => current?.nodeName === nodeNameIn(formerMember));
@@ -338,7 +343,7 @@ export function movedSurvivor(facts: Facts, { host, formerMember }: RecoveryMark
 
 const checkSameMachine: Check = (facts, survivor) => {
   const { marker } = survivor.recovery;
-  const moved = marker === null ? undefined : movedSurvivor(facts, marker);
+  const moved = marker === null ? undefined : findMovedSurvivor(facts, marker);
   if (moved === undefined) return [];
   const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
   return withAbandonment(facts, survivor, refuse('unknown-node', [survivor, moved], message));
@@ -355,7 +360,7 @@ const checkMemberNames: Check = (facts, _survivor, { evidence }) =>
   });
 
 /** The node names of the members in the survivor's database that no inventory host accounts for. */
-export function unlistedMembers(
+export function listUnlistedMembers(
   { hosts }: Facts,
   survivor: HostFacts,
   { evidence }: RecoveryRequest,
@@ -368,7 +373,7 @@ export function unlistedMembers(
 /** Deleting a lost server from the inventory does not remove its member. */
 const checkUnlisted: Check = (facts, survivor, request) => {
   if (facts.state.intent.forceUnreachable) return [];
-  const names = unlistedMembers(facts, survivor, request);
+  const names = listUnlistedMembers(facts, survivor, request);
   const isListed = valueOr(request.evidence.datastores.get(survivor.name) ?? NOT_INSPECTED, null)?.members?.length;
   // The only member of a cluster cannot lose quorum.
   const isSuspect = !isListed && request.snapshot === null && membershipOf(facts).possible.length === 1;
@@ -392,7 +397,7 @@ const checkFencing: Check = (facts, survivor, request) => {
   const servers = facts.hosts.filter(mayBeServer);
   // A server that can be reached must be fenced, so the flag does not cover one that cannot be inspected.
   const unfenced = servers.filter((host) => host.current === null || !(isObserved(host) || hasSignOfServer(host)));
-  const lost = [...unfenced.map(({ name }) => name), ...unlistedMembers(facts, survivor, request)];
+  const lost = [...unfenced.map(({ name }) => name), ...listUnlistedMembers(facts, survivor, request)];
   const forced = [
     ...lost.map((host): RemedyAction => ({ kind: 'power-off', host })),
     forcedRecovery(survivor, request),

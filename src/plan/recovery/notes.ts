@@ -8,7 +8,7 @@ import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../stat
 import { isCrashingInRecovery } from '../../state/server-faults.js';
 import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
-import { checkAccess, checkReset, unlistedMembers } from './checks.js';
+import { checkAccess, checkReset, listUnlistedMembers } from './checks.js';
 import { describeSuperseded, isWritable } from './superseded.js';
 
 function noteOn(code: Note['code'], hosts: readonly { readonly name: string }[], message: string): readonly Note[] {
@@ -38,7 +38,7 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const isReset = members.recoveries.lastReset?.id === request.id;
   if (!isReset && checkReset(facts, survivor, request).length > 0) return [];
   const unfenced = hosts.filter((host) => !isObserved(host) && mayBeServer(host));
-  const lost = [...unfenced, ...unlistedMembers(facts, survivor, request).map((name) => ({ name }))];
+  const lost = [...unfenced, ...listUnlistedMembers(facts, survivor, request).map((name) => ({ name }))];
   const old = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
   const skipped = hosts.filter((host) => !isWritable(host) && !unfenced.includes(host));
   return [

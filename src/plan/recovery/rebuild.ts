@@ -1,18 +1,18 @@
 import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
 import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
-import type { Refusal } from '../../operations/refusal.js';
-import { reworded } from '../../operations/refusal.js';
+import { type Refusal, reworded } from '../../operations/refusal.js';
 import { advise, inline, isWritingCommand, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { trustsForeignCa } from '../../state/trust.js';
 import { hasSignOfServer } from '../../state/voters.js';
-import type { NextSteps } from '../host-plan.js';
-import { planFiles, planHost, step } from '../host-steps.js';
+import { planFileUpdates } from '../file-updates.js';
+import { type NextSteps, step } from '../host-plan.js';
+import { planHost } from '../host-steps.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/host-blockers.js';
 import { checkAccess } from './checks.js';
-import { abandonment, isWritable, planSuperseded } from './superseded.js';
+import { abandonRecoveryCommand, isWritable, planSuperseded } from './superseded.js';
 
 /**
  * Once the survivor responds: repoints every host, rejoins the other servers one at a time, and verifies every node.
@@ -25,7 +25,7 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
 
 /** The markers keep out every other command that a refusal may ask for. By now, abandoning only removes them. */
 function withExit(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
-  const exit = [abandonment(facts, survivor.name), STATUS];
+  const exit = [abandonRecoveryCommand(facts, survivor.name), STATUS];
   const actions = refusal.remedy?.actions ?? MANUAL.actions;
   const isKeptOut = actions.some((action) => isWritingCommand(action) && action.kind !== 'recover');
   const message = `${refusal.message} ${isKeptOut ? 'Before that' : 'If that is not possible'}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
@@ -43,14 +43,14 @@ function planStages(facts: Facts, survivor: HostFacts): NextSteps {
   const agents = hosts.filter(isAgent);
   const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
   const rejoins = planRejoins(facts, survivor, servers);
-  const changes = [...rejoins.steps, ...agents.flatMap((host) => planFiles(facts, host))];
+  const changes = [...rejoins.steps, ...agents.flatMap((host) => planFileUpdates(facts, host))];
   if (changes.length + rejoins.refused.length > 0) return { ...rejoins, steps: changes };
   const steps = [...servers, ...agents].flatMap((host) => planVerification(facts, host));
   return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
 }
 
 function planRejoins(facts: Facts, survivor: HostFacts, servers: readonly HostFacts[]): NextSteps {
-  const files = servers.flatMap((host) => planFiles(facts, host));
+  const files = servers.flatMap((host) => planFileUpdates(facts, host));
   if (files.length > 0) return { steps: files, refused: [] };
   // A join that has begun blocks all others.
   const rank = (host: HostFacts): number => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);

@@ -9,19 +9,18 @@ import { valueOr } from '../../state/observation.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
 import { mayBeServer } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
-import { type NextSteps, stop } from '../host-plan.js';
-import { step } from '../host-steps.js';
+import { type NextSteps, step, stop } from '../host-plan.js';
 import { planAbandonment } from './abandon.js';
 import { checkReset, checkSurvivorAccess, expectedIdentity } from './checks.js';
 import { planRebuild } from './rebuild.js';
 import {
-  abandonment,
+  abandonRecoveryCommand,
   checkRecoveryFiles,
   isWritable,
+  planMarkerRemoval,
   planRecoveryFiles,
   planShutdown,
   refusePending,
-  unmark,
 } from './superseded.js';
 
 const proceed = (steps: readonly Step[]): NextSteps => ({ steps, refused: [] });
@@ -72,12 +71,12 @@ export function planRecovery(facts: Facts, request: RecoveryRequest): NextSteps 
   if (hosts.some((host) => busy.has(host.name) && mayBeServer(host))) return proceed(files);
   const next = planControlPlane(facts, survivor, request, isReset ? null : recovery);
   const steps = [...files, ...next.steps.filter(({ host }) => !busy.has(host))];
-  return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(unmark(facts.hosts));
+  return steps.length + next.refused.length > 0 ? { ...next, steps } : proceed(planMarkerRemoval(facts.hosts));
 }
 
 /** A server may fail while the markers are removed, so the last observation decides. */
 function planEnding({ hosts, members }: Facts, survivor: HostFacts): NextSteps {
-  const steps = unmark(hosts);
+  const steps = planMarkerRemoval(hosts);
   const isHealthy = survivor.isHealthyVoter && members.all.every((member) => members.isHealthy(member));
   if (steps.length > 0 || isHealthy) return proceed(steps);
   const message = `The recovery has ended, but a server is no longer healthy. Run ${quoteCommands(STATUS)}.`;
@@ -154,7 +153,7 @@ function planStart(facts: Facts, survivor: HostFacts): NextSteps {
       ];
     });
   if (steps.length > 0) return proceed(steps);
-  const remedy = { actions: [readLog(survivor)], fallback: [abandonment(facts, survivor.name)] };
+  const remedy = { actions: [readLog(survivor)], fallback: [abandonRecoveryCommand(facts, survivor.name)] };
   const message = `The reset on ${survivor.name} has finished, but the recovered cluster does not respond. Check the k3s log with ${quoteCommands(...remedy.actions)}, then run this again. To start over, run ${quoteCommands(...remedy.fallback)}.`;
   return stop([{ code: 'no-majority', message, hosts: [survivor.name], retryable: true, remedy }]);
 }

@@ -11,7 +11,7 @@ import { listNames, listOf, namesOf } from '../../text/lists.js';
  * Some hosts have the file of a recovery that no server confirms. If the recovery was real, the servers hold the old
  * cluster, and a run must not build on them. If it was a drill, they must not be stopped. Only the operator can tell.
  */
-export function checkStrayRecoveries(facts: Facts): readonly Refusal[] {
+export function checkUnconfirmedRecoveries(facts: Facts): readonly Refusal[] {
   const { stray } = facts.members.recoveries;
   const [newest] = stray;
   if (newest === undefined) return [];

@@ -18,9 +18,9 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { isObserved, mayBeServer } from '../../state/voters.js';
-import { step } from '../host-steps.js';
+import { step } from '../host-plan.js';
 import { identityBlocker } from '../rules/host-blockers.js';
-import { checkStrayRecoveries } from './stray.js';
+import { checkUnconfirmedRecoveries } from './stray.js';
 
 // What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
 
@@ -48,7 +48,7 @@ function continuation({ hosts }: Facts, { host, snapshot }: RecoveryMarker): Fle
 }
 
 /** The command needs a host of the inventory, which the survivor may have left. */
-export function abandonment(facts: Facts, survivor: string): FleetRoleCommand {
+export function abandonRecoveryCommand(facts: Facts, survivor: string): FleetRoleCommand {
   const host =
     facts.host(survivor)?.entry.leaving === false ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
   return { kind: 'recover', host, abandon: true };
@@ -56,7 +56,7 @@ export function abandonment(facts: Facts, survivor: string): FleetRoleCommand {
 
 export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
   const cause = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished.`;
-  const abandon = abandonment(facts, marker.host);
+  const abandon = abandonRecoveryCommand(facts, marker.host);
   if (facts.host(marker.host)?.desiredRole !== 'server')
     return advise(`${cause} That host is no longer declared as a server. To give the recovery up, run:`, abandon);
   const hasReset = facts.hosts.some(({ recovery }) => recovery.record?.id === marker.id);
@@ -81,7 +81,7 @@ export function checkRecoveries(facts: Facts): readonly Refusal[] {
   const damaged = checkRecoveryFiles(facts);
   if (damaged.length > 0) return damaged;
   if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
-  const stray = checkStrayRecoveries(facts);
+  const stray = checkUnconfirmedRecoveries(facts);
   if (stray.length > 0 || record === null) return stray;
   const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
   const refuse = (fix: string, ...actions: readonly RemedyAction[]): Refusal => ({
@@ -169,11 +169,11 @@ export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly
           : 'The record tells the recovered cluster from the old one.',
       ),
     );
-  return [...steps, ...(pending.length === 0 ? unmark([host]) : [])];
+  return [...steps, ...(pending.length === 0 ? planMarkerRemoval([host]) : [])];
 }
 
 /** A marker outlives an uninstall of k3s, so the host need not have a service. */
-export function unmark(hosts: readonly HostFacts[]): readonly Step[] {
+export function planMarkerRemoval(hosts: readonly HostFacts[]): readonly Step[] {
   return hosts
     .filter(
       (host) => host.recovery.marker !== null && host.current?.obstacle === null && host.service('server') !== null,

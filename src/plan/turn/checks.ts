@@ -17,33 +17,40 @@ import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
 import { checkVoterRestart } from '../rules/membership.js';
 import { requireNoServerOut } from '../rules/taken-out.js';
 
+// The checks around a node restart. `checkBeforeRestart` asks whether the cluster can spare the node, and
+// `checkAfterRestart` whether the node has come back as it was. Each check returns its refusals, or none if it passes.
+//
+// For example, n2 is not drained while n1 is still cordoned, and n1 is not uncordoned if it has a new address.
+
 export function refuse(code: RefusalCode, { name }: HostFacts, message: string, remedy = MANUAL): readonly Refusal[] {
   return [{ code, message, hosts: [name], remedy }];
 }
 
-/** A rollout checks the turn of every pending host in each round, so the hosts that can stop a turn are found once. */
-const outOfService = memoize((facts: Facts) =>
-  facts.hosts.filter(
-    (host) =>
-      host.isCordonedByUs || (unmetEndState(facts, host) !== null && absenceOf(facts, host)?.reason !== 'taken-out'),
-  ),
+/** A rollout checks every pending host in each round, so the hosts that can block a restart are found only once. */
+const listHostsOutOfService = memoize((facts: Facts) =>
+  facts.hosts.filter((host) => {
+    if (host.isCordonedByUs) return true;
+    return unmetEndState(facts, host) !== null && absenceOf(facts, host)?.reason !== 'taken-out';
+  }),
 );
 
-/** The same for the turn of every host that is in service. Its advice examines the whole inventory. */
-const checkOutOfService = memoize((facts: Facts) => checkHealth(facts, outOfService(facts)));
+/** The result is the same for the restart of every host that is in service, and its advice is slow to compute. */
+const checkHostsOutOfService = memoize((facts: Facts) => checkHealth(facts, listHostsOutOfService(facts)));
 
 /** Checked before the drain and again after it. */
-export function checkTurn(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const others = outOfService(facts).filter((other) => other !== host);
-  const unhealthy = outOfService(facts).includes(host) ? checkHealth(facts, others) : checkOutOfService(facts);
+export function checkBeforeRestart(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const outOfService = listHostsOutOfService(facts);
+  const others = outOfService.filter((other) => other !== host);
+  const unhealthy = outOfService.includes(host) ? checkHealth(facts, others) : checkHostsOutOfService(facts);
   // Two cordoned nodes may leave no room for the pods. A node that is already out of service waits for no other.
-  const cordons = host.isInService && !host.isCordonedByUs ? checkUncordoned(others) : [];
-  const refusals = [...checkHost(facts, host), ...unhealthy, ...cordons];
+  const cordons = host.isInService && !host.isCordonedByUs ? checkNoCordonLeft(others) : [];
+  const refusals = [...checkRestartable(facts, host), ...unhealthy, ...cordons];
   return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 
 export function checkQuorumKept(facts: Facts, host: HostFacts): readonly Refusal[] {
-  return host.isHealthyVoter ? [checkVoterRestart(facts, host) ?? []].flat() : [];
+  const refusal = host.isHealthyVoter ? checkVoterRestart(facts, host) : null;
+  return refusal === null ? [] : [refusal];
 }
 
 /**
@@ -60,7 +67,8 @@ export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal
   });
 }
 
-export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
+/** The checks of the host itself, which can be made before any node is restarted. */
+export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusal[] {
   const { name } = host;
   const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
   if (blocker?.code === 'old-k3s') {
@@ -69,19 +77,23 @@ export function checkHost(facts: Facts, host: HostFacts): readonly Refusal[] {
   }
   if (blocker !== null) return [blocker];
   const refused = checkRole(facts, host);
-  return refused.length > 0 ? refused : checkCordons(facts, host);
+  return refused.length > 0 ? refused : checkOtherServersUncordoned(facts, host);
 }
 
-/** A turn changes no role, so the host must have the declared one. */
+/** A restart changes no role, so k3s, the role file and the datastore must all agree with the declared one. */
 export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const { name, desiredRole: role } = host;
   if (!host.isProvisioned) return checkHosts(facts, [host]);
-  const roles = [host.runningRole, host.current?.roleFile, host.isMember || host.isOnSqlite ? 'server' : 'agent'];
-  return roles.some((each) => (each ?? role) !== role) ? [unapplied([name])] : [];
+  const roleByDatastore = host.isMember || host.isOnSqlite ? 'server' : 'agent';
+  const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
+  const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
+  return hasOtherRole ? [refuseUntilApplied([host.name])] : [];
 }
 
-/** kured and system-upgrade-controller ignore the lock, but cordon a node before they restart it. */
-export function checkCordons(facts: Facts, host: HostFacts): readonly Refusal[] {
+/**
+ * A server does not restart while another may be about to. kured and system-upgrade-controller ignore fleet-role's lock,
+ * but they cordon a node before they restart it.
+ */
+export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (host.desiredRole !== 'server') return [];
   const takenOut = requireNoServerOut(facts, host);
   if (takenOut !== null) return [takenOut];
@@ -94,19 +106,25 @@ export function checkCordons(facts: Facts, host: HostFacts): readonly Refusal[] 
   return refuse('cordoned-server', host, message);
 }
 
-/** An apply may have been killed during its drain while the maintenance was interrupted. */
-export function checkUncordoned(hosts: readonly HostFacts[]): readonly Refusal[] {
+/**
+ * Refuses if a working node still has fleet-role's cordon. That happens if an apply ran while a restart or an upgrade was
+ * interrupted, and was killed during its drain.
+ */
+export function checkNoCordonLeft(hosts: readonly HostFacts[]): readonly Refusal[] {
   const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
-  return cordoned.length === 0 ? [] : [unapplied(namesOf(cordoned))];
+  return cordoned.length === 0 ? [] : [refuseUntilApplied(namesOf(cordoned))];
 }
 
-export function unapplied(hosts: readonly string[]): Refusal {
+export function refuseUntilApplied(hosts: readonly string[]): Refusal {
   const cause = `An apply has work to do on ${abbreviate(hosts)}.`;
   return reportOf('pending-change', { ...finding(cause, 'Before you repeat this command, run:', APPLY), hosts });
 }
 
-/** Why a host that has restarted may not be uncordoned. Its health includes the cluster identity. */
-export function checkReturn(
+/**
+ * Why a host that has restarted may not be uncordoned. `target` is the version that an upgrade has installed. A host
+ * that serves another cluster counts as unhealthy.
+ */
+export function checkAfterRestart(
   facts: Facts,
   host: HostFacts,
   before: NodeBeforeRestart,
@@ -130,7 +148,7 @@ export function refuseVersion(host: HostFacts, target: string | null): readonly 
   return refuse('not-verified', host, message);
 }
 
-/** A change that the restart was not asked for would spread to every node. */
+/** If a restart has changed the node's version or address unasked, it would do the same to every other node. */
 function checkSameNode(
   { state: { intent } }: Facts,
   host: HostFacts,

@@ -3,37 +3,49 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rolloutOf } from '../../state/rollout.js';
 import { isDriftCheck, isMaintenance, runOf } from '../../state/run.js';
+import type { ClusterState } from '../../state/state.js';
 import { takenOutHosts } from '../../state/taken-out.js';
 import { ignores } from '../../state/turn-checks.js';
 
-/** The node is back, but its workloads have not been seen to recover. That is no difference from the inventory. */
-export function awaitsWorkloads({ state }: Facts, host: HostFacts): boolean {
-  const isTurnOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-  return isTurnOpen && host.isInService && !host.isTakenOut && !isDriftCheck(state.intent);
-}
+// The end of a node restart or a role change: the node is uncordoned, and the run waits until its workloads are as
+// ready as they were before the drain. The drain has stored that readiness on the Node, as the baseline.
+
+type AwaitWorkloads = Extract<ClusterAction, { readonly action: 'await-workloads' }>;
 
 /**
- * What ends a node's turn. A restart that harms workloads would harm them on the next node too, so it stops the run. A
- * role change has to finish, because half of it leaves an even number of servers.
+ * The node is back, but its workloads have not been seen to recover. A drift check ignores that, because it is no
+ * difference from the inventory.
  */
-export function endTurn(facts: Facts, host: HostFacts): readonly ClusterAction[] {
+export function awaitsWorkloads({ state }: Facts, host: HostFacts): boolean {
+  const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
+  return isRestartOpen && host.isInService && !host.isTakenOut && !isDriftCheck(state.intent);
+}
+
+export function finishRestart(facts: Facts, host: HostFacts): readonly ClusterAction[] {
+  if (isDriftCheck(facts.state.intent)) return [{ action: 'uncordon' }];
+  const wait = buildWorkloadWait(facts, host);
+  return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
+}
+
+function buildWorkloadWait(facts: Facts, host: HostFacts): AwaitWorkloads {
   const { state } = facts;
-  const { intent } = state;
+  let wait: AwaitWorkloads = { action: 'await-workloads', ifUnready: decideIfUnready(state, host) };
+  if (ignores(state.intent, 'pod-placement')) wait = { ...wait, acceptsStranded: true };
+  if (host.node?.unschedulable && !host.isCordonedByUs) wait = { ...wait, staysCordoned: true };
+  // The baseline of a returning node may count pods of a node that was taken out after it.
+  if (runOf(state).kind === 'uncordon' && takenOutHosts(facts).length > 0) wait = { ...wait, takenOut: 'other' };
+  return wait;
+}
+
+/** What the run does about workloads that do not recover. */
+function decideIfUnready(state: ClusterState, host: HostFacts): AwaitWorkloads['ifUnready'] {
+  if (ignores(state.intent, 'workloads')) {
+    // The operator adds this override after a wait has timed out, so that wait is not repeated. The nodes that this run
+    // starts or uncordons still get their time.
+    return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
+  }
+  // A restart that harms workloads would harm them on the next node too, so it stops the run. A role change has to
+  // finish, because half of it leaves an even number of servers.
   const isRollout = rolloutOf(state) !== 'none' && host.node?.beforeRestart !== undefined;
-  const isRestart = isMaintenance(intent) || isRollout;
-  // The override follows a wait that has timed out, which is not repeated. Later nodes still get their time.
-  const overridden = host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
-  const ifUnready = ignores(intent, 'workloads') ? overridden : isRestart ? 'fails' : 'warns';
-  if (isDriftCheck(intent)) return [{ action: 'uncordon' }];
-  return [
-    ...(host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true } as const] : []),
-    {
-      action: 'await-workloads',
-      ifUnready,
-      ...(ignores(intent, 'pod-placement') && { acceptsStranded: true }),
-      ...(host.node?.unschedulable && !host.isCordonedByUs && { staysCordoned: true }),
-      // The baseline of a returning node may count pods of a node that was taken out after it.
-      ...(runOf(state).kind === 'uncordon' && takenOutHosts(facts).length > 0 && { takenOut: 'other' }),
-    },
-  ];
+  return isMaintenance(state.intent) || isRollout ? 'fails' : 'warns';
 }

@@ -21,15 +21,8 @@ export type AnsibleConfig = (key: string, section?: string) => AnsibleSetting | 
  * their parents within a repository.
  */
 export function readAnsibleConfig(starts: readonly string[], logger: Logger): AnsibleConfig {
-  const chosen = process.env.ANSIBLE_CONFIG ? [absolutePath(process.env.ANSIBLE_CONFIG)] : [];
-  const project = new Set(starts.flatMap((start) => [start, ...pathToRoot(start)]).map(configIn));
-  const personal = [absolutePath('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
-  const file = [...chosen, ...chosen.map(configIn), ...project, ...personal].find((path) => {
-    if (!isFile(path)) return false;
-    if (chosen.includes(path) || !project.has(path) || (statSync(dirname(path)).mode & 0o002) === 0) return true;
-    logger.warning(`The credentials in ${path} are ignored because its directory is world-writable.`);
-    return false;
-  });
+  const personalFiles = [absolutePath('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
+  const file = findConfigFile(starts, personalFiles, logger);
   const values = parseConfig(file === undefined ? '' : readFileSync(file, 'utf8'));
   return (key, section = 'defaults') => {
     const variable = `ANSIBLE_${key.toUpperCase()}`;
@@ -38,8 +31,31 @@ export function readAnsibleConfig(starts: readonly string[], logger: Logger): An
     const value = values.get(`${section}.${key}`);
     if (!value || file === undefined) return null;
     const path = absolutePath(value.replace(/^\$(?:HOME|\{HOME\})(?=\/)/, '~'), dirname(file));
-    return { value, path, source: `${key} in ${file}`, isTrusted: personal.includes(file) };
+    return { value, path, source: `${key} in ${file}`, isTrusted: personalFiles.includes(file) };
   };
+}
+
+function findConfigFile(
+  starts: readonly string[],
+  personalFiles: readonly string[],
+  logger: Logger,
+): string | undefined {
+  // ANSIBLE_CONFIG names the file or its directory.
+  const named = process.env.ANSIBLE_CONFIG ? absolutePath(process.env.ANSIBLE_CONFIG) : null;
+  const namedFiles = named === null ? [] : [named, configIn(named)];
+  const projectFiles = new Set(starts.flatMap((start) => [start, ...pathToRoot(start)]).map(configIn));
+  for (const path of [...namedFiles, ...projectFiles, ...personalFiles]) {
+    if (!isFile(path)) continue;
+    // Like Ansible, skip a project's file that another user could have put there.
+    const isUnsafe = path !== named && projectFiles.has(path) && isWorldWritable(dirname(path));
+    if (!isUnsafe) return path;
+    logger.warning(`The credentials in ${path} are ignored because its directory is world-writable.`);
+  }
+  return undefined;
+}
+
+function isWorldWritable(directory: string): boolean {
+  return (statSync(directory).mode & 0o002) !== 0;
 }
 
 function configIn(directory: string): string {
@@ -57,7 +73,8 @@ function parseConfig(text: string): ReadonlyMap<string, string> {
   for (const line of text.split(/\r?\n/)) {
     section = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? section;
     const [, key, value = ''] = /^\s*(\w+)\s*[=:](.*)$/.exec(line.replace(/\s;.*/, '')) ?? [];
-    if (key !== undefined) values.set(`${section}.${key.toLowerCase()}`, value.trim().replace(/^(["'])(.*)\1$/, '$2'));
+    const unquoted = value.trim().replace(/^(["'])(.*)\1$/, '$2');
+    if (key !== undefined) values.set(`${section}.${key.toLowerCase()}`, unquoted);
   }
   return values;
 }

@@ -1,3 +1,7 @@
+// Turns the command line into `Options`. commander does the parsing, after `normalize` has rewritten the forms that
+// commander cannot parse. A line without a command is a plan.
+
+import type { Option } from 'commander';
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../errors.js';
 import { commandNamed } from '../operations/command-properties.js';
@@ -28,18 +32,26 @@ export function readCommandLine(args: readonly string[]): Options | null {
   }
   if (program.getOptionValue('lost') && operands.mode !== 'move')
     throw new UserError('Only the move command accepts --lost, which it writes to the inventory. Remove it.');
-  const given = program.options.flatMap((option) => {
-    const value: unknown = program.getOptionValue(option.attributeName());
-    // commander gives a switch that has only a negative form the default `true`.
-    const isGiven = program.getOptionValueSource(option.attributeName()) === 'cli';
-    return isGiven ? [[option.name().replace(/^no-/, ''), String(value)] as const] : [];
-  });
-  return { ...Object.fromEntries(given), ...(rollout !== null && { rollout }), ...operands };
+  const options = readGivenOptions(program);
+  if (rollout !== null) options.rollout = rollout;
+  return { ...options, ...operands };
+}
+
+/** The options that were on the command line. `--no-workflow` becomes `workflow: 'false'`. */
+function readGivenOptions(program: Command): Record<string, string> {
+  const given: Record<string, string> = {};
+  for (const option of program.options) {
+    // commander gives a switch that has only a negative form the default `true`, so the source has to be checked.
+    if (program.getOptionValueSource(option.attributeName()) !== 'cli') continue;
+    given[option.name().replace(/^no-/, '')] = String(program.getOptionValue(option.attributeName()));
+  }
+  return given;
 }
 
 function readOperands(mode: string, words: readonly string[]): Options {
   if (mode === 'completion') return readShell(words);
-  return mode === 'move' ? readMove(words) : readHost(mode, words);
+  if (mode === 'move') return readMove(words);
+  return readHost(mode, words);
 }
 
 function readShell([shell = '', ...more]: readonly string[]): Options {
@@ -69,46 +81,68 @@ function takesNoHost([mode = '']: readonly string[]): boolean {
 }
 
 interface Normalized {
+  /** The arguments for commander. */
   readonly words: readonly string[];
   /** The named value of `--rollout`, which is otherwise a switch. */
   readonly rollout: string | null;
+  /** Whether any word is neither an option nor an option's value. */
   readonly hasCommand: boolean;
 }
 
-/** Rewrites switches with values, such as `--measure false`, which commander cannot tell from `--measure plan`. */
+/**
+ * Rewrites the switches that are given with a value, as the Action's inputs are. commander cannot tell the value in
+ * `--measure false` from the command in `--measure plan`, so it gets `--no-measure`.
+ */
 function normalize(args: readonly string[], { options }: Command): Normalized {
-  const find = (flag: string) => options.find(({ long, short }) => flag === long || flag === short);
+  const findOption = (flag: string): Option | undefined =>
+    options.find(({ long, short }) => flag === long || flag === short);
   const rest = [...args];
   const words: string[] = [];
   let rollout: string | null = null;
   let hasCommand = false;
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, flag = word, inline] = /^(--[a-z-]+)=(.*)$/s.exec(word) ?? [];
-    const value = inline ?? rest[0] ?? '';
-    if (find(word)?.required) {
+    // A value is either inline, as in `--rollout=all`, or the next word.
+    const [, flag = word, inlineValue] = /^(--[a-z-]+)=(.*)$/s.exec(word) ?? [];
+    const isInline = inlineValue !== undefined;
+    const value = inlineValue ?? rest[0] ?? '';
+
+    // An option that requires a value, such as `--ref HEAD`.
+    if (findOption(word)?.required) {
       // With an empty shell variable, commander would take `--dry-run` as the value in `--token $TOKEN --dry-run`.
       if (rest.length === 0 || /^--?[a-z]/i.test(value)) throw new UserError(`The option ${word} requires a value.`);
       if (word === '-i' && words.includes(word)) {
         throw new UserError('The option -i was given twice. To merge inventories, pass their directory.');
       }
       words.push(word, ...rest.splice(0, 1));
-    } else if (flag === '--rollout' && /^(?:all|none|servers|changed)$/.test(value)) {
+      continue;
+    }
+
+    if (flag === '--rollout' && /^(?:all|none|servers|changed)$/.test(value)) {
       rollout = value;
-      if (inline === undefined) rest.shift();
-    } else if (flag.startsWith('--') && find(`--no-${flag.slice(2)}`) && /^(?:true|false)$/.test(value)) {
-      words.push(value === 'true' ? flag : `--no-${flag.slice(2)}`);
-      if (inline === undefined) rest.shift();
-    } else if (flag === '--rollout' && (inline !== undefined || (takesNoHost(words) && /^\w/.test(value)))) {
+      if (!isInline) rest.shift();
+      continue;
+    }
+
+    // A switch with a boolean, such as `--measure false`.
+    const negated = `--no-${flag.slice(2)}`;
+    if (flag.startsWith('--') && findOption(negated) && /^(?:true|false)$/.test(value)) {
+      words.push(value === 'true' ? flag : negated);
+      if (!isInline) rest.shift();
+      continue;
+    }
+
+    // A switch with any other value is an error.
+    if (flag === '--rollout' && (isInline || (takesNoHost(words) && /^\w/.test(value)))) {
       throw new UserError(
         `The option ${flag} does not accept the value ${JSON.stringify(value)}. Use all or none, or omit the value.`,
       );
-    } else if (inline !== undefined && find(flag)?.required === false) {
-      throw new UserError(`The option ${flag} does not accept the value ${JSON.stringify(inline)}. Omit the value.`);
-    } else {
-      hasCommand ||= !word.startsWith('-');
-      // The value of a mistyped option may be a secret, and must not be repeated in the error.
-      words.push(find(flag) === undefined ? flag : word);
     }
+    if (isInline && findOption(flag)?.required === false)
+      throw new UserError(`The option ${flag} does not accept the value ${JSON.stringify(value)}. Omit the value.`);
+
+    if (!word.startsWith('-')) hasCommand = true;
+    // The value of a mistyped option may be a secret, so commander does not get it to repeat in its error.
+    words.push(findOption(flag) === undefined ? flag : word);
   }
   return { words, rollout, hasCommand };
 }
@@ -125,11 +159,13 @@ const HINTS: Readonly<Record<string, string>> = {
   undrain: 'Did you mean uncordon?',
 };
 
+/** Rewords an error such as `error: unknown option '--jsn'`, whose second line may be `(Did you mean --json?)`. */
 function explain({ code, message }: CommanderError): string {
   if (code === 'commander.help') return 'Unknown command. Use one of those listed above.';
   const [cause = '', suggestion] = message
     .replace(/^error: (.)/, (_, first: string) => first.toUpperCase())
     .split('\n');
-  const hint = Object.entries(HINTS).find(([word]) => cause.includes(`'${word}'`))?.[1] ?? suggestion?.slice(1, -1);
-  return `${cause}. ${hint ?? 'Run "fleet-role --help" for usage.'}`;
+  const ownHint = Object.entries(HINTS).find(([word]) => cause.includes(`'${word}'`))?.[1];
+  const hint = ownHint ?? suggestion?.slice(1, -1) ?? 'Run "fleet-role --help" for usage.';
+  return `${cause}. ${hint}`;
 }

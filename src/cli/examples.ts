@@ -2,7 +2,7 @@ import type { Mode } from '../operations/command-properties.js';
 
 export type CommandName = Mode | 'init' | 'export' | 'move' | 'demo' | 'completion';
 
-/** The arguments that follow the command's name, by their purpose. Help does not wrap them, so that they can be pasted. */
+/** The arguments after each command's name, by their purpose. Help does not wrap them, so they can be pasted. */
 const EXAMPLES: Readonly<Record<CommandName, Readonly<Record<string, string>>>> = {
   init: {
     'Set up plans for pull requests and applies for merges': '',

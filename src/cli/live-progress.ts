@@ -5,7 +5,7 @@ import { wrap } from '../report/paragraph.js';
 import { formatDuration } from '../report/phases.js';
 
 const MAX_COLUMNS = 72;
-/** A wait can name twenty pods. The report has them all if it fails. */
+/** A wait can name twenty pods, so its text is cut off. If the wait fails, the report names them all. */
 const MAX_LIVE_LINES = 3;
 
 /** One line for each finished phase. On a terminal, a live line below them shows what is in progress. */
@@ -20,7 +20,8 @@ export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.s
     const duration = formatDuration(seconds);
     const width = Math.min(MAX_COLUMNS, stream.columns || MAX_COLUMNS) - duration.length - 2;
     spinner?.stop();
-    print(() => logger.info(`${`${ok ? '✔' : '✖'} ${text}`.padEnd(width)}  ${duration}`));
+    const label = `${ok ? '✔' : '✖'} ${text}`;
+    print(() => logger.info(`${label.padEnd(width)}  ${duration}`));
   };
   if (!isLive) return { ...waits, phaseEnd };
   return {
@@ -34,7 +35,7 @@ export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.s
   };
 }
 
-/** What follows the spinner. A terminal would break a long line in the middle of a word, or of the time. */
+/** The text after the spinner. It is wrapped here, because a terminal would break it in the middle of a word. */
 export function liveText({ text, time }: Activity, columns: number): string {
   const lines = wrap(text, columns - `⠋  …  ${time} `.length, '  ');
   return `${lines.slice(0, MAX_LIVE_LINES).join('\n')}${lines.length > MAX_LIVE_LINES ? ' …' : ''}  ${time}`;

@@ -1,5 +1,9 @@
+// What a command shows on a terminal. By default, that is a short plan, a line for each phase as it finishes, and a
+// short report. With --verbose, it is the log of every step and the whole report, as in a workflow.
+
 import type { FrontEnd } from '../commands/invoke.js';
 import type { Operator } from '../commands/io.js';
+import type { ProgressView } from '../commands/progress.js';
 import { isOnRunner, terminalOptions } from '../github/logger.js';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
@@ -17,7 +21,7 @@ import { ask } from './prompt.js';
 /** Sends all further output, including that of libraries, to stderr. Returns the only way to write to stdout. */
 export function reserveStdout(): (text: string) => void {
   const write = process.stdout.write.bind(process.stdout);
-  // The spinner replaces stderr's method while it runs.
+  // The spinner replaces stderr's method while it runs, so that method is looked up at each call.
   process.stdout.write = (...args: unknown[]): boolean => Reflect.apply(process.stderr.write, process.stderr, args);
   return write;
 }
@@ -32,46 +36,63 @@ export interface Output extends Pick<FrontEnd, 'terminal'> {
   readonly confirm: NonNullable<Operator['confirm']>;
 }
 
-/** A workflow's log has everything, as with --verbose. So does a run that was asked to measure the hosts. */
 export function createOutput(options: Options, logger: Logger, retry: Retry): Output {
+  // A workflow's log has everything, as with --verbose. So does a run that was asked to measure the hosts.
   const isVerbose = options.verbose === 'true' || options.measure === 'true' || isOnRunner();
-  const shown = new Set<string>();
-  const brief = { host: options.host ?? null, retry, wasShown: (text: string) => shown.size === shown.add(text).size };
-  let hasPrelude = false;
-  const preludeOf = (report: RunReport): string => {
-    hasPrelude = true;
+  const briefOptions = { host: options.host ?? null, retry, wasShown: createRepeatDetector() };
+
+  // The prelude is the plan as it is shown before the first change: at the prompt, or else when the run begins.
+  let isPreludeShown = false;
+  const renderPrelude = (report: RunReport): string => {
+    isPreludeShown = true;
     const plan = { ...report, dryRun: true, isFinished: true };
-    return `\n${render(isVerbose ? documentOf(plan) : briefOf(plan, { ...brief, isPrelude: true }))}\n`;
+    const blocks = isVerbose ? documentOf(plan) : briefOf(plan, { ...briefOptions, isPrelude: true });
+    return `\n${render(blocks)}\n`;
   };
+
   const confirm: Output['confirm'] = async (report, question, signal, phrase) => {
-    process.stderr.write(preludeOf(report));
-    const lines = paragraph(question, terminalOptions().columns, '');
-    const answer = await ask(`\n${lines.join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `, { signal });
-    return phrase === undefined ? answer?.trim().toLowerCase() === 'yes' : answer?.trim() === phrase;
+    process.stderr.write(renderPrelude(report));
+    return askToContinue(question, signal, phrase);
   };
   if (isVerbose) return { confirm };
+
   const view = phaseView(logger);
-  let hasPhases = false;
-  return {
-    confirm,
-    terminal: {
-      progress: {
-        ...view,
-        phaseEnd(...args) {
-          hasPhases = true;
-          view.phaseEnd?.(...args);
-        },
-        begin(report) {
-          // A recovery that is confirmed by an option prints its own plan.
-          if (hasPrelude || COMMANDS[report.plan.mode].run === 'recovery') return;
-          view.tick(null);
-          process.stdout.write(`${preludeOf(report)}\n`);
-        },
-      },
-      blocksOf(report) {
-        if (hasPhases) logger.info('');
-        return briefOf(report, brief);
-      },
+  let hasShownPhase = false;
+  const progress: ProgressView = {
+    ...view,
+    phaseEnd(...args) {
+      hasShownPhase = true;
+      view.phaseEnd?.(...args);
+    },
+    begin(report) {
+      // A recovery that is confirmed by an option prints its own plan.
+      if (isPreludeShown || COMMANDS[report.plan.mode].run === 'recovery') return;
+      view.tick(null);
+      process.stdout.write(`${renderPrelude(report)}\n`);
     },
   };
+  const blocksOf = (report: RunReport): readonly Block[] => {
+    // A blank line separates the phases from the report.
+    if (hasShownPhase) logger.info('');
+    return briefOf(report, briefOptions);
+  };
+  return { confirm, terminal: { progress, blocksOf } };
+}
+
+/** Returns a function that says whether it has seen a text before. The report thus omits what the prelude has said. */
+function createRepeatDetector(): (text: string) => boolean {
+  const seen = new Set<string>();
+  return (text) => {
+    const isRepeat = seen.has(text);
+    seen.add(text);
+    return isRepeat;
+  };
+}
+
+/** The operator has to type `phrase` exactly, or if there is none, yes in any letter case. */
+async function askToContinue(question: string, signal: AbortSignal, phrase: string | undefined): Promise<boolean> {
+  const lines = paragraph(question, terminalOptions().columns, '');
+  const answer = await ask(`\n${lines.join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `, { signal });
+  if (phrase === undefined) return answer?.trim().toLowerCase() === 'yes';
+  return answer?.trim() === phrase;
 }

@@ -7,6 +7,7 @@ import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';
 import { askPassword } from './prompt.js';
 
+/** `askKey` and `askSection` name the setting in ansible.cfg that makes Ansible prompt for the password. */
 const KINDS = {
   vault: { label: 'Vault password', askKey: 'ask_vault_pass', askSection: 'defaults' },
   become: { label: 'sudo password', askKey: 'become_ask_pass', askSection: 'privilege_escalation' },
@@ -30,18 +31,24 @@ export async function readPassword(
   const { label, askKey, askSection } = KINDS[kind];
   const fileOption = `--${kind}-password-file`;
   if (options[`ask-${kind}-pass`]) return { text: await askPassword(label, fileOption) };
+
   const file = options[`${kind}-password-file`];
   if (file !== undefined) return readPasswordFile(absolutePath(file), fileOption);
+
   const given = readInput(`${kind}-password`);
   if (given !== '') return { text: given };
+
   const configured = config(`${kind}_password_file`);
   if (configured !== null) {
     const { path, source, isTrusted } = configured;
-    // A project's ansible.cfg must not run a program, or choose a local file to send to the hosts.
-    if (isFile(path) && (isTrusted || (kind === 'vault' && !isProgram(path)))) return readPasswordFile(path, source);
+    // A project's ansible.cfg may come from a pull request. It must not run a program, or choose a local file to send
+    // to the hosts as the sudo password.
+    const isHarmless = (): boolean => kind === 'vault' && !isProgram(path);
+    if (isFile(path) && (isTrusted || isHarmless())) return readPasswordFile(path, source);
     const reason = isFile(path) ? `If you trust it, pass ${fileOption} ${path}` : `There is no file ${path}`;
     logger.warning(`${source} is ignored. ${reason}.`);
   }
+
   const asks = /^(?:true|yes|on|1)$/i.test(config(askKey, askSection)?.value ?? '');
   return { text: asks && process.stdin.isTTY ? await askPassword(label, fileOption) : '' };
 }
@@ -54,7 +61,8 @@ function readPasswordFile(path: string, source: string): Password {
   let text: string;
   try {
     const content = readFileSync(path, 'utf8');
-    // Some file systems mark every file as executable. A shell would run a plain password, and print it in its error.
+    // Some file systems mark every file as executable. A shell would then run a plain password, and print it in its
+    // error. So only a script or a binary is run.
     const isRunnable = isProgram(path) && (content.startsWith('#!') || content.includes('\0'));
     text = isRunnable ? execFileSync(path, { encoding: 'utf8', stdio: ['inherit', 'pipe', 'inherit'] }) : content;
   } catch (error) {

@@ -1,14 +1,19 @@
+// The commands and options of the CLI, with their help. Most options are the Action's inputs, and take their
+// descriptions from action.yml. The tables here add the other options, and choose what the help of each command lists.
+
 import { Command, Help, Option } from 'commander';
 import { asset } from '../assets.js';
 import { type CommandProperties, commandNamed } from '../operations/command-properties.js';
 import { type CommandName, examplesOf } from './examples.js';
 import { declaredInputs, isSwitch } from './inputs.js';
 
+/** The options under each heading of the help. Every list of options in this file is separated by spaces. */
 export const GROUPS = {
   Inventory:
     'inventory repository ref base-ref branch playbook-dir cluster-groups server-groups agent-groups vault-password-file ask-vault-pass',
   Connection: 'ssh-config ssh-user ssh-private-key ssh-known-hosts ask-become-pass become-password-file parallelism',
 };
+// The options of the commands that contact hosts, that also plan, that also change hosts, and that restart or drain.
 const CONNECTS = `${GROUPS.Inventory} ${GROUPS.Connection} json verbose detailed-exitcode`;
 const PLANS = `${CONNECTS} drain runner-selector rollout force-unreachable allow-rollback ignore-preflight`;
 const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
@@ -75,12 +80,14 @@ const HELP: Readonly<Record<CommandName, readonly [description: string, common: 
   completion: ['Print the completion script for bash, zsh or fish', '', ''],
 };
 
+/** The operand in a command's usage line, by whether the command takes a host. */
 const OPERANDS: Readonly<Record<CommandProperties['host'], string>> = {
   required: 'HOST ',
   optional: '[HOST] ',
   none: '',
 };
 
+/** The commands with other operands than a host. */
 const OWN_OPERANDS: Readonly<Record<string, string>> = { move: 'OLD NEW ', completion: 'SHELL ' };
 
 const maintenanceHelp = (mode: string): Readonly<Record<string, string>> => ({
@@ -129,6 +136,7 @@ const VALUES: Readonly<Record<string, string>> = {
   parallelism: 'number',
 };
 
+/** These descriptions replace those of action.yml in the help of every command. */
 const SHARED_HELP: Readonly<Record<string, string>> = {
   'allow-unchanged': 'Accept a node on which the command succeeds without restarting k3s.',
   confirm: 'The name of the cluster. Unless it is given here or typed at the prompt, only the plan is shown.',
@@ -178,42 +186,49 @@ export function createProgram(onCommand: (name: string, operands: readonly strin
     .allowExcessArguments()
     .exitOverride();
   for (const option of allOptions()) program.addOption(option);
-  const listing = (common: string, others: string): Partial<Help> => ({
+  const run = (_options: unknown, command: Command): void => onCommand(command.name(), command.args);
+  for (const [name, [description, common, others]] of Object.entries(HELP)) {
+    const operands = OWN_OPERANDS[name] ?? OPERANDS[commandNamed(name)?.host ?? 'none'];
+    program
+      .command(name)
+      .usage(`${operands}[options]`)
+      .description(description)
+      .configureHelp(createHelpLayout(program, `${common} help`, others))
+      .addHelpText('after', examplesOf(name as CommandName))
+      .action(run);
+  }
+  program.command('auto', { hidden: true }).action(run);
+  return program.configureHelp(createHelpLayout(program, '', ''));
+}
+
+/** A help that lists only these options: the common ones first, and the others under their headings. */
+function createHelpLayout(program: Command, common: string, others: string): Partial<Help> {
+  return {
     subcommandTerm: (command) => `${command.name()} ${command.usage().replace('[options]', '').trim()}`.trim(),
-    // `readCommandLine` takes the optional value before the parser sees it.
+    // To commander, --rollout is a switch, because `readCommandLine` takes its optional value first.
     optionTerm: ({ flags }) => (flags === '--rollout' ? '--rollout [all|none]' : flags),
     formatHelp(command, helper) {
       // Only the listing is filtered. Suggestions for typos still draw on all options.
       const all = new Help().visibleOptions(program);
-      const first = common.split(' ');
-      const names = [...new Set([...first, ...others.split(' ')])];
+      const commonNames = common.split(' ');
+      const names = [...new Set([...commonNames, ...others.split(' ')])];
       const listed = names.flatMap((name) => all.filter((each) => each.name() === name));
       for (const option of listed) {
         const name = option.name();
-        option.helpGroup(first.includes(name) ? 'Options:' : headingOf(name));
+        option.helpGroup(commonNames.includes(name) ? 'Options:' : headingOf(name));
         option.description = describeOption(command.name(), option);
       }
       helper.visibleOptions = () => listed;
       return Help.prototype.formatHelp.call(helper, command, helper);
     },
-  });
-  const run = (_options: unknown, command: Command): void => onCommand(command.name(), command.args);
-  for (const [name, [description, common, others]] of Object.entries(HELP)) {
-    program
-      .command(name)
-      .usage(`${OWN_OPERANDS[name] ?? OPERANDS[commandNamed(name)?.host ?? 'none']}[options]`)
-      .description(description)
-      .configureHelp(listing(`${common} help`, others))
-      .addHelpText('after', examplesOf(name as CommandName))
-      .action(run);
-  }
-  program.command('auto', { hidden: true }).action(run);
-  return program.configureHelp(listing('', ''));
+  };
 }
 
 /** The options that the help of a command lists; none for an unknown command. */
 export function optionsOf(command: string): readonly string[] {
-  return Object.entries(HELP).flatMap(([name, [, ...lists]]) => (name === command ? lists.join(' ').split(' ') : []));
+  if (!Object.hasOwn(HELP, command)) return [];
+  const [, common, others] = HELP[command as CommandName];
+  return `${common} ${others}`.split(' ');
 }
 
 export function describeOption(command: string, option: Option): string {

@@ -6,35 +6,31 @@ import { type AnsibleConfig, type AnsibleSetting, isFile } from './ansible-confi
 import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';
 
+type ReadInput = (name: string) => string;
+
 export interface SshSettings {
-  /** Replacements for the inputs that were given as paths. */
+  /** Replacements for the inputs that were given as paths. The Action's inputs hold the content of such a file. */
   readonly inputs: Options;
+  /** Absent in a workflow, which does not use the runner's SSH configuration. */
   readonly workstation?: Workstation;
 }
 
-/** Collects the user's SSH settings. A workflow does not use the runner's SSH configuration. */
-export function readSshSettings(readInput: (name: string) => string, config: AnsibleConfig): SshSettings {
-  const pathIn = (name: string, content?: RegExp): string | null => {
-    const value = readInput(name);
-    if (value === '') return null;
-    const path = absolutePath(value);
-    if (existsSync(path) && !statSync(path).isDirectory()) return path;
-    if (content?.test(value)) return null;
-    // The value is not repeated, because it may be a damaged key.
-    throw new UserError(`The file given as --${name} does not exist. Check the path.`);
-  };
-  const inputs: Record<string, string> = {};
-  const keyPath = pathIn('ssh-private-key', /PRIVATE KEY/);
-  const knownHostsPath = pathIn('ssh-known-hosts', /\s/);
+/** Collects the user's SSH settings from the options, ansible.cfg and ~/.ssh. */
+export function readSshSettings(readInput: ReadInput, config: AnsibleConfig): SshSettings {
+  const keyPath = readPathInput(readInput, 'ssh-private-key', /PRIVATE KEY/);
+  const knownHostsPath = readPathInput(readInput, 'ssh-known-hosts', /\s/);
   const knownHostsFile = absolutePath('~/.ssh/known_hosts');
   const isWorkflow = Boolean(process.env.GITHUB_EVENT_NAME);
-  // ssh gets a regular file by name, so that the agent can supply a key that has a passphrase.
+
+  const inputs: Record<string, string> = {};
+  // On a workstation, ssh gets a regular file by name, so that the agent can supply a key that has a passphrase.
   const keyFile = keyPath !== null && !isWorkflow && isFile(keyPath) ? keyPath : null;
   if (keyPath !== null) inputs['ssh-private-key'] = keyFile === null ? readFileSync(keyPath, 'utf8') : '';
-  // The comment keeps an empty file from counting as unset, which would trust the default file.
+  // The added comment line keeps an empty file from counting as unset, which would trust the default file.
   if (knownHostsPath !== null) inputs['ssh-known-hosts'] = `#\n${readFileSync(knownHostsPath, 'utf8')}`;
+
   const usesConfig = readInput('ssh-config') !== 'none';
-  const configFile = usesConfig ? pathIn('ssh-config') : null;
+  const configFile = usesConfig ? readPathInput(readInput, 'ssh-config') : null;
   if (isWorkflow) {
     if (configFile !== null)
       throw new UserError('A workflow cannot use --ssh-config. Set the values in the inventory.');
@@ -43,24 +39,54 @@ export function readSshSettings(readInput: (name: string) => string, config: Ans
     }
     return { inputs };
   }
-  const errorOf = ({ source, value }: AnsibleSetting, accepted: string): string =>
-    `${source} is ${JSON.stringify(value)}. Set it to ${accepted}.`;
-  const port = config('remote_port');
-  if (port !== null && !(/^[1-9]\d*$/.test(port.value) && Number(port.value) < 65_536))
-    throw new UserError(errorOf(port, 'a port number'));
-  const user = readInput('ssh-user') === '' ? config('remote_user') : null;
-  const defaultUserError = user === null || isUserName(user.value) ? undefined : errorOf(user, 'a plain user name');
-  const defaultFiles = usesConfig ? [absolutePath('~/.ssh/config'), '/etc/ssh/ssh_config'] : [];
+
+  const defaultConfigFiles = usesConfig ? [absolutePath('~/.ssh/config'), '/etc/ssh/ssh_config'] : [];
   return {
     inputs,
     workstation: {
-      configFiles: configFile === null ? defaultFiles : [configFile],
+      configFiles: configFile === null ? defaultConfigFiles : [configFile],
       knownHostsFile,
       keyFile,
       defaultKeyFile: config('private_key_file')?.path ?? null,
-      defaultUser: readInput('ssh-user') || (defaultUserError === undefined ? (user?.value ?? null) : null),
-      defaultUserError,
-      defaultPort: port === null ? null : Number(port.value),
+      ...readDefaultUser(readInput, config),
+      defaultPort: readDefaultPort(config),
     },
   };
+}
+
+/**
+ * The absolute path in an input. Null if the input is unset, or holds the file's content instead.
+ * @param content recognises such content.
+ */
+function readPathInput(readInput: ReadInput, name: string, content?: RegExp): string | null {
+  const value = readInput(name);
+  if (value === '') return null;
+  const path = absolutePath(value);
+  if (existsSync(path) && !statSync(path).isDirectory()) return path;
+  if (content?.test(value)) return null;
+  // The value is not repeated, because it may be a damaged key.
+  throw new UserError(`The file given as --${name} does not exist. Check the path.`);
+}
+
+/** An invalid user in ansible.cfg is returned as an error, because it matters only for a host without a user. */
+function readDefaultUser(
+  readInput: ReadInput,
+  config: AnsibleConfig,
+): Pick<Workstation, 'defaultUser' | 'defaultUserError'> {
+  const given = readInput('ssh-user');
+  if (given !== '') return { defaultUser: given, defaultUserError: undefined };
+  const user = config('remote_user');
+  if (user === null || isUserName(user.value)) return { defaultUser: user?.value ?? null, defaultUserError: undefined };
+  return { defaultUser: null, defaultUserError: describeInvalid(user, 'a plain user name') };
+}
+
+function readDefaultPort(config: AnsibleConfig): number | null {
+  const port = config('remote_port');
+  if (port === null) return null;
+  if (/^[1-9]\d*$/.test(port.value) && Number(port.value) < 65_536) return Number(port.value);
+  throw new UserError(describeInvalid(port, 'a port number'));
+}
+
+function describeInvalid({ source, value }: AnsibleSetting, accepted: string): string {
+  return `${source} is ${JSON.stringify(value)}. Set it to ${accepted}.`;
 }

@@ -2,7 +2,6 @@
 // An answer has a line for each suggestion, and ends with a directive, such as `:0` for "offer files".
 
 import { type Command, type Complete, RootCommand, ShellCompDirective } from '@bomb.sh/tab';
-import type { Option } from 'commander';
 import { IGNORABLE_CHECKS } from '../../preflight/check.js';
 import { DRAIN_MODES } from '../../settings/settings.js';
 import { PATH_OPTIONS } from '../given-options.js';
@@ -28,29 +27,33 @@ export function printSuggestions(args: readonly string[]): void {
   const current = words.at(-1) ?? '';
   // bash makes a word of the sign in `--drain=wait`. In the other shells, the library would expect a value after it.
   const earlier = words.slice(0, -1).filter((word) => !/^(?:=$|--[\w-]+=)/.test(word));
-  const [, inlineFlag, value = current] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
+  // The option whose value may be being typed, as in `--drain wa` or `--drain=wa`.
+  const [, inlineFlag, typedValue = current] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
   const flag = current.startsWith('-') ? inlineFlag : earlier.at(-1);
   const pending = options.find(({ long, short }) => flag !== undefined && (flag === long || flag === short));
+
   // The script for zsh evaluates a word up to its last equals sign, unless the answer is an error.
-  if (/-.*=/s.test(current) && value.includes('=')) {
+  if (/-.*=/s.test(current) && typedValue.includes('=')) {
     printDirective('ShellCompDirectiveError');
     return;
   }
-  // The library never asks for files, and the shell knows best how to quote them.
+  // A path is left to the shell: the library never asks for files, and the shell knows best how to quote them.
   if (PATHS.includes(pending?.name() ?? '')) {
     printDirective('ShellCompDirectiveDefault');
     return;
   }
 
-  const addOptions = (target: Command, command: string, more: readonly string[]): void => {
-    const names = [...optionsOf(command), ...more];
+  // Describe the commands and their options to the library, whose `parse` prints the suggestions.
+  const addOptions = (target: Command, command: string, extraNames: readonly string[]): void => {
+    const names = [...optionsOf(command), ...extraNames];
     for (const option of options.filter((each) => names.includes(each.name()))) {
-      const [summary = ''] = describeOption(command, option).split(/\.(?: |$)/);
-      const [name, alias] = [option.name(), option.short?.slice(1)];
+      const name = option.name();
+      const alias = option.short?.slice(1);
+      const [firstSentence = ''] = describeOption(command, option).split(/\.(?: |$)/);
       // The value of --rollout is optional, so it is a switch unless that value is being typed.
-      if (option.required || (option === pending && name in CHOICES))
-        target.option(name, summary, offer(choicesOf(option, value)), alias);
-      else target.option(name, summary, alias);
+      const takesValue = option.required || (option === pending && name in CHOICES);
+      if (takesValue) target.option(name, firstSentence, offer(listChoices(name, typedValue)), alias);
+      else target.option(name, firstSentence, alias);
     }
   };
   const root = new RootCommand();
@@ -63,21 +66,23 @@ export function printSuggestions(args: readonly string[]): void {
   root.parse([...earlier, current]);
 }
 
-/** The script for zsh also splits at a quoted space, so the end of such a path would not follow its option. */
+/** The script for zsh also splits at a quoted or escaped space. This joins the parts of such a path again. */
 function joinQuoted(args: readonly string[]): readonly string[] {
   const words: string[] = [];
   for (const arg of args) {
+    // The previous word ends with a backslash, or has a quote that is still open.
     const isUnfinished = /\\$|^(?:--[\w-]+=)?(["'])(?!.*\1)/s.test(words.at(-1) ?? '');
     words.push(isUnfinished ? `${words.pop()} ${arg}` : arg);
   }
   return words;
 }
 
-function choicesOf(option: Option, typed: string): readonly string[] {
-  const listed = option.name() === 'ignore-preflight' ? typed.split(',').slice(0, -1) : [];
-  return (CHOICES[option.name()] ?? []).flatMap((choice) =>
-    listed.includes(choice) ? [] : [...listed, choice].join(),
-  );
+function listChoices(option: string, typedValue: string): readonly string[] {
+  const choices = CHOICES[option] ?? [];
+  if (option !== 'ignore-preflight') return choices;
+  // This option takes a list, so each suggestion repeats the items before the last comma.
+  const listed = typedValue.split(',').slice(0, -1);
+  return choices.filter((choice) => !listed.includes(choice)).map((choice) => [...listed, choice].join());
 }
 
 function offer(values: readonly string[]): (complete: Complete) => void {

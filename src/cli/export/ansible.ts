@@ -15,26 +15,30 @@ export interface AnsibleRun {
   readonly readsVariables: boolean;
 }
 
-/** @throws UserError if Ansible cannot read one of the sources. */
+/**
+ * Runs `ansible-inventory --list` on these sources.
+ * @throws UserError if Ansible cannot read one of them.
+ */
 export function listInventory(
   sources: readonly string[],
   { directory, vaultPassword, readsVariables }: AnsibleRun,
 ): Listing {
   const selection = sources.flatMap((path) => ['-i', path]);
-  const { error, status, stdout } = withPasswordFile(vaultPassword, (password) =>
-    spawnSync('ansible-inventory', [...selection, '--list', '--export', ...password], {
+  const env: NodeJS.ProcessEnv = {
+    ...process.env,
+    // If a plugin cannot reach its API, Ansible would otherwise only warn, and list the inventory without its hosts.
+    ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED: 'true',
+    ANSIBLE_VERBOSITY: '0',
+  };
+  if (!readsVariables) env.ANSIBLE_VARS_ENABLED = '';
+  const { error, status, stdout } = withPasswordFile(vaultPassword, (passwordOptions) =>
+    spawnSync('ansible-inventory', [...selection, '--list', '--export', ...passwordOptions], {
       cwd: directory,
       encoding: 'utf8',
       maxBuffer: Number.POSITIVE_INFINITY,
       // Ansible's errors quote the source and its output, either of which may hold a secret.
       stdio: ['ignore', 'pipe', 'ignore'],
-      env: {
-        ...process.env,
-        // If a plugin cannot reach its API, Ansible would otherwise only warn, and list the inventory without its hosts.
-        ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED: 'true',
-        ANSIBLE_VERBOSITY: '0',
-        ...(!readsVariables && { ANSIBLE_VARS_ENABLED: '' }),
-      },
+      env,
     }),
   );
   if (error !== undefined)
@@ -48,7 +52,10 @@ export function listInventory(
   );
 }
 
-/** Passes Ansible's options for the password. An interrupt ends only Ansible, so that the file is still removed. */
+/**
+ * Writes the Vault password to a temporary file, and passes `work` the options that name it. Meanwhile, an interrupt
+ * ends only Ansible and not this process, so that the file is still removed.
+ */
 function withPasswordFile<T>(password: string | null, work: (options: readonly string[]) => T): T {
   if (!password) return work([]);
   const folder = mkdtempSync(join(tmpdir(), 'fleet-role-'));

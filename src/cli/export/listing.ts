@@ -1,3 +1,6 @@
+// Parses the JSON that `ansible-inventory --list` prints, and writes an export in the same format, but without the
+// variables that may be secret.
+
 import { isValueMap, type Value, type ValueMap } from '../../inventory/value.js';
 
 export interface ListedGroup {
@@ -21,82 +24,98 @@ export const EXPORTED = [
   'ansible_group_priority',
 ];
 
-/** Null if the text is no listing. */
+/** Null if the text is not JSON. */
 export function parseListing(text: string): Listing | null {
-  let root: Value;
+  let root: ValueMap;
   try {
-    root = JSON.parse(text, (_key, value: Value) => (isValueMap(value) ? (value.__ansible_unsafe ?? value) : value));
+    root = asMap(JSON.parse(text, (_key, value: Value) => withoutUnsafeMarker(value)));
   } catch {
     return null;
   }
-  const mapOf = (value: Value = null): ValueMap => (isValueMap(value) ? value : {});
-  const namesOf = (value: Value = null): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
   const groups = new Map<string, ListedGroup>();
+  // The loop also visits the children that it adds, which gives a breadth-first order.
   const names = new Set(['all']);
   for (const name of names) {
-    const { hosts, children, vars } = mapOf(mapOf(root)[name]);
-    for (const child of namesOf(children)) names.add(child);
-    groups.set(name, { hosts: namesOf(hosts), children: namesOf(children), vars: mapOf(vars) });
+    const { hosts, children, vars } = asMap(root[name]);
+    for (const child of asNames(children)) names.add(child);
+    groups.set(name, { hosts: asNames(hosts), children: asNames(children), vars: asMap(vars) });
   }
   // A later source can give a host or a group a parent, so neither `ungrouped` nor the children of `all` are kept.
   groups.set('all', { hosts: groups.get('ungrouped')?.hosts ?? [], children: [], vars: groups.get('all')?.vars ?? {} });
   groups.delete('ungrouped');
-  const hostvars = Object.entries(mapOf(mapOf(mapOf(root)._meta).hostvars));
-  return { groups, hostvars: new Map(hostvars.map(([host, vars]) => [host, mapOf(vars)])) };
+  const hostvars = Object.entries(asMap(asMap(root._meta).hostvars));
+  return { groups, hostvars: new Map(hostvars.map(([host, vars]) => [host, asMap(vars)])) };
+}
+
+/** Ansible prints a string that must not be templated as `{"__ansible_unsafe": "text"}`. */
+function withoutUnsafeMarker(value: Value): Value {
+  return isValueMap(value) ? (value.__ansible_unsafe ?? value) : value;
+}
+
+function asMap(value: Value = null): ValueMap {
+  return isValueMap(value) ? value : {};
+}
+
+function asNames(value: Value = null): readonly string[] {
+  return Array.isArray(value) ? value.map(String) : [];
 }
 
 /**
- * What a plugin such as `constructed` adds. It works on the hosts of earlier sources, so it runs `together` with them.
- * A copy of what they list `before` it would hide their next edit.
+ * What a plugin such as `constructed` adds. It works on the hosts of earlier sources, so it has to be listed `together`
+ * with them. What those list `before` it is subtracted, because a copy in the export would hide their next edit.
  */
 export function contribution(together: Listing, before: Listing): Listing {
-  const names = (of: (listing: Listing) => readonly string[] | undefined): readonly string[] => {
-    const earlier = new Set(of(before));
-    return (of(together) ?? []).filter((name) => !earlier.has(name));
-  };
-  const variables = (of: (listing: Listing) => ValueMap | undefined): ValueMap =>
-    Object.fromEntries(
-      Object.entries(of(together) ?? {}).filter(
-        ([name, value]) => JSON.stringify(of(before)?.[name]) !== JSON.stringify(value),
-      ),
-    );
-  const ownGroups = names(({ groups }) => [...groups.keys()]);
-  const groups = [...together.groups.keys()].flatMap((name) => {
-    const group = {
-      hosts: names((each) => each.groups.get(name)?.hosts),
-      children: names((each) => each.groups.get(name)?.children),
-      // Such a plugin sets no group variables, so these could only be copies from group_vars.
-      vars: {},
-    };
-    return ownGroups.includes(name) || !Object.values(group).every(isEmpty) ? [[name, group] as const] : [];
-  });
-  const hostvars = [...together.hostvars.keys()].map(
-    (host) => [host, variables((each) => each.hostvars.get(host))] as const,
+  const groups = new Map<string, ListedGroup>();
+  for (const [name, group] of together.groups) {
+    const earlier = before.groups.get(name);
+    const hosts = addedNames(group.hosts, earlier?.hosts);
+    const children = addedNames(group.children, earlier?.children);
+    const isUnchanged = earlier !== undefined && hosts.length === 0 && children.length === 0;
+    // Such a plugin sets no group variables, so any in the listing could only be copies from group_vars.
+    if (!isUnchanged) groups.set(name, { hosts, children, vars: {} });
+  }
+  const hostvars = new Map<string, ValueMap>();
+  for (const [host, vars] of together.hostvars) hostvars.set(host, changedValues(vars, before.hostvars.get(host)));
+  return { groups, hostvars };
+}
+
+function addedNames(names: readonly string[], earlier: readonly string[] = []): readonly string[] {
+  const known = new Set(earlier);
+  return names.filter((name) => !known.has(name));
+}
+
+function changedValues(vars: ValueMap, earlier: ValueMap | undefined): ValueMap {
+  return Object.fromEntries(
+    Object.entries(vars).filter(([name, value]) => JSON.stringify(earlier?.[name]) !== JSON.stringify(value)),
   );
-  return { groups: new Map(groups), hostvars: new Map(hostvars) };
 }
 
 export function hostsIn({ groups }: Listing): ReadonlySet<string> {
   return new Set([...groups.values()].flatMap(({ hosts }) => hosts));
 }
 
-/** The text of an export with these variables. `checksum` is that of the source. */
+/**
+ * The text of an export.
+ * @param checksum that of the source, by which a later run notices that the export is out of date.
+ * @param isKept selects the variables to include.
+ */
 export function formatExport(
   { groups, hostvars }: Listing,
   checksum: string,
   isKept = (name: string): boolean => EXPORTED.includes(name),
 ): string {
-  const kept = (vars: ValueMap): ValueMap => Object.fromEntries(Object.entries(vars).filter(([name]) => isKept(name)));
-  const filled = (entries: readonly (readonly [string, object])[]): object =>
+  const keptVariables = (vars: ValueMap): ValueMap =>
+    Object.fromEntries(Object.entries(vars).filter(([name]) => isKept(name)));
+  const withoutEmpty = (entries: readonly (readonly [string, object])[]): object =>
     Object.fromEntries(entries.filter(([, value]) => !isEmpty(value)));
   const _meta = {
     comment: 'Generated by fleet-role export. Do not edit.',
     checksum,
-    hostvars: filled([...hostvars].map(([host, vars]) => [host, kept(vars)])),
+    hostvars: withoutEmpty([...hostvars].map(([host, vars]) => [host, keptVariables(vars)])),
   };
   const listed = [...groups].map(([name, group]) => [
     name,
-    filled(Object.entries({ ...group, vars: kept(group.vars) })),
+    withoutEmpty(Object.entries({ ...group, vars: keptVariables(group.vars) })),
   ]);
   return `${JSON.stringify({ _meta, ...Object.fromEntries(listed) }, null, 2)}\n`;
 }

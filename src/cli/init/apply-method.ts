@@ -3,14 +3,15 @@ import type { Block } from '../../report/block.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import type { Project } from '../inventory-editor/project.js';
+import { say, show } from '../print.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
-import { say, show } from './display.js';
+import { choicesIn, isGenerated } from './existing-workflow.js';
 import { planAccess } from './logins.js';
 import type { Names } from './names.js';
 import { nextSteps } from './next-steps.js';
 import type { InitSession } from './session.js';
 import { terminalSteps } from './terminal-steps.js';
-import { choicesIn, isGenerated, renderWorkflow, type WorkflowSpec } from './workflow.js';
+import { renderWorkflow, type WorkflowSpec } from './workflow.js';
 
 /** How commits will be applied: by a workflow, or from the terminal. */
 export interface ApplyMethod {

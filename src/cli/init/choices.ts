@@ -1,5 +1,9 @@
+// Decides what goes into the workflow. Each choice comes from the first of these that has it: the options, the workflow
+// that init wrote earlier, and the repository or a question on the terminal.
+
 import { UserError } from '../../errors.js';
 import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '../../fleet/variables.js';
+import { branchName } from '../../git/refs.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';
@@ -11,43 +15,46 @@ import { isHosted, parseLabels } from './runners.js';
 import { triggerPaths } from './trigger-paths.js';
 import type { Password, WorkflowSpec } from './workflow.js';
 
+type Choices = { -readonly [Key in keyof WorkflowSpec]?: WorkflowSpec[Key] };
+
 /** The choices that the options make. */
-export function readChoices(
-  { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner }: Options,
-  { branch, sshUser }: Settings,
-): Partial<WorkflowSpec> {
+export function readChoices(options: Options, { branch, sshUser }: Settings): Partial<WorkflowSpec> {
+  const { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
   if (action !== undefined && !isActionReference(action))
     throw new UserError(`The option --action is ${JSON.stringify(action)}. Use the form OWNER/REPOSITORY@REF.`);
   if (network !== undefined && !isNetwork(network))
     throw new UserError(
       `The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(NETWORKS).join(', ')}.`,
     );
-  const runsOn = runner === undefined ? undefined : parseLabels('runs-on', runner);
-  return {
-    ...(runsOn !== undefined && { runsOn }),
-    ...(planRunner !== undefined && { planRunsOn: parseLabels('plan-runs-on', planRunner) }),
+
+  const choices: Choices = {};
+  if (runner !== undefined) {
+    choices.runsOn = parseLabels('runs-on', runner);
     // The user's own runner has its own route. On a fleet host, Tailscale's action would replace that host's login.
-    ...(runsOn !== undefined && !isHosted(runsOn) && { network: 'self-hosted' }),
-    ...(action !== undefined && { action }),
-    ...(network !== undefined && { network }),
-    ...(comment !== undefined && { comment: comment === 'true' }),
-    ...(branch !== null && { branch: branch.replace(/^refs\/heads\//, '') }),
-    ...(sshUser !== null && { sshUser }),
-  };
+    if (!isHosted(choices.runsOn)) choices.network = 'self-hosted';
+  }
+  if (planRunner !== undefined) choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
+  if (action !== undefined) choices.action = action;
+  if (network !== undefined) choices.network = network;
+  if (comment !== undefined) choices.comment = comment === 'true';
+  if (branch !== null) choices.branch = branchName(branch);
+  if (sshUser !== null) choices.sshUser = sshUser;
+  return choices;
 }
 
-/** The runner and the route belong together, so a new kind of one discards the earlier choice of the other. */
+/** Fills in what the options leave open from the choices of the earlier workflow. */
 export function withEarlierChoices(
   given: Partial<WorkflowSpec>,
-  { network, runsOn, ...earlier }: Partial<WorkflowSpec>,
+  earlier: Partial<WorkflowSpec>,
 ): Partial<WorkflowSpec> {
-  const keepsNetwork = network !== undefined && (network !== 'self-hosted' || given.runsOn === undefined);
-  return {
-    ...earlier,
-    ...(keepsNetwork && { network }),
-    ...((given.network ?? network) === network && { runsOn }),
-    ...given,
-  };
+  const { network, runsOn, ...others } = earlier;
+  const kept: Choices = others;
+  // The runner and the network belong together. A new runner discards the earlier choice of a self-hosted one, and
+  // another network discards the earlier runner.
+  const replacesOwnRunner = network === 'self-hosted' && given.runsOn !== undefined;
+  if (network !== undefined && !replacesOwnRunner) kept.network = network;
+  if (given.network === undefined || given.network === network) kept.runsOn = runsOn;
+  return { ...kept, ...given };
 }
 
 /** Completes `chosen` from the repository and, on a terminal, by asking. */
@@ -63,26 +70,21 @@ export async function completeChoices(
   const branch = chosen.branch ?? checkout.defaultBranch();
   if (branch === null) throw new UserError('The default branch is unknown. Name the fleet branch with --branch.');
   const mesh = readMesh(project);
-  const suggested = suggestNetwork(
-    access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host),
-    mesh,
-  );
-  const passwords = new Set<Password>(chosen.passwords);
-  if (settings.vaultPassword !== null || logsInWithVault(project)) passwords.add('vault-password');
-  if (settings.becomePassword !== null) passwords.add('become-password');
+  const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
+  const suggested = suggestNetwork(directAddresses, mesh);
+  const passwords = choosePasswords(chosen, project, settings);
   const network = chosen.network ?? (await questions?.network(suggested)) ?? suggested;
   if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
     throw new UserError(
       `${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`,
     );
-  // A workstation without the key cannot see what depends on it, so it keeps the earlier choice.
-  const usesSops = project.sops.connects || (project.sops.isLocked && chosen.sopsJobs?.includes('hosts'));
-  const plansWithSops = project.sops.plans || (project.sops.isLocked && chosen.sopsJobs?.includes('plan'));
+  // Without the Vault password, init cannot see what depends on it, so it keeps the earlier choice.
+  const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
   return {
     network,
     runsOn: chosen.runsOn,
     planRunsOn: chosen.planRunsOn,
-    sopsJobs: plansWithSops ? ['plan', 'hosts'] : usesSops ? ['hosts'] : [],
+    sopsJobs: chooseSopsJobs(chosen, project),
     action: chosen.action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
     loginServer: mesh.loginServer,
     branch,
@@ -94,12 +96,31 @@ export async function completeChoices(
     },
     sshUser: access.sshUser,
     comment: chosen.comment ?? false,
-    passwords: [...passwords].sort(),
-    plansWithVault: settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault,
+    passwords,
+    plansWithVault,
   };
 }
 
-/** Whether a login needs a Vault password that init was not given: for an inline value, or one from a file it skipped. */
+/** The passwords that the workflow gets as secrets. */
+function choosePasswords(chosen: Partial<WorkflowSpec>, project: Project, settings: Settings): readonly Password[] {
+  const passwords = new Set<Password>(chosen.passwords);
+  if (settings.vaultPassword !== null || logsInWithVault(project)) passwords.add('vault-password');
+  if (settings.becomePassword !== null) passwords.add('become-password');
+  return [...passwords].sort();
+}
+
+/** A workstation without the SOPS key cannot see what depends on it, so it keeps the earlier choice. */
+function chooseSopsJobs(chosen: Partial<WorkflowSpec>, { sops }: Project): WorkflowSpec['sopsJobs'] {
+  const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
+  if (sops.plans || keptJobs.includes('plan')) return ['plan', 'hosts'];
+  if (sops.connects || keptJobs.includes('hosts')) return ['hosts'];
+  return [];
+}
+
+/**
+ * Whether a login needs a Vault password that init was not given. The value is then encrypted inline, or is a template
+ * that refers to a variable in an encrypted file.
+ */
 function logsInWithVault({ fleet, inventory }: Project): boolean {
   const isVaulted = (host: string, name: string): boolean => {
     const found = inventory.resolve(host, name);

@@ -1,3 +1,6 @@
+// After it has written its files, init prints numbered steps for the user. These are the steps that are the same with
+// and without a workflow.
+
 import { join, quote } from 'shlex';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/collection-override.js';
 import type { Cluster } from '../../fleet/fleet.js';
@@ -5,30 +8,30 @@ import { filesToRead, normalizePath } from '../../inventory/paths.js';
 import { locationOf } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
-import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
+import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
 import { disablingVariables, willRollOut } from './variables.js';
 
-// The steps after init that are the same with and without a workflow.
-
-/** A command that prompts has a step of its own, because it would read a pasted second line as its answer. */
+/**
+ * An instruction, and the commands to paste for it. A command that prompts has a step of its own, because it would read
+ * a pasted second line as its answer.
+ */
 export type Step = readonly [text: string, ...commands: readonly string[]];
 
 export function numbered(steps: readonly Step[]): readonly Block[] {
-  return [
-    { kind: 'heading', text: 'Next steps' },
-    ...steps.flatMap(([text, ...lines], index): readonly Block[] => [
-      { kind: 'text', lines: [`${index + 1}. ${text}`] },
-      ...(lines.length === 0 ? [] : [{ kind: 'preformatted', lines } as const]),
-    ]),
-  ];
+  const blocks: Block[] = [{ kind: 'heading', text: 'Next steps' }];
+  for (const [index, [text, ...commands]] of steps.entries()) {
+    blocks.push({ kind: 'text', lines: [`${index + 1}. ${text}`] });
+    if (commands.length > 0) blocks.push({ kind: 'preformatted', lines: commands });
+  }
+  return blocks;
 }
 
 export function directorySteps({ checkout: { root } }: Project): readonly Step[] {
   return root === process.cwd() ? [] : [['Go to the repository:', `cd ${quote(root)}`]];
 }
 
-/** init only adds text, so it leaves a list of the user's own to the user. */
+/** The user's own lists of Compose files that lack fleet-role's. init only adds variables, so the user edits these. */
 function listsToExtend({ fleet }: Project): ReturnType<typeof overrideEdits> {
   return overrideEdits(fleet.clusters.flatMap(({ hosts }) => hosts)).filter(({ kind }) => kind === 'extend');
 }
@@ -47,29 +50,36 @@ export interface Commit {
   readonly commands: readonly string[];
 }
 
-/** How to commit `paths` and the inventory. `reader` is the subject of a sentence: what reads the commit. */
+/**
+ * How to commit `paths` and the inventory.
+ * @param reader what will read the commit, as the start of a sentence, such as `The workflow`.
+ */
 export function planCommit(project: Project, paths: readonly string[], reader: string): Commit {
   const { checkout, source, files, inputs } = project;
-  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
   const changed = checkout.uncommitted();
-  const written = [...paths, ...source.files].filter((path) => changed.has(path));
-  const uncommitted = [
-    ...new Set([...written, ...listsToExtend(project).flatMap(({ location }) => location.file ?? [])]),
-  ];
-  // They may hold passwords, so no command adds them.
-  const variables = filesToRead(files.entries, [source], playbookDir).filter(
-    (path) => changed.has(path) && !uncommitted.includes(path),
+  const changedAlready = [...paths, ...source.files].filter((path) => changed.has(path));
+  const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
+  const toCommit = [...new Set([...changedAlready, ...changedByUserNext])];
+
+  // Other uncommitted variables files may hold passwords, so no command adds them.
+  const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
+  const otherFiles = filesToRead(files.entries, [source], playbookDir).filter(
+    (path) => changed.has(path) && !toCommit.includes(path),
   );
-  const unread = `${reader} reads only committed variables. Check ${variables.join(', ')} for unencrypted secrets, and commit what the cluster needs.`;
-  const checks = [
-    ...(variables.length > 0 ? [unread] : []),
-    ...plainTokenWarnings(checkout, [...uncommitted, ...variables]),
-  ];
+  const checks: Step[] = [];
+  if (otherFiles.length > 0) {
+    checks.push([
+      `${reader} reads only committed variables. Check ${otherFiles.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
+    ]);
+  }
+  for (const warning of plainTokenWarnings(checkout, [...toCommit, ...otherFiles])) checks.push([warning]);
+
+  if (toCommit.length === 0) return { checks, commands: [] };
   const commands = [
-    join(['git', 'add', '--', ...uncommitted]),
-    join(['git', 'commit', '-m', 'Set up fleet-role', '--', ...uncommitted]),
+    join(['git', 'add', '--', ...toCommit]),
+    join(['git', 'commit', '-m', 'Set up fleet-role', '--', ...toCommit]),
   ];
-  return { checks: checks.map((text) => [text]), commands: uncommitted.length > 0 ? commands : [] };
+  return { checks, commands };
 }
 
 /** The variables that keep a cluster from being adopted, with their places; null if there are none. */
@@ -79,8 +89,9 @@ export function describeSwitches(project: Project): string | null {
 }
 
 /**
- * A running container gets the guards only when it is recreated, which the playbook would do without a drain. `when`
- * starts the sentence.
+ * A running container gets the guards only when it is recreated, which the playbook would do without a drain. If
+ * applies do not roll out by themselves, the user therefore has to run `command` first.
+ * @param when the start of the sentence, such as `Before`.
  */
 export function rolloutSteps(project: Project, when: string, command: string): readonly Step[] {
   const affected = project.fleet.clusters.filter(

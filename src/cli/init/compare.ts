@@ -21,7 +21,7 @@ import type { FileEdit } from '../inventory-editor/checkout.js';
 import { withFile } from '../inventory-editor/ignored-files.js';
 import type { Project } from '../inventory-editor/project.js';
 import { phaseView } from '../live-progress.js';
-import { print, say, show } from './display.js';
+import { print, say, show } from '../print.js';
 import type { InitSession } from './session.js';
 
 /**

@@ -1,22 +1,29 @@
+// A host that is in the cluster's group, but in no group of servers or agents, may be an agent or just another machine,
+// such as a NAS. Discovery takes it for an agent. Before init pins the groups, it asks the user.
+
 import { UserError } from '../../errors.js';
 import { doubtedHosts } from '../../fleet/discovery/propose-pins.js';
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
-import { say } from './display.js';
+import { say } from '../print.js';
 import type { Questions } from './questions.js';
 
 /**
- * The hosts that the pin leaves out, of those that are agents only through a parent group.
+ * The doubtful hosts that the pin should leave out: all of them, unless the user says that they run k3s.
  * @throws UserError in a non-interactive run, if leaving them out would remove them from a managed cluster.
  */
 export async function hostsToLeaveOut(project: Project, questions: Questions | null): Promise<readonly string[]> {
   const { inventory, inputs, fleet } = project;
   const doubted = doubtedHosts(inventory, inputs);
   if (doubted.length === 0) return [];
-  const [names, does, it] =
-    doubted.length === 1 ? [doubted[0], 'Does', 'it'] : [formatList(doubted, doubted.length), 'Do', 'them'];
-  if (await questions?.confirm(`${does} ${names} run k3s? The inventory has no agent group for ${it}.`, false))
-    return [];
+  const names = formatList(doubted, doubted.length);
+  const does = doubted.length === 1 ? 'Does' : 'Do';
+  const it = doubted.length === 1 ? 'it' : 'them';
+  const runK3s = await questions?.confirm(
+    `${does} ${names} run k3s? The inventory has no agent group for ${it}.`,
+    false,
+  );
+  if (runK3s) return [];
   const isManaged = fleet.clusters.some(
     ({ isEnabled, hosts }) => isEnabled && hosts.some(({ name }) => doubted.includes(name)),
   );

@@ -5,7 +5,7 @@ import type { SharedAddress } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-url.js';
 import type { Project } from '../inventory-editor/project.js';
 import { trackedFilesWith } from '../inventory-editor/search.js';
-import { say } from './display.js';
+import { say } from '../print.js';
 import type { Questions } from './questions.js';
 
 export const ENDPOINT = 'api_endpoint';
@@ -16,8 +16,9 @@ export function declarableAddress({ fleet, checkout, inventory, ignored }: Proje
   // With an encrypted join address, every pull request would need the key.
   if (shared === undefined || shared.endpoint === null || shared.isConfidential) return undefined;
   if (!fleet.clusters.every(({ sharedAddress }) => sharedAddress?.endpoint === shared.endpoint)) return undefined;
-  // A file that was not read may set the variable, and a playbook that has a default for it would act on the new value.
+  // A file that was not read may set the variable already.
   if (inventory.locked.size > 0 || ignored.some((path) => !path.endsWith('ansible.cfg'))) return undefined;
+  // A playbook that mentions the variable may have a default for it, and would act on the new value.
   return trackedFilesWith(checkout, [ENDPOINT]).length === 0 ? shared : undefined;
 }
 

@@ -1,3 +1,6 @@
+// The steps after init that let a GitHub-hosted runner join a Headscale network: a key to log in with, and a policy
+// that admits it. If the collection (exadev.github_runner) runs Headscale, the steps are spelled out for its setup.
+
 import { join, quote } from 'shlex';
 import { allHosts, type Host } from '../../fleet/fleet.js';
 import { PREFIX } from '../../fleet/variables.js';
@@ -14,13 +17,13 @@ const POLICY = `${PREFIX}headscale_policy`;
 const CREATE_KEY = `headscale preauthkeys create --tags ${RUNNER_TAG} --reusable --ephemeral --expiration 365d`;
 
 /** The bootstrap server of a cluster whose Headscale the collection runs. */
-function bootstrapOf({ fleet }: Project): Host | undefined {
+function findHeadscaleBootstrap({ fleet }: Project): Host | undefined {
   return allHosts(fleet).find(({ bootstrap, headscale }) => bootstrap && headscale !== null);
 }
 
 /** The collection's Headscale has no program on the host. It runs in a container, or in a static pod inside one. */
 export function headscaleKeyStep(project: Project): Step {
-  const bootstrap = bootstrapOf(project);
+  const bootstrap = findHeadscaleBootstrap(project);
   const purpose = 'create a key for the workflow. It expires in a year';
   if (bootstrap === undefined) return [`On the Headscale server, ${purpose}:`, CREATE_KEY];
   const name = bootstrap.headscale?.host ?? bootstrap.name;
@@ -29,8 +32,8 @@ export function headscaleKeyStep(project: Project): Step {
     return found?.kind === 'known' && typeof found.value === 'string' ? found.value : '';
   };
   const context = setting(name, 'docker_context');
-  const exec = (container: string): string =>
-    join(['docker', ...(context ? ['--context', context] : []), 'exec', container]);
+  const docker = context ? ['docker', '--context', context] : ['docker'];
+  const exec = (container: string): string => join([...docker, 'exec', container]);
   if (bootstrap.hostsHeadscale) {
     const inPod = `crictl exec "$(crictl ps -q --name "^headscale$")" ${CREATE_KEY}`;
     return [
@@ -47,27 +50,32 @@ export function headscaleKeyStep(project: Project): Step {
  * its variable. `base` is the fleet branch while init's pull request is open.
  */
 export function headscalePolicySteps(project: Project, logins: readonly Login[], base: string | null): readonly Step[] {
-  // Headscale rejects a policy with an undefined tag, so a placeholder that was left in would stop it.
+  // Headscale rejects a policy with an undefined tag, so a placeholder tag that was left in would stop it. The grant
+  // uses "*" instead.
   const { grant, names } = sshGrant(logins, '*');
-  const narrow =
+  const narrowingAdvice =
     names.length === 0
       ? ''
       : ` In the grant for ${RUNNER_TAG}, "*" is every device: replace it with the mesh addresses of ${formatList(names)}.`;
   const entries = [`"tagOwners": {"${RUNNER_TAG}": []},`, `"grants": [${grant}],`];
-  const bootstrap = bootstrapOf(project);
+  const bootstrap = findHeadscaleBootstrap(project);
   if (bootstrap === undefined)
     return [
-      [`If Headscale has a policy, merge these entries into it. Grants need Headscale 0.29.${narrow}`, ...entries],
+      [
+        `If Headscale has a policy, merge these entries into it. Grants need Headscale 0.29.${narrowingAdvice}`,
+        ...entries,
+      ],
     ];
-  const [own] = project.inventory.valuesOf(bootstrap.name, POLICY);
-  if (own !== undefined && /tag:ci(?![\w-])/.test(JSON.stringify(own.written))) return [];
+  const [policy] = project.inventory.valuesOf(bootstrap.name, POLICY);
+  const admitsRunner = policy !== undefined && /tag:ci(?![\w-])/.test(JSON.stringify(policy.written));
+  if (admitsRunner) return [];
   const edit =
-    own === undefined
+    policy === undefined
       ? "Add this to the group_vars of the cluster's group"
-      : `Merge these entries into ${POLICY} (${locationOf(own)})`;
+      : `Merge these entries into ${POLICY} (${locationOf(policy)})`;
   const step: Step = [
-    `Let the runner reach the hosts. ${edit}, commit and push it, and run your playbook.${narrow}`,
-    ...(own === undefined ? wholePolicy(grant) : entries),
+    `Let the runner reach the hosts. ${edit}, commit and push it, and run your playbook.${narrowingAdvice}`,
+    ...(policy === undefined ? wholePolicy(grant) : entries),
   ];
   if (base === null) return [step];
   const first = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;

@@ -18,18 +18,19 @@ import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { filesWithVariables } from '../inventory-editor/group-all.js';
 import { type Project, withoutHosts } from '../inventory-editor/project.js';
+import { say, show } from '../print.js';
 import { applyFromTerminal, applyThroughWorkflow } from './apply-method.js';
 import { readChoices } from './choices.js';
 import { offerComparison } from './compare.js';
-import { discoveryBlocks, say, show } from './display.js';
+import { discoveryBlocks } from './display.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
 import { declarableAddress, offerEndpoint } from './endpoint.js';
+import { chooseNames } from './existing-workflow.js';
 import { withInventoryConfig } from './logins.js';
 import { DEFAULT_NAMES, type Names } from './names.js';
 import { createQuestions } from './questions.js';
 import type { InitSession } from './session.js';
 import { planVariables } from './variables.js';
-import { chooseNames } from './workflow.js';
 
 /** Returns the exit code. */
 export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<number> {

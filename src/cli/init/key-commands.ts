@@ -1,3 +1,5 @@
+// The shell commands with which the user gives the workflow an SSH key of its own, and the host keys to trust.
+
 import { join } from 'shlex';
 import type { Options } from '../arguments.js';
 import { absolutePath } from '../paths.js';
@@ -22,26 +24,13 @@ export function keyCommands(
 ): KeyCommands {
   const key = `~/.ssh/${name}-${repository.replace(/[^\w.-]/g, '_')}`;
   const knownHosts = `${key}.known_hosts`;
-  const config = options['ssh-config'];
-  const configWords = config === undefined ? [] : ['-F', config === 'none' ? config : absolutePath(config)];
-  const via = (jumps: readonly string[]): readonly string[] => [
-    ...configWords,
-    ...(jumps.length === 0 ? [] : ['-o', `ProxyJump=${jumps.join(',')}`]),
-  ];
-  const portWords = (port: number): readonly string[] => (port === 22 ? [] : ['-p', String(port)]);
-  const copies = logins.map(({ host, port, user, jumps, keyFile }) => {
-    // ssh-copy-id passes its options through eval, so only a plain path is safe.
-    const identity = keyFile !== null && /^[\w~./-]+$/.test(keyFile) ? ['-o', `IdentityFile=${keyFile}`] : [];
-    // Without -f, a login with the user's own key would count as proof that the new one is installed.
-    return `ssh-copy-id -f -i ${key}.pub ${join([...via(jumps), ...identity, ...portWords(port), user === null ? host : `${user}@${host}`])}`;
-  });
-  const scans = [...Map.groupBy(logins, ({ port, jumps }) => `${port} ${jumps}`).values()].map((group, index) => {
-    const [{ port, jumps }] = group as [Login];
-    const scan = join(['ssh-keyscan', ...portWords(port), ...new Set(group.map(({ host }) => host))]);
-    const last = jumps.at(-1);
-    const command = last === undefined ? scan : join(['ssh', '-n', ...via(jumps.slice(0, -1)), `ssh://${last}`, scan]);
-    return `${command} ${index === 0 ? '>' : '>>'} ${knownHosts}`;
-  });
+  const configOptions = sshConfigOptions(options['ssh-config']);
+  const copies = logins.map((login) => copyKeyCommand(key, login, configOptions));
+  // One ssh-keyscan covers the hosts with the same port and the same jump hosts.
+  const routes = [...Map.groupBy(logins, ({ port, jumps }) => `${port} ${jumps}`).values()];
+  const scans = routes.map(
+    (route, index) => `${scanCommand(route, configOptions)} ${index === 0 ? '>' : '>>'} ${knownHosts}`,
+  );
   return {
     authorise: [
       'mkdir -p -m 700 ~/.ssh',
@@ -54,4 +43,37 @@ export function keyCommands(
       `gh variable set FLEET_KNOWN_HOSTS${suffix} < ${knownHosts}`,
     ],
   };
+}
+
+function copyKeyCommand(key: string, login: Login, configOptions: readonly string[]): string {
+  const { host, port, user, jumps, keyFile } = login;
+  const words = [...configOptions, ...jumpOptions(jumps)];
+  // ssh-copy-id passes its options through eval, so only a plain path is safe.
+  if (keyFile !== null && /^[\w~./-]+$/.test(keyFile)) words.push('-o', `IdentityFile=${keyFile}`);
+  words.push(...portOptions(port), user === null ? host : `${user}@${host}`);
+  // Without -f, a login with the user's own key would count as proof that the new one is installed.
+  return `ssh-copy-id -f -i ${key}.pub ${join(words)}`;
+}
+
+/** ssh-keyscan cannot use a jump host, so it runs on the last one. All `logins` have the same port and jump hosts. */
+function scanCommand(logins: readonly Login[], configOptions: readonly string[]): string {
+  const { port, jumps } = logins[0] as Login;
+  const hosts = new Set(logins.map(({ host }) => host));
+  const scan = join(['ssh-keyscan', ...portOptions(port), ...hosts]);
+  const lastJump = jumps.at(-1);
+  if (lastJump === undefined) return scan;
+  return join(['ssh', '-n', ...configOptions, ...jumpOptions(jumps.slice(0, -1)), `ssh://${lastJump}`, scan]);
+}
+
+function sshConfigOptions(config: string | undefined): readonly string[] {
+  if (config === undefined) return [];
+  return ['-F', config === 'none' ? config : absolutePath(config)];
+}
+
+function jumpOptions(jumps: readonly string[]): readonly string[] {
+  return jumps.length === 0 ? [] : ['-o', `ProxyJump=${jumps.join(',')}`];
+}
+
+function portOptions(port: number): readonly string[] {
+  return port === 22 ? [] : ['-p', String(port)];
 }

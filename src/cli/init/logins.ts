@@ -1,3 +1,7 @@
+// Works out how the workflow will log in to the hosts, without contacting them. A workflow reads neither ansible.cfg's
+// connection settings nor ~/.ssh/config. If only ~/.ssh/config gives a host its port, for example, init warns that the
+// inventory has to set it.
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -11,7 +15,7 @@ import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
 import { withLocation } from '../../problem.js';
-import { formatList } from '../../text/lists.js';
+import { formatList, namesOf } from '../../text/lists.js';
 import { readAnsibleConfig } from '../ansible-config.js';
 import { readSshSettings } from '../ssh-settings.js';
 
@@ -35,62 +39,81 @@ export interface Access {
   readonly warnings: readonly string[];
 }
 
-/** Takes the SSH defaults from the ansible.cfg above a discovered inventory, as if `-i` had named that absolute path. */
+/** Takes the SSH defaults from the ansible.cfg above a discovered inventory, as if `-i` had named that inventory. */
 export function withInventoryConfig(io: Io, inventory: string, sshUser: string | null): Io {
   if (io.workstation === undefined) return io;
   const config = readAnsibleConfig([process.cwd(), inventory], io.logger);
-  const { workstation = io.workstation } = readSshSettings((name) => (name === 'ssh-user' && sshUser) || '', config);
+  const readInput = (name: string): string => (name === 'ssh-user' ? (sshUser ?? '') : '');
+  const workstation = readSshSettings(readInput, config).workstation ?? io.workstation;
   const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
   return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
 }
 
-/** A workflow reads neither ansible.cfg's connection settings nor ~/.ssh/config. Finds out what it lacks, offline. */
+/** The value that ssh on this workstation uses for a host, by lower-case keyword; null if it has none. */
+type LocalSetting = (host: Host, keyword: string) => string | null;
+
+/** @param chosenUser the `ssh-user` from an option or from the earlier workflow. */
 export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: string | null): Promise<Access> {
-  const remote = hosts.filter(
+  const sshHosts = hosts.filter(
     ({ connection, connectionProblem }) => connection.type === 'ssh' && connectionProblem === null,
   );
-  const effective = await effectiveSettings(remote, io);
-  const setting = (host: Host, key: string): string | null => effective.get(host)?.get(key) ?? null;
-  const unnamed = remote.filter(({ connection }) => connection.user === null);
-  const sshUser = chosenUser ?? (unnamed[0] === undefined ? null : setting(unnamed[0], 'user'));
-  const differing: Readonly<Record<string, readonly Host[]>> = {
-    ansible_user: new Set(unnamed.map((host) => setting(host, 'user'))).size > 1 ? unnamed : [],
-    ansible_host: remote.filter(
-      (host) => setting(host, 'hostname')?.toLowerCase() !== host.connection.host.toLowerCase(),
-    ),
-    ansible_port: remote.filter((host) => setting(host, 'port') !== String(host.connection.port)),
-    'ProxyJump in ansible_ssh_common_args': remote.filter(
-      (host) => jumpsOf(host).length === 0 && (setting(host, 'proxyjump') ?? setting(host, 'proxycommand')) !== null,
-    ),
-  };
-  const warn = (affected: readonly Host[], message: (names: string) => string): readonly string[] =>
-    affected.length === 0 ? [] : [message(formatList(affected.map(({ name }) => name)))];
+  const effective = await effectiveSettings(sshHosts, io);
+  const localSetting: LocalSetting = (host, keyword) => effective.get(host)?.get(keyword) ?? null;
+
+  const hostWithoutUser = sshHosts.find(({ connection }) => connection.user === null);
+  const localUser = hostWithoutUser === undefined ? null : localSetting(hostWithoutUser, 'user');
+  const sshUser = chosenUser ?? localUser;
+  const logins = sshHosts.flatMap((host) => listLogins(host, sshUser, io));
   const warnings = [
-    ...Object.entries(differing).flatMap(([variable, affected]) =>
-      warn(
-        affected,
-        (names) =>
-          `The workflow does not read the local settings that reach ${names}. Set ${variable} in the inventory.`,
-      ),
-    ),
-    ...warn(
-      hosts.filter(({ connection }) => connection.type === 'local'),
-      (names) => `In a workflow, ansible_connection: local means the runner itself. Use SSH for ${names}.`,
-    ),
+    ...warnOfLocalSettings(sshHosts, localSetting),
+    ...warnOfLocalConnections(hosts),
     ...connectionProblems(hosts),
+    ...warnOfMissingUsers(logins),
   ];
-  const logins = remote.flatMap((each): readonly Login[] => {
-    const { host, port } = each.connection;
-    const keyFile = io.workstation?.keyFile ?? each.connection.keyFile ?? io.workstation?.defaultKeyFile ?? null;
-    const jumps = jumpsOf(each);
-    const hops = jumps.map((hop, index) => jumpLogin(hop, jumps.slice(0, index), sshUser));
-    return [...hops, { host, port, user: each.connection.user ?? sshUser, jumps, keyFile }];
-  });
-  const anonymous = new Set(logins.flatMap(({ host, user }) => (user === null ? host : [])));
-  warnings.push(
-    ...[...anonymous].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`),
-  );
   return { logins, sshUser, warnings };
+}
+
+/** The logins on the host's jump hosts, and then that on the host itself. */
+function listLogins(host: Host, sshUser: string | null, { workstation }: Io): readonly Login[] {
+  const { connection } = host;
+  const keyFile = workstation?.keyFile ?? connection.keyFile ?? workstation?.defaultKeyFile ?? null;
+  const jumps = jumpsOf(host);
+  const hops = jumps.map((hop, index) => jumpLogin(hop, jumps.slice(0, index), sshUser));
+  return [...hops, { host: connection.host, port: connection.port, user: connection.user ?? sshUser, jumps, keyFile }];
+}
+
+function warnOfLocalSettings(hosts: readonly Host[], localSetting: LocalSetting): readonly string[] {
+  const withoutUser = hosts.filter(({ connection }) => connection.user === null);
+  const localUsers = new Set(withoutUser.map((host) => localSetting(host, 'user')));
+  const hasLocalProxy = (host: Host): boolean =>
+    localSetting(host, 'proxyjump') !== null || localSetting(host, 'proxycommand') !== null;
+  // For each variable, the hosts that this workstation reaches with another value than the inventory's.
+  const affectedHosts: Readonly<Record<string, readonly Host[]>> = {
+    // The workflow's `ssh-user` can stand in for only one user.
+    ansible_user: localUsers.size > 1 ? withoutUser : [],
+    ansible_host: hosts.filter(
+      (host) => localSetting(host, 'hostname')?.toLowerCase() !== host.connection.host.toLowerCase(),
+    ),
+    ansible_port: hosts.filter((host) => localSetting(host, 'port') !== String(host.connection.port)),
+    'ProxyJump in ansible_ssh_common_args': hosts.filter((host) => jumpsOf(host).length === 0 && hasLocalProxy(host)),
+  };
+  return Object.entries(affectedHosts)
+    .filter(([, affected]) => affected.length > 0)
+    .map(
+      ([variable, affected]) =>
+        `The workflow does not read the local settings that reach ${formatList(namesOf(affected))}. Set ${variable} in the inventory.`,
+    );
+}
+
+function warnOfLocalConnections(hosts: readonly Host[]): readonly string[] {
+  const names = namesOf(hosts.filter(({ connection }) => connection.type === 'local'));
+  if (names.length === 0) return [];
+  return [`In a workflow, ansible_connection: local means the runner itself. Use SSH for ${formatList(names)}.`];
+}
+
+function warnOfMissingUsers(logins: readonly Login[]): readonly string[] {
+  const hosts = new Set(logins.filter(({ user }) => user === null).map(({ host }) => host));
+  return [...hosts].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`);
 }
 
 function connectionProblems(hosts: readonly Host[]): readonly string[] {
@@ -102,7 +125,7 @@ function jumpsOf({ connection }: Host): readonly string[] {
   return value === 'none' ? [] : value.split(',');
 }
 
-/** Parses `[user@]host[:port]`. */
+/** Parses `[user@]host[:port]`, where an IPv6 address is in brackets. */
 function jumpLogin(hop: string, jumps: readonly string[], defaultUser: string | null): Login {
   const [, user = defaultUser, address = hop] = /^(.*)@(.*)$/.exec(hop) ?? [];
   const [, host = address, port = '22'] =

@@ -7,7 +7,10 @@ export interface Names {
   readonly suffix: string;
 }
 
-/** `inventory` is null for the repository's first workflow. */
+/**
+ * For `prod/hosts.ini`, the name is `fleet-role-prod-hosts` and the suffix `_PROD_HOSTS`.
+ * @param inventory null for the repository's first workflow, which is named just `fleet-role`.
+ */
 export function namesFor(inventory: string | null): Names {
   const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
   const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;

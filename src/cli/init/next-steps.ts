@@ -1,3 +1,6 @@
+// The numbered steps that init prints after it has written a workflow. They take the user from the new files to an
+// adopted cluster: finish the files, give the workflow access to the hosts, test and merge, and protect the secrets.
+
 import { basename } from 'node:path';
 import { quote } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
@@ -36,55 +39,70 @@ export function nextSteps(
   paths: readonly string[],
   options: Options,
 ): readonly Block[] {
+  const { checkout } = project;
+  const repository = checkout.originName();
+  const workflow = checkout.read(names.path) ?? '';
+
   const steps: Step[] = access.warnings.map((warning) => [`${warning} Then run init again.`]);
   if (!('ssh-user' in options)) steps.push(...assumedUserSteps(project, spec));
-  const repository = project.checkout.originName();
-  const tracked = project.checkout.git('config', '--get', `branch.${spec.branch}.remote`) ?? 'origin';
-  if (tracked !== 'origin') {
-    steps.push([
-      `The commands below use the remote origin (${repository ?? 'not on GitHub'}), but ${spec.branch} tracks ${tracked}. If origin is not your own repository, rename your remotes so that it is, and run init again.`,
-    ]);
-  }
-  steps.push(...directorySteps(project));
-  if (spec.action === PLACEHOLDER_ACTION) {
-    steps.push([
-      `Replace ${PLACEHOLDER_ACTION} in ${names.path} with fleet-role's repository and the full commit SHA of a release, or run init again with --action.`,
-    ]);
-  }
-  const workflow = project.checkout.read(names.path) ?? '';
-  steps.push(...pinSteps(workflow, names.path));
-  steps.push(...sopsSteps(project, spec, names));
-  steps.push(...composeFileSteps(project));
-  const connecting = accessSteps(project, spec, names, access, options);
-  const merging = mergeSteps(project, spec, names, access, paths);
-  // On another workstation, these steps would replace a working key.
-  if (connecting.length > 0 && project.checkout.git('ls-tree', spec.branch, '--', names.path)) {
-    const next = steps.length + connecting.length + 2;
-    steps.push([`The workflow is on ${spec.branch} already. If it reaches the hosts, go on to step ${next}.`]);
-  }
-  const rollout = rolloutSteps(
-    project,
-    "After the merge's apply and before",
-    rolloutCommand(project, spec, names, applyCommand(project, options)),
+  steps.push(
+    ...otherRemoteSteps(project, spec, repository),
+    ...directorySteps(project),
+    ...placeholderSteps(spec, names),
+    ...pinSteps(workflow, names.path),
+    ...sopsSteps(project, spec, names),
+    ...composeFileSteps(project),
   );
-  steps.push(...connecting, ...merging, ...rollout, ...protectionSteps(workflow, spec.branch));
+
+  const connecting = accessSteps(project, spec, names, access, options);
+  // If the workflow is merged already, init may be running on another workstation, where these steps would replace a
+  // working key.
+  if (connecting.length > 0 && checkout.git('ls-tree', spec.branch, '--', names.path)) {
+    const thisStep = steps.length + 1;
+    const stepAfterConnecting = thisStep + connecting.length + 1;
+    steps.push([
+      `The workflow is on ${spec.branch} already. If it reaches the hosts, go on to step ${stepAfterConnecting}.`,
+    ]);
+  }
+
+  const rollOut = rolloutCommand(project, spec, names, applyCommand(project, options));
+  steps.push(
+    ...connecting,
+    ...mergeSteps(project, spec, names, access, paths),
+    ...rolloutSteps(project, "After the merge's apply and before", rollOut),
+    ...protectionSteps(workflow, spec.branch),
+  );
   return numbered(steps.map(([text, ...lines]) => [text, ...lines.map((line) => forRepository(line, repository))]));
 }
 
-/** The user comes from this workstation's defaults, although Ansible may find another where init cannot look. */
-function assumedUserSteps({ inventory }: Project, { sshUser }: WorkflowSpec): readonly Step[] {
-  const fixes = [
-    ...(inventory.locked.size > 0
-      ? [`If ${formatList([...inventory.locked])} sets another, run init again with -J.`]
-      : []),
-    ...(inventory.exports.size > 0
-      ? ['If your plugin or script sets another, set ansible_user in group_vars and run init again.']
-      : []),
-  ];
-  return sshUser === null || fixes.length === 0 ? [] : [[`The SSH user ${sshUser} is assumed. ${fixes.join(' ')}`]];
+function otherRemoteSteps({ checkout }: Project, { branch }: WorkflowSpec, repository: string | null): readonly Step[] {
+  const remote = checkout.git('config', '--get', `branch.${branch}.remote`) ?? 'origin';
+  if (remote === 'origin') return [];
+  const text = `The commands below use the remote origin (${repository ?? 'not on GitHub'}), but ${branch} tracks ${remote}. If origin is not your own repository, rename your remotes so that it is, and run init again.`;
+  return [[text]];
 }
 
-/** In a fork with a second remote, gh would otherwise send the hosts and the pull request to the upstream project. */
+function placeholderSteps({ action }: WorkflowSpec, { path }: Names): readonly Step[] {
+  if (action !== PLACEHOLDER_ACTION) return [];
+  const text = `Replace ${PLACEHOLDER_ACTION} in ${path} with fleet-role's repository and the full commit SHA of a release, or run init again with --action.`;
+  return [[text]];
+}
+
+/** The SSH user comes from this workstation's defaults. Ansible may find another in an encrypted file or a plugin. */
+function assumedUserSteps({ inventory }: Project, { sshUser }: WorkflowSpec): readonly Step[] {
+  const fixes: string[] = [];
+  if (inventory.locked.size > 0)
+    fixes.push(`If ${formatList([...inventory.locked])} sets another, run init again with -J.`);
+  if (inventory.exports.size > 0)
+    fixes.push('If your plugin or script sets another, set ansible_user in group_vars and run init again.');
+  if (sshUser === null || fixes.length === 0) return [];
+  return [[`The SSH user ${sshUser} is assumed. ${fixes.join(' ')}`]];
+}
+
+/**
+ * Adds `--repo` to a gh command, before any `< file`. In a fork with a second remote, gh would otherwise send the hosts
+ * and the pull request to the upstream project.
+ */
 function forRepository(command: string, repository: string | null): string {
   return repository === null ? command : command.replace(/^gh .*?(?= <|$)/, (words) => `${words} --repo ${repository}`);
 }
@@ -111,6 +129,7 @@ function accessSteps(
   return [...steps, ...networkSteps(project, spec, names, logins)];
 }
 
+/** The steps that commit the files, test the workflow's access, and merge. */
 function mergeSteps(
   project: Project,
   { branch, network }: WorkflowSpec,
@@ -119,29 +138,33 @@ function mergeSteps(
   paths: readonly string[],
 ): readonly Step[] {
   const { checks, commands } = planCommit(project, paths, 'The workflow');
-  const current = project.checkout.currentBranch() ?? branch;
-  const head = current === branch && commands.length > 0 ? unusedBranch(project) : current;
+  const currentBranch = project.checkout.currentBranch() ?? branch;
+  const needsNewBranch = currentBranch === branch && commands.length > 0;
+  const head = needsNewBranch ? unusedBranch(project) : currentBranch;
+  const hasPullRequest = head !== branch;
+
   const steps = [...checks];
-  if (head !== branch) {
-    steps.push([
-      'Open a pull request:',
-      ...(head === current ? [] : [`git switch -c ${head}`]),
-      ...commands,
-      'git push -u origin HEAD',
-      `gh pr create --fill --base ${quote(branch)}`,
-    ]);
+  if (hasPullRequest) {
+    const lines = [...commands, 'git push -u origin HEAD', `gh pr create --fill --base ${quote(branch)}`];
+    if (needsNewBranch) lines.unshift(`git switch -c ${head}`);
+    steps.push(['Open a pull request:', ...lines]);
   }
-  if (network === 'headscale') steps.push(...headscalePolicySteps(project, logins, head === branch ? null : branch));
+  if (network === 'headscale') steps.push(...headscalePolicySteps(project, logins, hasPullRequest ? branch : null));
   steps.push([
-    `${head === branch ? 'Test' : "Once the pull request's plan has run, test"} the runner's access. The result is in the Actions tab:`,
+    `${hasPullRequest ? "Once the pull request's plan has run, test" : 'Test'} the runner's access. The result is in the Actions tab:`,
     `gh workflow run ${basename(names.path)} --ref ${quote(head)} -f mode=status`,
   ]);
+  return [...steps, ...adoptionSteps(project, hasPullRequest)];
+}
+
+function adoptionSteps(project: Project, hasPullRequest: boolean): readonly Step[] {
   const switches = describeSwitches(project);
   const leftOff = clustersLeftOff(project);
+  const steps: Step[] = [];
   if (switches !== null) steps.push([`To adopt the cluster, set ${switches} to true, and merge.`]);
   if (leftOff.length > 0)
     steps.push([`Merge. To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts.`]);
-  if (switches === null && leftOff.length === 0 && head !== branch)
+  if (steps.length === 0 && hasPullRequest)
     steps.push([
       `Merge the pull request. Its apply adopts the cluster with its current roles.${adoptionRestarts(project)}`,
     ]);

@@ -1,9 +1,10 @@
+// The steps after init that protect the workflow's secrets. They read the workflow's text, because the user may have
+// added actions and secrets to it.
+
 import { parseDocument, visit } from 'yaml';
 import { formatList } from '../../text/lists.js';
 import type { Step } from './common-steps.js';
 import { isActionReference, PLACEHOLDER_ACTION } from './own-action.js';
-
-// These steps read the workflow's text, because the user may have added actions and secrets to it.
 
 /** Asks to pin the actions that are named by a tag or a branch. */
 export function pinSteps(workflow: string, path: string): readonly Step[] {
@@ -28,15 +29,16 @@ export function protectionSteps(workflow: string, branch: string): readonly Step
   const document = parseDocument(workflow);
   const secretsOf = (job: string): ReadonlySet<string> =>
     new Set(String(document.getIn(['jobs', job])).match(/(?<=\bsecrets\.)(?!GITHUB_TOKEN\b)\w+/g));
-  const [ofHosts, ofPlan] = [secretsOf('hosts'), secretsOf('plan')];
-  if (ofHosts.size === 0 || document.hasIn(['jobs', 'hosts', 'environment'])) return [];
+  const hostsSecrets = secretsOf('hosts');
+  const planSecrets = secretsOf('plan');
+  if (hostsSecrets.size === 0 || document.hasIn(['jobs', 'hosts', 'environment'])) return [];
   const exception =
-    ofPlan.size === 0
+    planSecrets.size === 0
       ? ''
-      : ` The job plan needs ${listAll(ofPlan)} on other branches too, so first store roles and addresses unencrypted, and remove that from the job.`;
+      : ` The job plan needs ${listAll(planSecrets)} on other branches too, so first store roles and addresses unencrypted, and remove that from the job.`;
   return [
     [
-      `Anyone with write access can read ${listAll(ofHosts)}. If your GitHub plan has environments, move every such secret into one that only ${branch} may use.${exception} See docs/github.md#protect-the-ssh-key.`,
+      `Anyone with write access can read ${listAll(hostsSecrets)}. If your GitHub plan has environments, move every such secret into one that only ${branch} may use.${exception} See docs/github.md#protect-the-ssh-key.`,
     ],
   ];
 }

@@ -15,6 +15,7 @@ export function sopsSteps(
   const secret = SOPS_SECRET + names.suffix;
   const workflow = checkout.read(names.path) ?? '';
   if (sopsJobs.length === 0 || !workflow.includes(secret)) {
+    // The workflow lacks init's SOPS setup. It may need none, or have the user's own.
     const text = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
     return sops.connects && !/sops/i.test(workflow) ? [[text]] : [];
   }
@@ -22,6 +23,7 @@ export function sopsSteps(
     `Enter ${key}: the line that starts with AGE-SECRET-KEY-. The workflow can then read every file that this key decrypts:`,
     `gh secret set ${secret}`,
   ];
+  // The workflow gets one key, so look for a recipient that all of the files have.
   const [first = [], ...others] = sops.files.map(ageRecipients);
   const shared = first.filter((recipient) => others.every((each) => each.includes(recipient)));
   if (shared.length > 0) return [store(`the age key for ${shared.join(' or ')}`)];
@@ -36,6 +38,7 @@ export function sopsSteps(
 }
 
 function ageRecipients({ text }: LockedFile): readonly string[] {
-  // A plugin's recipient is longer, and needs hardware or a program that the runner lacks.
+  // Only plain age recipients count. A plugin's recipient is longer, and needs hardware or a program that the
+  // runner lacks.
   return [...new Set(text.match(/(?<=recipient"?: *"?)age1[a-z\d]{58}\b/g))];
 }

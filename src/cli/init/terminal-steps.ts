@@ -4,7 +4,7 @@ import { ENABLED } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
-import { isRepeatable, PATH_OPTIONS } from '../given-options.js';
+import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../given-options.js';
 import type { Project } from '../inventory-editor/project.js';
 import {
   adoptionRestarts,
@@ -18,59 +18,45 @@ import {
 } from './common-steps.js';
 import { clustersLeftOff } from './variables.js';
 
-/** What remains after `init --no-workflow`, as numbered steps with commands to paste. `paths` are the files to commit. */
+/** The numbered steps that remain after `init --no-workflow`. `paths` are the files to commit. */
 export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Block[] {
   const { checks, commands } = planCommit(project, paths, 'An apply');
-  const [switches, leftOff] = [describeSwitches(project), clustersLeftOff(project)];
+  const switches = describeSwitches(project);
+  const leftOff = clustersLeftOff(project);
   const steps: Step[] = [...directorySteps(project), ...composeFileSteps(project), ...checks];
   if (commands.length > 0)
     steps.push(['Commit the changes, because an apply does not read the working tree:', ...commands]);
   if (switches !== null) steps.push([`Set ${switches} to true, and commit that.`]);
   if (leftOff.length > 0)
     steps.push([`To adopt ${formatList(leftOff)} too, set ${ENABLED} to true for those hosts, and commit that.`]);
+  // If the inventory enabled fleet-role before this run, an earlier apply may have adopted the cluster.
   const mayBeAdopted = project.fleet.clusters.every(
     ({ isEnabled, hosts }) => isEnabled && hosts[0]?.sources.has(ENABLED),
   );
+  const purpose = mayBeAdopted ? 'Apply these settings' : 'Adopt the cluster with its current roles';
   const restarts = adoptionRestarts(project);
+  const effect = restarts === '' ? ', and restarts nothing:' : `.${restarts}`;
   const apply = applyCommand(project, options);
-  return numbered([
-    ...steps,
-    [
-      `${mayBeAdopted ? 'Apply these settings' : 'Adopt the cluster with its current roles'}. This asks first${restarts === '' ? ', and restarts nothing:' : `.${restarts}`}`,
-      apply,
-    ],
-    ...rolloutSteps(project, 'Before', `${apply} --rollout all`),
-  ]);
+  steps.push([`${purpose}. This asks first${effect}`, apply]);
+  steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
+  return numbered(steps);
 }
 
-export function applyCommand(project: Project, options: Options): string {
-  return join(['fleet-role', 'apply', ...optionsOf(project, options)]);
-}
-
-function optionsOf({ inputs, checkout }: Project, options: Options): readonly string[] {
-  // The commands run in the repository's root, where a path relative to this directory would not be found.
-  const pathOf = (value = ''): string =>
-    value === '' || value === 'none' || checkout.root === process.cwd() ? value : resolve(value);
-  const values = {
-    inventory: inputs.inventory,
-    'playbook-dir': inputs.playbookDir,
-    'cluster-groups': inputs.clusterGroups.join(),
-    'ssh-user': options['ssh-user'],
-    ...Object.fromEntries(
-      PATH_OPTIONS.filter((name) => isRepeatable(name, options[name] ?? '')).map((name) => [
-        name,
-        pathOf(options[name]),
-      ]),
-    ),
+/** `fleet-role apply` with this inventory and init's login options, to be run in the repository's root. */
+export function applyCommand({ inputs, checkout }: Project, options: Options): string {
+  const words = ['fleet-role', 'apply'];
+  const addOption = (name: string, value: string | null | undefined): void => {
+    if (value) words.push(`--${name}`, value);
   };
-  // A password that was given as text or through a pipe cannot be repeated, so the command asks for it.
-  const asksFor = (kind: string): boolean => {
-    const sources = [`${kind}-password`, `${kind}-password-file`];
-    const isWithheld = sources.some((name) => options[name] && !isRepeatable(name, options[name]));
-    return isWithheld || options[`ask-${kind}-pass`] === 'true';
-  };
-  return [
-    ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}`, value] : [])),
-    ...['vault', 'become'].flatMap((kind) => (asksFor(kind) ? `--ask-${kind}-pass` : [])),
-  ];
+  addOption('inventory', inputs.inventory);
+  addOption('playbook-dir', inputs.playbookDir);
+  addOption('cluster-groups', inputs.clusterGroups.join());
+  addOption('ssh-user', options['ssh-user']);
+  for (const name of PATH_OPTIONS) {
+    const path = options[name];
+    if (!path || !isRepeatable(name, path)) continue;
+    // From the root, a path that is relative to another directory would not be found.
+    addOption(name, path === 'none' || checkout.root === process.cwd() ? path : resolve(path));
+  }
+  return join([...words, ...listPasswordPrompts(options)]);
 }

@@ -2,36 +2,50 @@ import { configPaths, folderOf, joinPath, normalizePath } from '../../inventory/
 import type { Project } from '../inventory-editor/project.js';
 import { DEFAULT_NAMES } from './names.js';
 
-/** Every path that can affect a plan, including variables directories that do not exist yet. */
-export function triggerPaths(
-  { source, inputs, files }: Project,
-  workflow: string = DEFAULT_NAMES.path,
-): readonly string[] {
-  const own = source.files.map(folderOf);
-  const parents = own.flatMap((folder) =>
-    folder === '' ? [] : folder.split('/').map((_, depth, names) => names.slice(0, depth).join('/')),
+/** The workflow's `on.push.paths`: filter patterns for every path that can affect a plan. */
+export function triggerPaths(project: Project, workflow: string = DEFAULT_NAMES.path): readonly string[] {
+  const { files, directories } = listInventoryPaths(project);
+  const directoryPatterns = [...directories, ...listVariablesDirectories(project)].map((path) =>
+    joinPath(escapePattern(path), '**'),
   );
-  const playbooks =
+  return [...new Set([...files.map(escapePattern), ...directoryPatterns, workflow])];
+}
+
+function listInventoryPaths({ source, inputs, files }: Project): {
+  readonly files: readonly string[];
+  readonly directories: readonly string[];
+} {
+  // An ansible.cfg merges several sources, any of which may be a directory that gains a file.
+  if (inputs.inventory === null) {
+    const directories = source.files.map(folderOf).filter((folder) => folder !== '');
+    return { files: [...source.files, ...configPaths(files.entries)], directories };
+  }
+  const isDirectory = !source.files.includes(source.path);
+  return isDirectory ? { files: [], directories: [source.path] } : { files: source.files, directories: [] };
+}
+
+/** group_vars and host_vars beside the inventory and beside the playbook, including those that do not exist yet. */
+function listVariablesDirectories({ source, inputs }: Project): readonly string[] {
+  const inventoryFolders = source.files.map(folderOf);
+  // Unless its directory is given, the playbook may be in any folder above the inventory, or in `playbooks` there.
+  const playbookFolders =
     inputs.playbookDir == null
-      ? parents.flatMap((parent) => [parent, joinPath(parent, 'playbooks')])
+      ? inventoryFolders.flatMap(listAncestors).flatMap((folder) => [folder, joinPath(folder, 'playbooks')])
       : [normalizePath(inputs.playbookDir) ?? ''];
-  const variables = [...own, ...playbooks].flatMap((folder) =>
-    ['group_vars', 'host_vars'].map((name) => joinPath(folder, name)),
-  );
-  const isMerged = inputs.inventory === null;
-  const isDirectory = !isMerged && !source.files.includes(source.path);
-  const named = isDirectory ? [] : [...source.files, ...(isMerged ? configPaths(files.entries) : [])];
-  const directories = isDirectory ? [source.path] : isMerged ? own.filter((folder) => folder !== '') : [];
-  return [
-    ...new Set([
-      ...named.map(literal),
-      ...[...directories, ...variables].map((path) => joinPath(literal(path), '**')),
-      workflow,
-    ]),
-  ];
+  return [...inventoryFolders, ...playbookFolders].flatMap((folder) => [
+    joinPath(folder, 'group_vars'),
+    joinPath(folder, 'host_vars'),
+  ]);
+}
+
+/** For `a/b`, the root (which is the empty path) and `a`. */
+function listAncestors(folder: string): readonly string[] {
+  if (folder === '') return [];
+  const names = folder.split('/');
+  return names.map((_, depth) => names.slice(0, depth).join('/'));
 }
 
 /** Escapes the characters that are special in GitHub's filter patterns. */
-export function literal(text: string): string {
+export function escapePattern(text: string): string {
   return text.replace(/[*?+[\\]|^!/g, '\\$&');
 }

@@ -1,3 +1,11 @@
+// The variables that init adds to the inventory, for the group all. Usually they are these two, which enable fleet-role
+// and pin the groups that discovery has found:
+//
+//   fleet_role_enabled: true
+//   fleet_role_clusters: { k3s_cluster: { servers: [server], agents: [agent] } }
+//
+// Hosts that run k3s with Docker Compose get more, so that a playbook keeps the guards and an apply rolls out changes.
+
 import { UserError } from '../../errors.js';
 import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/collection-override.js';
 import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-settings.js';
@@ -9,17 +17,18 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
 import { findDumps } from '../../inventory/dumps.js';
 import type { Variable } from '../../inventory/inventory.js';
-import type { ValueMap } from '../../inventory/value.js';
+import type { Value, ValueMap } from '../../inventory/value.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
-import { groupVarsOf, neighbourOf, setForAll } from '../inventory-editor/group-all.js';
+import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
 import { type Project, topologyOf } from '../inventory-editor/project.js';
 import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
 /**
- * The edit that pins the groups, enables fleet-role and keeps a playbook from recreating containers; null if all
- * of that is set. The pin omits `leftOut`, which `project` must not have either.
+ * The edit that adds the missing variables; null if none is missing.
+ * @param leftOut the hosts that the pin omits. `project` must not have them either.
+ * @param endpoint the value for `api_endpoint`, if init should declare it.
  * @throws UserError if no file can take the variables.
  */
 export async function planVariables(
@@ -27,41 +36,59 @@ export async function planVariables(
   leftOut: readonly string[] = [],
   endpoint: string | null = null,
 ): Promise<FileEdit | null> {
-  const { inventory, inputs, source } = project;
   await refuseNewSecrets(project);
-  const pins = proposePins(inventory, inputs, leftOut);
+  const variables = chooseVariables(project, leftOut, endpoint);
+  if (Object.keys(variables).length === 0) return null;
+
+  const draft = await Draft.open(project);
+  // A new endpoint is meant to change the join URLs.
+  const keepsJoinUrls = endpoint === null;
+  const isSet = await setForAll(draft, variables, (edited) => keepsTopology(project, edited, keepsJoinUrls));
+  if (!isSet) throw new UserError(await describeManualEdit(draft, variables));
+  return draft.edits[0] ?? null;
+}
+
+function chooseVariables(project: Project, leftOut: readonly string[], endpoint: string | null): ValueMap {
+  const pins = proposePins(project.inventory, project.inputs, leftOut);
   if (pins.kind === 'impossible') throw new UserError(`${pins.reason} Nothing was written.`);
-  const hasSwitch =
+
+  const variables: Record<string, Value> = {};
+  if (!hasChosenWhatToEnable(project)) variables[ENABLED] = true;
+  if (pins.kind === 'proposed') variables[PINS] = pins.value;
+  const composeHost = allHosts(project.fleet).find(lacksComposeFiles);
+  if (composeHost !== undefined) variables[COMPOSE_FILES] = composeFilesTemplate(composeHost);
+  Object.assign(variables, rolloutVariables(project));
+  if (endpoint !== null) variables[ENDPOINT] = endpoint;
+  return variables;
+}
+
+function hasChosenWhatToEnable(project: Project): boolean {
+  const { inventory, fleet } = project;
+  return (
     usesDeprecatedController(inventory) ||
     clustersLeftOff(project).length > 0 ||
-    nodesOf(project).every((host) => inventory.valuesOf(host, ENABLED).length > 0);
-  const unlisted = allHosts(project.fleet).find(lacksComposeFiles);
-  const variables = {
-    ...(!hasSwitch && { [ENABLED]: true }),
-    ...(pins.kind === 'proposed' && { [PINS]: pins.value }),
-    ...(unlisted !== undefined && { [COMPOSE_FILES]: composeFilesTemplate(unlisted) }),
-    ...rolloutVariables(project),
-    ...(endpoint !== null && { [ENDPOINT]: endpoint }),
-  };
-  if (Object.keys(variables).length === 0) return null;
-  const draft = await Draft.open(project);
-  if (await setForAll(draft, variables, (edited) => keepsTopology(project, edited, endpoint === null)))
-    return draft.edits[0] ?? null;
-  const lines = toYaml(variables).join('\n');
-  const generated = source.files.map(draft.whyGenerated).find((why) => why !== null);
-  if (generated) {
-    const place =
-      (await neighbourOf(project)) === 'cluster'
-        ? 'Another inventory shares its group_vars, so give each a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
-        : `Set these variables in ${groupVarsOf(project)} or whatever writes it`;
-    throw new UserError(`${generated} Nothing was written. ${place}, and run init again:\n${lines}`);
-  }
-  throw new UserError(
-    `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${lines}`,
+    allHosts(fleet).every(({ name }) => inventory.valuesOf(name, ENABLED).length > 0)
   );
 }
 
-/** The steps after init commit the inventory, which would publish what Ansible decrypted into a dump. */
+/** Why no file can take the variables, and where the user should set them. */
+async function describeManualEdit({ before: project, whyGenerated }: Draft, variables: ValueMap): Promise<string> {
+  const { source } = project;
+  const lines = toYaml(variables).join('\n');
+  const generated = source.files.map(whyGenerated).find((why) => why !== null);
+  if (!generated)
+    return `Neither ${source.path} nor its group_vars can be edited safely, so nothing was written. Set these variables for the group all, and run init again:\n${lines}`;
+  const advice =
+    (await findGroupVarsSharing(project)) === 'cluster'
+      ? 'Another inventory shares its group_vars, so give each a directory of its own, or delete the one that you do not use. Or set these variables for this cluster'
+      : `Set these variables in ${groupVarsOf(project)} or whatever writes it`;
+  return `${generated} Nothing was written. ${advice}, and run init again:\n${lines}`;
+}
+
+/**
+ * The inventory may be saved output of `ansible-inventory`, which includes the secrets that Ansible decrypted. The
+ * steps after init would commit that file.
+ */
 async function refuseNewSecrets({ files, source, inventory, checkout }: Project): Promise<void> {
   for (const dump of await findDumps(files, source)) {
     const [secrets] = secretsIn(dump.file, inventory);
@@ -73,17 +100,15 @@ async function refuseNewSecrets({ files, source, inventory, checkout }: Project)
 /** With these, one apply finishes a move on Compose hosts, and restarts as few of them as possible. */
 function rolloutVariables(project: Project): ValueMap {
   const hosts = allHosts(project.fleet);
-  if (
-    !hosts.some(({ runtime }) => runtime === 'compose') ||
-    !project.fleet.clusters.every((each) => willRollOut(project, each))
-  )
-    return {};
+  if (!hosts.some(({ runtime }) => runtime === 'compose')) return {};
+  if (!project.fleet.clusters.every((cluster) => willRollOut(project, cluster))) return {};
+
+  const variables: Record<string, Value> = {};
+  if (!declaresRollout(project)) variables[ROLLOUT] = true;
   // In a cluster that stays disabled, only the playbook would act on new SANs, and without a drain.
-  const isManaged = clustersLeftOff(project).length + disablingVariables(project).length === 0;
-  return {
-    ...(!declaresRollout(project) && { [ROLLOUT]: true }),
-    ...(isManaged && wouldOwnSansHelp(hosts) && { [TLS_SANS]: [OWN_ADDRESS] }),
-  };
+  const isEveryClusterManaged = clustersLeftOff(project).length === 0 && disablingVariables(project).length === 0;
+  if (isEveryClusterManaged && wouldOwnSansHelp(hosts)) variables[TLS_SANS] = [OWN_ADDRESS];
+  return variables;
 }
 
 function declaresRollout(project: Project): boolean {
@@ -95,16 +120,15 @@ export function willRollOut(project: Project, { settings }: Cluster): boolean {
   return settings?.rollsOut === true || !declaresRollout(project);
 }
 
-function nodesOf(project: Project): readonly string[] {
-  return allHosts(project.fleet).map(({ name }) => name);
-}
-
 /** A host with a list of its own would not see one for the group all, so `nextSteps` asks the user to extend it. */
 function lacksComposeFiles(host: Host): boolean {
   return losesOverride(host) && !host.sources.has(COMPOSE_FILES);
 }
 
-/** The clusters without a switch, next to an enabled one. A switch for the group all would adopt them unasked. */
+/**
+ * The clusters that do not set `fleet_role_enabled`, although another cluster is enabled. Setting it for the group all
+ * would adopt them unasked.
+ */
 export function clustersLeftOff({ fleet: { clusters }, inventory }: Project): readonly string[] {
   if (!clusters.some(({ isEnabled }) => isEnabled)) return [];
   return clusters
@@ -120,7 +144,7 @@ export function disablingVariables({ fleet, inventory }: Project): readonly Vari
   );
 }
 
-/** Reads the edited tree as the workflow will: without the group options. */
+/** Whether the edited tree has the same hosts and roles when it is read as in the workflow, without group options. */
 async function keepsTopology(project: Project, { files }: Project, withJoinUrls: boolean): Promise<boolean> {
   const inputs = { ...project.inputs, serverGroups: [], agentGroups: [], layout: 'auto' } as const;
   const { fleet, inventory } = await readFleet(files, inputs, null);

@@ -8,7 +8,10 @@ export interface ChangedVariable {
   readonly old: Variable | undefined;
 }
 
-/** What an edit does to the variables of all hosts, including those outside the cluster that share a YAML anchor with a node. */
+/**
+ * What an edit does to the variables of all hosts. That includes hosts outside the cluster, which may share a YAML
+ * anchor with a node.
+ */
 export function changedVariables(before: Inventory, after: Inventory): readonly ChangedVariable[] {
   return before.groups.namesOf('all').flatMap((host) => {
     const names = new Set([...before.namesOf(host), ...after.namesOf(host)]);

@@ -13,6 +13,10 @@ export interface FileEdit {
   readonly after: string;
 }
 
+/** Captures the host and `owner/name` in `https://host/owner/name`, `git@host:owner/name.git` and similar URLs. */
+const REMOTE_URL =
+  /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)(?::\d+\/|:\/?|(?<=:\/\/.*)\/)([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/;
+
 /** A git working tree as it is on disk. Unlike a commit, it includes ignored files, which Ansible reads too. */
 export class Checkout {
   readonly root: string;
@@ -34,6 +38,7 @@ export class Checkout {
     return status === 0 ? stdout.trim() : null;
   }
 
+  /** Whether the operator's current directory is within this working tree. */
   get containsWorkingDirectory(): boolean {
     return !relative(this.root, process.cwd()).startsWith('..');
   }
@@ -66,15 +71,16 @@ export class Checkout {
     return list?.split('\0').filter((path) => path !== '') ?? [];
   }
 
-  /** `origin` as the GitHub CLI names it; null if it has no such URL. An SSH alias such as `github-work` means GitHub. */
+  /**
+   * The remote `origin` as the GitHub CLI names it: `owner/name`, or `host/owner/name` on another server. Null if it
+   * has no such URL. An SSH alias such as `github-work` means GitHub.
+   */
   originName(): string | null {
     const url = this.git('config', '--get', 'remote.origin.url') ?? '';
-    const [, host = '', name] =
-      /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)(?::\d+\/|:\/?|(?<=:\/\/.*)\/)([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/.exec(
-        url,
-      ) ?? [];
+    const [, host = '', name] = REMOTE_URL.exec(url) ?? [];
     if (name === undefined) return null;
-    return !host.includes('.') || /(?:^|\.)github\.com(?:$|-)/.test(host) ? name : `${host}/${name}`;
+    const isGitHub = !host.includes('.') || /(?:^|\.)github\.com(?:$|-)/.test(host);
+    return isGitHub ? name : `${host}/${name}`;
   }
 
   /** The files that are new or differ from HEAD. */
@@ -84,6 +90,7 @@ export class Checkout {
     return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
   }
 
+  /** Undefined if the path does not exist, or leads through a symbolic link. */
   stat(path: string): Stats | undefined {
     const isReachable = dirname(path) === '.' || this.stat(dirname(path))?.isDirectory();
     return isReachable ? lstatSync(join(this.root, path), { throwIfNoEntry: false }) : undefined;
@@ -104,6 +111,7 @@ export class Checkout {
     return this.isEditable(path) && !isEncrypted(text) && !text.includes('\uFFFD');
   }
 
+  /** Null unless the path is a regular file. */
   read(path: string): string | null {
     return this.stat(path)?.isFile() ? readFileSync(join(this.root, path), 'utf8') : null;
   }
@@ -129,10 +137,11 @@ export class Checkout {
     }
   }
 
+  /** Calls `work` with each edit and the path of its temporary file. */
   #forEach(edits: readonly FileEdit[], work: (edit: FileEdit, temporary: string) => void): void {
     for (const edit of edits) {
       try {
-        // Ansible skips hidden files.
+        // The temporary file is hidden, so that Ansible skips it.
         work(edit, join(this.root, dirname(edit.path), `.${basename(edit.path)}.${process.pid}`));
       } catch (error) {
         throw new UserError(`Cannot write ${edit.path}: ${messageOf(error)}. Fix that and run ${this.command} again.`);

@@ -1,6 +1,7 @@
-// Adds variables for the group all, such as the pin of `init` and the lost hosts of `move`. They can go into the inventory
-// or its group_vars, and either may be encrypted, generated or shared with another inventory. So each place is tried in
-// memory, and the first one at which the inventory gains the variables and changes in no other way is used.
+// Adds variables for the group all, such as the pinned groups of `init` and the lost hosts of `move`. They can go into
+// the inventory or its group_vars, and either may be encrypted, generated or shared with another inventory. So each
+// place is tried in memory, and the first one at which the inventory gains the variables and changes in no other way is
+// used.
 
 import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
@@ -13,6 +14,7 @@ import { changedVariables } from './changed-variables.js';
 import type { Draft } from './draft.js';
 import type { Project } from './project.js';
 import type { Format } from './text/format.js';
+import { findExistingVariables } from './variables-files.js';
 
 /** Returns false if no file can take the variables. `isAcceptable` is the caller's own check of the result. */
 export async function setForAll(
@@ -36,6 +38,7 @@ export async function setForAll(
   return false;
 }
 
+/** Whether every node has gained the variables, and no host or other variable has changed. */
 function addsOnly(before: Project, { inventory }: Project, names: readonly string[]): boolean {
   const isSet = (host: string): boolean => names.every((name) => inventory.valuesOf(host, name).length > 0);
   return (
@@ -57,14 +60,17 @@ export function filesWithVariables(project: Project): readonly string[] {
 async function candidateFiles({ before: project, whyGenerated }: Draft): Promise<readonly string[]> {
   const { source } = project;
   const groupVars = groupVarsOf(project);
-  const beside = filesWithVariables(project).filter(
-    (path) => source.files.includes(path) || path.startsWith(joinPath(folderOfInventory(project), 'group_vars/all/')),
+  const allDirectory = joinPath(folderOfInventory(project), 'group_vars/all/');
+  const usedAlready = filesWithVariables(project).filter(
+    (path) => source.files.includes(path) || path.startsWith(allDirectory),
   );
-  const places = {
-    none: [...beside, groupVars, ...source.files],
-    hosts: [...source.files, ...beside, groupVars],
+  // Variables in group_vars also reach any other inventory in the same directory. They must not enable another cluster.
+  const placesBySharing: Readonly<Record<GroupVarsSharing, readonly string[]>> = {
+    none: [...usedAlready, groupVars, ...source.files],
+    hosts: [...source.files, ...usedAlready, groupVars],
     cluster: source.files,
-  }[await neighbourOf(project)];
+  };
+  const places = placesBySharing[await findGroupVarsSharing(project)];
   return [...new Set(places)].filter((path) => whyGenerated(path) === null);
 }
 
@@ -72,28 +78,34 @@ function folderOfInventory({ source }: Project): string {
   return source.files.includes(source.path) ? folderOf(source.path) : source.path;
 }
 
+/** The file in the inventory's group_vars that would take new variables for the group all. It may not exist yet. */
 export function groupVarsOf(project: Project): string {
   const { checkout } = project;
   const all = joinPath(folderOfInventory(project), 'group_vars/all');
-  // Ansible reads only the first of these that exists, so a new one could hide another.
-  const existing = ['', '.yml', '.yaml', '.json'].map((ending) => all + ending).find((path) => checkout.stat(path));
-  return checkout.stat(all)?.isDirectory() ? `${all}/fleet-role.yml` : (existing ?? `${all}.yml`);
+  if (checkout.stat(all)?.isDirectory()) return `${all}/fleet-role.yml`;
+  return findExistingVariables(checkout, all) ?? `${all}.yml`;
 }
 
-/** What else the inventory's `group_vars` reach. Another inventory that cannot be read may have a cluster. */
-export async function neighbourOf(project: Project): Promise<'none' | 'hosts' | 'cluster'> {
+/** What else an inventory's group_vars reach: nothing, another inventory without a cluster, or one with a cluster. */
+type GroupVarsSharing = 'none' | 'hosts' | 'cluster';
+
+/** Runs discovery on the other files in the inventory's directory. An unreadable inventory counts as a cluster. */
+export async function findGroupVarsSharing(project: Project): Promise<GroupVarsSharing> {
   const { files, source, inputs } = project;
-  const within = joinPath(folderOfInventory(project), '');
+  const directory = joinPath(folderOfInventory(project), '');
   const isOther = (path: string): boolean =>
-    path.startsWith(within) && !source.files.includes(path) && !isExample(path) && !path.endsWith('.cfg');
+    path.startsWith(directory) && !source.files.includes(path) && !isExample(path) && !path.endsWith('.cfg');
   const entries = new Map([...files.entries].filter(([path]) => isOther(path)));
-  // No run can adopt the hosts of a plugin without an export. It is usually where this inventory comes from.
-  const named = searchRounds(entries, new Map()).byName.flatMap((each) => each.files);
-  for (const [path, text] of await readTexts(files, [...new Set(named)]))
+
+  // A plugin without an export does not count, because no run can adopt its hosts. It is usually where this inventory
+  // comes from.
+  const inventoryFiles = searchRounds(entries, new Map()).byName.flatMap((each) => each.files);
+  for (const [path, text] of await readTexts(files, [...new Set(inventoryFiles)]))
     if (isDynamic(text) && !entries.has(exportPathOf(path))) entries.delete(path);
+
   const { fleet } = await readFleet({ ...files, entries }, { ...inputs, inventory: null, playbookDir: null }, null);
-  const has = ({ problems }: Cluster, ...codes: readonly string[]): boolean =>
+  const hasProblem = ({ problems }: Cluster, ...codes: readonly string[]): boolean =>
     problems.some(({ code }) => codes.includes(code));
-  if (fleet.clusters.some((each) => has(each, 'no-inventory'))) return 'none';
-  return fleet.clusters.every((each) => has(each, 'no-cluster', 'no-such-group')) ? 'hosts' : 'cluster';
+  if (fleet.clusters.some((each) => hasProblem(each, 'no-inventory'))) return 'none';
+  return fleet.clusters.every((each) => hasProblem(each, 'no-cluster', 'no-such-group')) ? 'hosts' : 'cluster';
 }

@@ -1,6 +1,9 @@
+// Ansible reads files that git ignores, and a workflow cannot. techno-tim's README, for example, leaves both
+// ansible.cfg and the real inventory ignored, next to a committed sample. The editing commands therefore read an
+// ignored ansible.cfg to find the real inventory, and stop if that is ignored too.
+
 import { join } from 'shlex';
 import { UserError } from '../../errors.js';
-import { isEncrypted } from '../../inventory/commit-reader.js';
 import {
   type CommitFiles,
   configPaths,
@@ -10,16 +13,13 @@ import {
   normalizePath,
   searchRounds,
 } from '../../inventory/paths.js';
-import { formatList } from '../../text/lists.js';
 import type { Checkout } from './checkout.js';
+import { plainTokenWarnings } from './plain-tokens.js';
 
-// Ansible reads files that git ignores, and a workflow cannot. techno-tim's README, for example, leaves both ansible.cfg
-// and the real inventory ignored, next to a committed sample.
-
-/** Adds or replaces one file. */
+/** A view of the tree in which one file is added or replaced. */
 export function withFile(files: CommitFiles, path: string, text: string): CommitFiles {
   const bytes = Buffer.from(text);
-  // Two trees are compared by these IDs.
+  // Two trees are compared by their object IDs, so this one must differ from that of any committed file.
   const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` } as const;
   return {
     commit: files.commit,
@@ -35,6 +35,7 @@ function entriesOf(paths: readonly string[]): Entries {
   return new Map(paths.map((path) => [path, { type: 'file', size: 0 }]));
 }
 
+/** Adds each ansible.cfg among the `ignored` paths to the tree. */
 export function withIgnoredConfigs(checkout: Checkout, files: CommitFiles, ignored: readonly string[]): CommitFiles {
   return configPaths(entriesOf(ignored)).reduce((all, path) => withFile(all, path, checkout.read(path) ?? ''), files);
 }
@@ -47,7 +48,8 @@ export function ignoredVariables(
   ignored: readonly string[],
 ): readonly string[] {
   const applying = filesToRead(new Map([...entriesOf(ignored), ...entries]), [source], playbookDir);
-  return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !/\/\.[^/]*$|~$/.test(path));
+  const isHiddenOrBackup = (path: string): boolean => /\/\.[^/]*$|~$/.test(path);
+  return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !isHiddenOrBackup(path));
 }
 
 /** @throws UserError if the inventory that is named, or else configured, is on disk but ignored. */
@@ -57,43 +59,38 @@ export async function requireTracked(
   named: string | null,
   ignored: readonly string[],
 ): Promise<void> {
-  const { configured, missing } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
-  const isTracked = (path: string): boolean =>
-    [...files.entries.keys()].some((each) => `${each}/`.startsWith(`${path}/`));
-  const path = (named === null ? (configured.length > 0 ? [] : missing) : [named])
-    .flatMap((each) => normalizePath(each) || [])
-    .find((each) => !isTracked(each) && checkout.stat(each) !== undefined && checkout.isIgnored(each));
+  const path = await findIgnoredInventory(checkout, files, named);
   if (path === undefined) return;
   const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
   const paths = [path, ...ignoredVariables(files, source, null, ignored)];
-  const safe = paths.filter((each) => plainTokenWarnings(checkout, [each]).length === 0);
-  const add = [
-    `Otherwise add ${safe.length < paths.length ? 'the files without a secret' : 'it'}, and run ${checkout.command} again:`,
-    `  ${join(['git', '-C', checkout.root, 'add', '--force', '--', ...safe])}`,
-  ];
+  const withoutSecrets = paths.filter((each) => plainTokenWarnings(checkout, [each]).length === 0);
   const lines = [
     `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
     `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
     ...plainTokenWarnings(checkout, paths),
-    ...(safe.includes(path) ? add : [`Then run ${checkout.command} again.`]),
   ];
+  if (withoutSecrets.includes(path)) {
+    const what = withoutSecrets.length < paths.length ? 'the files without a secret' : 'it';
+    lines.push(`Otherwise add ${what}, and run ${checkout.command} again:`);
+    lines.push(`  ${join(['git', '-C', checkout.root, 'add', '--force', '--', ...withoutSecrets])}`);
+  } else {
+    lines.push(`Then run ${checkout.command} again.`);
+  }
   throw new UserError(lines.join('\n'));
 }
 
-/** A variable that is named as a token or a password, with a value that is neither empty, a template nor encrypted. */
-const PLAIN_TOKEN =
-  /^(?![ \t]*[#;]).*?\b(\w*(?:token(?:_secret)?|password|_pass))["']?[ \t]*[:=][ \t]*(?!["']?(?:\$?\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/im;
-
-/** For files that are about to be committed. A token that HEAD already has is no news. */
-export function plainTokenWarnings(checkout: Checkout, paths: readonly string[]): readonly string[] {
-  const tokenIn = (text: string | null): string | undefined =>
-    text === null || isEncrypted(text) ? undefined : PLAIN_TOKEN.exec(text)?.[1];
-  const found = paths.flatMap((path) => {
-    const name = tokenIn(checkout.read(path));
-    return name === undefined || tokenIn(checkout.git('show', `HEAD:${path}`)) === name ? [] : `${name} in ${path}`;
-  });
-  if (found.length === 0) return [];
-  return [
-    `Do not commit ${formatList(found)} in plain text: anyone who can read the repository could use it. Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.`,
-  ];
+async function findIgnoredInventory(
+  checkout: Checkout,
+  files: CommitFiles,
+  named: string | null,
+): Promise<string | undefined> {
+  // `missing` are the inventories that an ansible.cfg names, but that git does not show.
+  const { configured, missing } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
+  if (named === null && configured.length > 0) return undefined;
+  const candidates = named === null ? missing : [named];
+  const isTracked = (path: string): boolean =>
+    [...files.entries.keys()].some((each) => `${each}/`.startsWith(`${path}/`));
+  return candidates
+    .flatMap((each) => normalizePath(each) || [])
+    .find((each) => !isTracked(each) && checkout.stat(each) !== undefined && checkout.isIgnored(each));
 }

@@ -20,13 +20,17 @@ interface Reading {
   readonly inventory: Inventory | null;
 }
 
-/** Compares the inventory as this workstation reads it with what a runner without sops would read. */
+/**
+ * Compares the inventory as this workstation reads it (`local`) with what a runner without sops would read (`keyless`).
+ * @param plans whether their roles or addresses differ.
+ */
 export function sopsUse(local: Reading, keyless: Reading, plans: boolean): SopsUse {
   const hosts = allHosts(local.fleet);
-  const lockedIn = ({ inventory }: Reading): readonly LockedFile[] =>
-    [...new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []))].filter(
-      ({ names }) => names !== null,
-    );
+  const lockedIn = ({ inventory }: Reading): readonly LockedFile[] => {
+    const locked = new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []));
+    // Unlike a Vault file, a SOPS file shows the names of its variables.
+    return [...locked].filter(({ names }) => names !== null);
+  };
   const files = lockedIn(keyless);
   // A template can pass on a variable of any name, which only the comparison shows.
   const connects =

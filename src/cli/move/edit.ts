@@ -21,8 +21,11 @@ export async function draftMove(project: Project, move: Move): Promise<Draft> {
   if (!move.isDeclared) requireJoinAddress(project, move);
   const relocations = move.isDeclared ? [] : planRelocations(project.inventory, move);
   const draft = await draftWith(project, move, relocations);
-  if (draft.blockers.size === 0 || relocations.length === 0 || move.cluster.groups?.roles === undefined) return draft;
-  // Where a variable assigns the roles, each host can override that of its group instead.
+  if (draft.blockers.size === 0) return draft;
+
+  // The groups cannot be edited. Where a variable assigns the roles, each host can override that of its group instead.
+  const canOverride = relocations.length > 0 && move.cluster.groups?.roles !== undefined;
+  if (!canOverride) return draft;
   const overriding = await draftWith(project, move, []);
   return overriding.blockers.size === 0 ? overriding : draft;
 }

@@ -1,4 +1,8 @@
-// Playbooks bootstrap a cluster on the first server, and the other nodes join through it. The new server has no data yet.
+// Keeps the new server from becoming the first one. A playbook bootstraps the cluster on the first server, and the
+// other nodes join through it. The new server has no data yet, so it would start a second, empty cluster.
+//
+// An inventory selects the first server with a flag such as `k3s_init: true`, with the order of its hosts, or with a
+// join address. Each of these passes to `first`, a server that remains.
 
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import { meansFirstServer } from '../../fleet/discovery/role-groups.js';
@@ -6,12 +10,12 @@ import { parseJoinUrl } from '../../fleet/join-url.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { VariableReader } from '../../fleet/variable-reader.js';
 import { PREFIX } from '../../fleet/variables.js';
-import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
+import { type Inventory, isOwn } from '../../inventory/inventory.js';
 import type { Value } from '../../inventory/value.js';
 import type { Draft } from '../inventory-editor/draft.js';
-import { listedIn } from './groups.js';
 import { relocate } from './relocate.js';
 import { hostIn, type Move } from './request.js';
+import { listedIn } from './role-groups.js';
 
 const BOOTSTRAP = `${PREFIX}bootstrap`;
 
@@ -21,39 +25,57 @@ export function isFirstServerFlag(name: string): boolean {
 }
 
 /**
- * Passes the old server's flags, such as `k3s_init: true`, to the server that comes first afterwards. The new server never
- * gets such a flag, even if its group sets it and the joining servers override that.
+ * Passes the old server's flags, such as `k3s_init: true`, to the server that comes first afterwards. A new server that
+ * joins others never gets such a flag, even if its group sets it and the joining servers override that.
  */
 export async function handOverFlags(draft: Draft, { from, to, first, cluster }: Move): Promise<void> {
   const before = draft.before.inventory;
   const names = new Set(cluster.servers.flatMap((server) => before.namesOf(server)).filter(isFirstServerFlag));
   for (const name of names) {
-    // If all servers have `cluster_init: true`, it only selects etcd.
-    const [holder, ...others] = cluster.servers.filter((server) => isTrue(before, server, name));
-    if (holder === undefined || others.length > 0) continue;
-    if (holder === from) await passFlag(draft, name, from, to, first);
-    if (first === to) continue;
-    // If the joining servers spell out that the flag is false, the playbook may need it to be defined.
-    const ofJoiningServer = ownValueOf(before, holder === from ? first : from, name);
-    const isUndefined = draft.after.inventory.valuesOf(to, name).length === 0;
-    if (isTrue(draft.after.inventory, to, name)) await draft.set(to, name, false);
-    else if (ofJoiningServer !== undefined && isUndefined) await draft.set(to, name, ofJoiningServer);
+    // A flag selects a server only if exactly one has it. If all have `cluster_init: true`, it only selects etcd.
+    const flagged = cluster.servers.filter((server) => isTrue(before, server, name));
+    if (flagged.length !== 1) continue;
+    const isOnOldServer = flagged[0] === from;
+    if (isOnOldServer) {
+      await clearFlagOfOldServer(draft, name, from, to);
+      await setFlagOfFirstServer(draft, name, from, first);
+    }
+    if (first !== to) await clearFlagOfNewServer(draft, name, to, isOnOldServer ? first : from);
   }
 }
 
-async function passFlag(draft: Draft, name: string, from: string, to: string, first: string): Promise<void> {
+/** The old server gets the value that the promoted agent had, which may be none. It overrides a group's `true`. */
+async function clearFlagOfOldServer(draft: Draft, name: string, oldServer: string, agent: string): Promise<void> {
   const before = draft.before.inventory;
-  const assignment = (): Variable | undefined => draft.after.inventory.valuesOf(from, name)[0];
-  const own = assignment();
-  const ofAgent = isTrue(before, to, name) ? undefined : ownValueOf(before, to, name);
-  if (own !== undefined && isOwn(own))
-    await (ofAgent === undefined ? draft.remove(from, own) : draft.replace(from, own, ofAgent));
-  const inherited = assignment();
-  if (inherited !== undefined && !isOwn(inherited) && isTrue(draft.after.inventory, from, name))
-    await draft.set(from, name, false);
+  const [current] = draft.after.inventory.valuesOf(oldServer, name);
+  const valueOfAgent = isTrue(before, agent, name) ? undefined : ownValueOf(before, agent, name);
+  if (current !== undefined && isOwn(current)) {
+    if (valueOfAgent === undefined) await draft.remove(oldServer, current);
+    else await draft.replace(oldServer, current, valueOfAgent);
+  }
+  const [remaining] = draft.after.inventory.valuesOf(oldServer, name);
+  const isInherited = remaining !== undefined && !isOwn(remaining);
+  if (isInherited && isTrue(draft.after.inventory, oldServer, name)) await draft.set(oldServer, name, false);
+}
+
+async function setFlagOfFirstServer(draft: Draft, name: string, oldServer: string, first: string): Promise<void> {
   // A playbook may compare its own flag with the text `true` or `yes`, so that spelling is kept.
-  const spelling = name === BOOTSTRAP ? undefined : ownValueOf(before, from, name);
+  const spelling = name === BOOTSTRAP ? undefined : ownValueOf(draft.before.inventory, oldServer, name);
   if (!isTrue(draft.after.inventory, first, name)) await draft.set(first, name, spelling ?? true);
+}
+
+/** @param joiningServer a server that did not have the flag before the edit. */
+async function clearFlagOfNewServer(
+  draft: Draft,
+  name: string,
+  newServer: string,
+  joiningServer: string,
+): Promise<void> {
+  if (isTrue(draft.after.inventory, newServer, name)) return draft.set(newServer, name, false);
+  // If the joining servers spell out that the flag is false, the playbook may need it to be defined.
+  const valueOfJoiningServer = ownValueOf(draft.before.inventory, joiningServer, name);
+  const isUndefined = draft.after.inventory.valuesOf(newServer, name).length === 0;
+  if (valueOfJoiningServer !== undefined && isUndefined) await draft.set(newServer, name, valueOfJoiningServer);
 }
 
 function isTrue(inventory: Inventory, host: string, name: string): boolean {
@@ -68,37 +90,48 @@ function ownValueOf(inventory: Inventory, host: string, name: string): Value | u
 export async function keepSurvivorFirst(draft: Draft, { to, first, cluster }: Move): Promise<void> {
   const survivor = hostIn(cluster, first);
   if (first === to || survivor === undefined || draft.clusterOf(to)?.bootstrap !== to) return;
+  // If the playbook has a variable for the first server, the order can stay.
   if (toolOf(survivor).bootstrapVariable !== null) return draft.set(first, BOOTSTRAP, true);
-  const { groups } = draft.after.inventory;
-  const leaves = groups.directGroupsOf(to).filter((group) => {
-    const listed = listedIn(draft.after.inventory, group);
+
+  const { inventory } = draft.after;
+  const misordered = inventory.groups.directGroupsOf(to).filter((group) => {
+    const listed = listedIn(inventory, group);
     return listed.indexOf(to) < listed.indexOf(first);
   });
-  if (leaves.length === 0) draft.instructions.push(`List ${first} before ${to}.`);
-  else await relocate(draft, [{ host: to, leaves, joins: leaves.map((group) => ({ group, after: first })) }]);
+  if (misordered.length === 0) {
+    draft.instructions.push(`List ${first} before ${to}.`);
+    return;
+  }
+  const joins = misordered.map((group) => ({ group, after: first }));
+  await relocate(draft, [{ host: to, leaves: misordered, joins }]);
 }
 
-/** An agent serves no API, so a declared join address that is the old server's must become that of a remaining one. */
+/** An agent serves no API, so a join address that names the old server must name a remaining one instead. */
 export async function repointEndpoint(draft: Draft, { from, first, cluster }: Move): Promise<void> {
-  const address = hostIn(draft.clusterOf(first), first)?.address ?? first;
-  const old = [from, hostIn(cluster, from)?.address].map((each) => each?.toLowerCase());
+  const newAddress = hostIn(draft.clusterOf(first), first)?.address ?? first;
+  const oldAddresses = [from, hostIn(cluster, from)?.address].map((each) => each?.toLowerCase());
   const names = new Set(cluster.hosts.flatMap(({ joinAddressVariable }) => joinAddressVariable ?? []));
   for (const name of names) {
     for (const { name: host } of cluster.hosts) {
       const variable = draft.after.inventory.resolve(host, name);
       if (variable?.kind !== 'known' || typeof variable.value !== 'string') continue;
       const url = parseJoinUrl(variable.value);
-      if (!old.includes(url?.host ?? variable.value.toLowerCase())) continue;
-      // techno-tim's playbook announces apiserver_endpoint as a virtual address.
-      const isPlain = url === null && variable.written === variable.value && name !== 'apiserver_endpoint';
-      if (isPlain && !variable.isConfidential) await draft.replace(host, variable, address);
-      // After an earlier blocker, a template such as `groups.server[0]` has not seen the new groups.
-      else if (draft.blockers.size === 0 || variable.written === variable.value) {
-        draft.blockers.add(`Nodes would still join through ${from}, because of ${name}.`);
-        draft.instructions.push(
-          `Point ${name} in ${variable.file} to ${first}, or to an address that all servers share.`,
-        );
+      if (!oldAddresses.includes(url?.host ?? variable.value.toLowerCase())) continue;
+
+      const isLiteral = variable.written === variable.value;
+      // techno-tim's playbook announces apiserver_endpoint as a virtual address, so it must not become a server's own.
+      const isHostAddress = url === null && name !== 'apiserver_endpoint';
+      if (isLiteral && isHostAddress && !variable.isConfidential) {
+        await draft.replace(host, variable, newAddress);
+        continue;
       }
+      // If an earlier change was blocked, a template such as `groups.server[0]` has not seen the new groups. It may
+      // well be right once the operator has made that change.
+      if (!isLiteral && draft.blockers.size > 0) continue;
+      draft.blockers.add(`Nodes would still join through ${from}, because of ${name}.`);
+      draft.instructions.push(
+        `Point ${name} in ${variable.file} to ${first}, or to an address that all servers share.`,
+      );
     }
   }
 }

@@ -1,9 +1,12 @@
+// `move` edits only the groups from which fleet-role takes the roles. A playbook may use others too, so these warnings
+// point the operator to them.
+
 import { isK3sName, roleName } from '../../fleet/discovery/role-groups.js';
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Draft } from '../inventory-editor/draft.js';
-import { generalRoleOf, pinnedGroups } from './groups.js';
 import { hostIn, type Move } from './request.js';
+import { generalRoleOf, pinnedGroups } from './role-groups.js';
 
 /** What the operator has to decide about the groups of the two hosts. */
 export function groupWarnings(draft: Draft, move: Move): readonly string[] {
@@ -14,17 +17,19 @@ function groupsOf({ groups }: Inventory, host: string): readonly string[] {
   return groups.chainOf(host).map(({ name }) => name);
 }
 
-/** The groups that look like a host's old role, and still have that host. */
+/** Warns about each group that still has one of the hosts, although its name and members suggest the old role. */
 function uneditedRoleGroups({ before, after }: Draft, { from, to, cluster }: Move): readonly string[] {
-  const looksLike = (group: string, role: Role): boolean => {
+  const looksLikeRoleGroup = (group: string, role: Role): boolean => {
     const members = before.inventory.groups.namesOf(group);
-    if (members.some((host) => (hostIn(cluster, host)?.role ?? role) !== role)) return false;
-    const isForFirst = isK3sName(group) && members.join() === from && cluster.servers[0] === from;
-    return isForFirst || (generalRoleOf(group) ?? roleName(group)?.role) === role;
+    const nodes = members.flatMap((host) => hostIn(cluster, host) ?? []);
+    if (nodes.some((node) => node.role !== role)) return false;
+    const isForFirstServer = isK3sName(group) && members.join() === from && cluster.servers[0] === from;
+    const roleInName = generalRoleOf(group) ?? roleName(group)?.role;
+    return isForFirstServer || roleInName === role;
   };
   const stillListed = (host: string, oldRole: Role, newRole: Role): readonly string[] =>
     groupsOf(before.inventory, host)
-      .filter((group) => groupsOf(after.inventory, host).includes(group) && looksLike(group, oldRole))
+      .filter((group) => groupsOf(after.inventory, host).includes(group) && looksLikeRoleGroup(group, oldRole))
       .map(
         (group) =>
           `The group ${group} still has ${host}, which becomes ${withArticle(newRole)}. fleet-role takes no role from that group. If your playbook does, edit it too.`,

@@ -4,7 +4,7 @@ import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Draft } from '../inventory-editor/draft.js';
-import { plainTokenWarnings } from '../inventory-editor/ignored-files.js';
+import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
 import { text } from './display.js';
 import type { Move } from './request.js';

@@ -9,8 +9,8 @@ import { locationOf } from '../../problem.js';
 import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
-import { groupOf } from './groups.js';
 import type { Move } from './request.js';
+import { groupOf } from './role-groups.js';
 
 /** @throws UserError if a moved host would gain or lose a file that could not be decrypted. */
 export function requireDecrypted({ before, after }: Draft, moved: readonly string[]): void {
@@ -23,7 +23,7 @@ export function requireDecrypted({ before, after }: Draft, moved: readonly strin
   if (locked[0] === undefined) return;
   const files = formatList([...new Set(locked.map(({ file }) => file))]);
   const cause = `Nothing was written. This move changes which hosts get the variables in ${files}, which may include a login.`;
-  // SOPS leaves the names of its variables readable, and has its own reason for failing.
+  // Only a SOPS file has readable variable names. A Vault password would not help with it, so its own reason is shown.
   const sops = locked.find(({ names }) => names !== null);
   if (sops !== undefined) throw new UserError(`${cause} ${sops.file} ${sops.why}.`);
   throw new MissingVaultPassword(cause);

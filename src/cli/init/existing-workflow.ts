@@ -1,0 +1,112 @@
+// Reads a workflow that is in the repository already. When init runs again, it keeps the choices that it finds there,
+// and replaces the file without asking only if the user has not edited it.
+
+import { isSeq, parseDocument } from 'yaml';
+import { inventoryAt } from '../../inventory/paths.js';
+import type { Project } from '../inventory-editor/project.js';
+import { DEFAULT_NAMES, type Names, namesFor } from './names.js';
+import type { Network } from './network.js';
+import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
+import {
+  type Job,
+  PASSWORD_SECRETS,
+  type Password,
+  renderWorkflow,
+  SOPS_SECRET,
+  WORKFLOW_PATH,
+  type WorkflowSpec,
+} from './workflow.js';
+
+/** A further inventory gets its own workflow, key and secrets, so that the first keeps working. */
+export function chooseNames({ checkout, files, source }: Project, overwrite: boolean): Names {
+  const ownNames = namesFor(source.path);
+  if (checkout.read(ownNames.path) !== null) return ownNames;
+  const servedPath = readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
+  const served = servedPath === '' ? null : inventoryAt(files.entries, servedPath);
+  const servesOtherInventory = served?.files.every((file) => !source.files.includes(file));
+  return servesOtherInventory && !overwrite ? ownNames : DEFAULT_NAMES;
+}
+
+/** The lines for the drift issue: the permissions of the job `hosts`, and the input. */
+const DRIFT_ISSUE_LINES = /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n|^ +drift-issue: true\n/gm;
+
+/** Whether init wrote this text and the user has not edited it. If so, its own choices reproduce it. */
+export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boolean {
+  const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
+  // Earlier releases had no drift issue, and the first of them named Tailscale's action by its tag.
+  const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
+  const withTag = (each: string): string => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+  return [generated, withoutDriftIssue].some((each) => text === each || text === withTag(each));
+}
+
+/** The choices in a workflow that init wrote earlier. Empty for any other text. */
+export function choicesIn(text: string): Partial<WorkflowSpec> {
+  const jobs = { plan: readJob(text, 'plan'), hosts: readJob(text, 'hosts') };
+  const { plan, hosts } = jobs;
+  const hostsInput = (name: string): string => hosts.ownStep('with', name);
+  // init always sets this input.
+  if (hostsInput('branch') === '') return {};
+
+  const loginServer = /^--login-server=(.*)$/.exec(hosts.tailscaleStep('with', 'args'))?.[1];
+  const network = inferNetwork(hosts, loginServer);
+  const hasSopsKey = (job: Job): boolean => jobs[job].ownStep('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET);
+  const choices: Partial<WorkflowSpec> = {
+    action: plan.ownStep('uses'),
+    network,
+    runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
+    planRunsOn: unlessDefault(plan.labels, HOSTED),
+    branch: hostsInput('branch'),
+    sshUser: hostsInput('ssh-user') || null,
+    comment: plan.ownStep('with', 'comment') === 'true',
+    passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter((name) => hostsInput(name) !== '').sort(),
+    plansWithVault: plan.ownStep('with', 'vault-password') !== '',
+    sopsJobs: (['plan', 'hosts'] as const).filter(hasSopsKey),
+  };
+  // An expression means that the URL comes from a repository variable.
+  if (loginServer === undefined || loginServer.includes('${{')) return choices;
+  return { ...choices, loginServer };
+}
+
+function inferNetwork({ labels, tailscaleStep }: JobReader, loginServer: string | undefined): Network {
+  const joinsMesh = tailscaleStep('uses') !== '';
+  if (joinsMesh) return loginServer === undefined ? 'tailscale' : 'headscale';
+  return labels !== undefined && isHosted(labels) ? 'public' : 'self-hosted';
+}
+
+function unlessDefault(labels: Labels | undefined, defaults: Labels): Labels | undefined {
+  return labels?.join() === defaults.join() ? undefined : labels;
+}
+
+/** Reads a value of one step by its path of keys; empty if the step or the value is missing. */
+type StepReader = (...path: readonly string[]) => string;
+
+interface JobReader {
+  /** The job's `runs-on`. */
+  readonly labels: Labels | undefined;
+  /** fleet-role's step, which is the first action other than Tailscale's. */
+  readonly ownStep: StepReader;
+  readonly tailscaleStep: StepReader;
+}
+
+function readJob(text: string, job: Job): JobReader {
+  const document = parseDocument(text);
+  const steps = document.getIn(['jobs', job, 'steps']);
+  const stepCount = isSeq(steps) ? steps.items.length : 0;
+  const findStep = (action: RegExp): StepReader => {
+    for (let index = 0; index < stepCount; index++) {
+      const read: StepReader = (...path) => String(document.getIn(['jobs', job, 'steps', index, ...path]) ?? '');
+      if (action.test(read('uses'))) return read;
+    }
+    return () => '';
+  };
+  return {
+    labels: readLabels(document.getIn(['jobs', job, 'runs-on'])),
+    ownStep: findStep(/^(?!tailscale\/)./),
+    tailscaleStep: findStep(/^tailscale\//),
+  };
+}
+
+function readLabels(runsOn: unknown): Labels | undefined {
+  if (typeof runsOn === 'string') return [runsOn];
+  return isSeq(runsOn) ? runsOn.items.map(String) : undefined;
+}

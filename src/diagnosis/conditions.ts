@@ -1,8 +1,8 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
+import { withReplacementAdvice } from './advice/beyond-repair.js';
 import { withCosts } from './advice/costs.js';
-import { orReplace } from './advice/lost-host.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
 import { nodePressure } from './cluster/pressure.js';
@@ -32,16 +32,16 @@ import { downForWork, takenOutNodes } from './taken-out.js';
 
 const HOST_DETECTORS = {
   'down-for-work': downForWork,
-  unreachable: orReplace(access.unreachable),
+  unreachable: withReplacementAdvice(access.unreachable),
   'loss-unconfirmed': lossUnconfirmed,
-  'engine-down': orReplace(access.engineDown),
+  'engine-down': withReplacementAdvice(access.engineDown),
   'taken-down': access.takenDown,
-  'services-unknown': orReplace(access.servicesUnknown),
-  'datastore-unknown': orReplace(access.datastoreUnknown),
-  obstacle: orReplace(access.obstacle),
-  'down-with-obstacle': orReplace(access.downWithObstacle),
+  'services-unknown': withReplacementAdvice(access.servicesUnknown),
+  'datastore-unknown': withReplacementAdvice(access.datastoreUnknown),
+  obstacle: withReplacementAdvice(access.obstacle),
+  'down-with-obstacle': withReplacementAdvice(access.downWithObstacle),
   'not-installed': notInstalled,
-  'wrong-machine': orReplace(wrongMachine),
+  'wrong-machine': withReplacementAdvice(wrongMachine),
   'former-name': formerName,
   unregistered: identity.unregistered,
   'node-name-unknown': identity.nodeNameUnknown,

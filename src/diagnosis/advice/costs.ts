@@ -1,100 +1,136 @@
-import {
-  type Advice,
-  type HostCommand,
-  hasCommands,
-  inline,
-  quoteCommands,
-  type RemedyAction,
-  STATUS,
-} from '../../operations/remedy.js';
+import { type Advice, type HostCommand, hasCommands, inline, quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { listOf } from '../../text/lists.js';
+import { reconnect } from './actions.js';
 
 // A command that the operator pastes bypasses the drain and the quorum rules of fleet-role's own steps. Every fix
-// therefore passes through here, and says what its commands cost.
+// therefore passes through here, and gets a warning if its commands would end runner jobs or take the API down.
 //
 // For example, the server n2 sleeps and Docker hangs on the server n3, where k3s keeps running. Restarting Docker would
 // take the API down, so the fix begins with waking n2.
 
-/** Adds what the printed commands cost in quorum and jobs. If they cost quorum, the safe way comes first. */
-export function withCosts(facts: Facts, advice: Advice): Advice {
-  const commands = [...new Set([...advice.shown, ...(advice.described ?? [])])].filter((action) => 'command' in action);
-  const hostsOf = (costs: (host: HostFacts, command: HostCommand) => boolean): readonly HostFacts[] =>
-    commands.flatMap((command) => {
-      const host = facts.host(command.host);
-      return host !== undefined && stopsK3s(host, command) && costs(host, command) ? host : [];
-    });
-  const busy = hostsOf((host, command) => endsJobs(facts, host, command));
-  const jobs = busy.length === 0 ? [] : [`The fix ends the jobs on ${listOf(busy)}, so let them finish first.`];
-  const voters = hostsOf((host, { role }) => isSupporting(host) && (role === 'server' || isHung(host)));
-  const [critical] = voters.filter((host) => costsQuorum(facts, host));
-  if (critical === undefined) return withWarnings(advice, [...overlapWarning(facts, voters), ...jobs]);
+/** A command of a fix that stops a running k3s, if only for a restart. */
+interface Stop {
+  readonly host: HostFacts;
+  readonly command: HostCommand;
+}
 
-  const down = facts.hosts.filter(
-    (host) => facts.members.memberOf(host.host)?.learner === false && !isSupporting(host),
+/** Adds warnings about the jobs and the quorum that the advice's commands disrupt. */
+export function withCosts(facts: Facts, advice: Advice): Advice {
+  const stops = listStops(facts, advice);
+  const jobWarnings = warnAboutJobs(facts, stops);
+  const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
+  const neededVoter = stoppedVoters.find((host) => isNeededForQuorum(facts, host));
+  if (neededVoter === undefined)
+    return addWarnings(advice, [...warnAboutParallelRestarts(facts, stoppedVoters), ...jobWarnings]);
+
+  // The fix would take the API down. That can be avoided only if another voter is down and can be brought back first.
+  const downVoters = facts.hosts.filter(
+    (host) => facts.members.memberOf(host.host)?.learner === false && !isActiveVoter(host),
   );
-  if (down.length === 0)
-    return withWarnings(advice, [`The fix takes the API down until ${critical.name} is back.`, ...jobs]);
-  const lead = `First bring back ${listOf(down)}: without ${critical.name} too, etcd loses quorum and the API stops.`;
-  if (!commands.every((command) => advice.shown.includes(command)))
-    return withWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobs);
-  // Commands that follow a manual step make no sense without the words for it.
-  const only = advice.shown.some(({ kind }) => kind === 'manual')
+  if (downVoters.length === 0)
+    return addWarnings(advice, [`The fix takes the API down until ${neededVoter.name} is back.`, ...jobWarnings]);
+  return adviseRestoringVotersFirst(advice, neededVoter, downVoters, jobWarnings);
+}
+
+function adviseRestoringVotersFirst(
+  advice: Advice,
+  neededVoter: HostFacts,
+  downVoters: readonly HostFacts[],
+  jobWarnings: readonly string[],
+): Advice {
+  const risk = `without ${neededVoter.name} too, etcd loses quorum and the API stops`;
+  const lead = `First bring back ${listOf(downVoters)}: ${risk}.`;
+  // If the text itself describes a command, the text has to stay, and can only be preceded by the warning.
+  const hasCommandInText = listHostCommands(advice).some((command) => !advice.shown.includes(command));
+  if (hasCommandInText) return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobWarnings);
+
+  // The original fix becomes the fallback. Its commands are quoted in a sentence, because a tired operator would paste a
+  // block of commands. If they follow a manual step, they make no sense without the words for that step.
+  const hasManualStep = advice.shown.some(({ kind }) => kind === 'manual');
+  const lastResort = hasManualStep
     ? `Until then, the following fix causes an outage. ${inline(advice).message}`
     : `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
-  const asleep = down.filter(({ answersSsh }) => !answersSsh);
-  const actions = [...asleep.map(({ name }): RemedyAction => ({ kind: 'reconnect', host: name })), STATUS];
-  // The commands are not listed as a block, which a tired operator would paste.
-  return { text: [lead, only, ...jobs].join(' '), shown: [], remedy: { actions, fallback: advice.remedy.actions } };
+  const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(reconnect);
+  return {
+    text: [lead, lastResort, ...jobWarnings].join(' '),
+    shown: [],
+    remedy: { actions: [...reconnects, STATUS], fallback: advice.remedy.actions },
+  };
 }
 
-/** Each hung server gets a command of its own, and the quorum may survive only one of them at a time. */
-function overlapWarning(facts: Facts, affected: readonly HostFacts[]): readonly string[] {
-  const hung = facts.hosts.filter((host) => isHung(host) && isSupporting(host));
-  if (hung.length < 2 || !affected.some(isHung)) return [];
-  return [`Restart ${listOf(hung)} one at a time, each once the last is Ready, or etcd loses quorum.`];
-}
-
-/** The last sentence of a fix introduces its commands, so it stays last. */
-function withWarnings(advice: Advice, warnings: readonly string[]): Advice {
+/** If commands follow the text, its last sentence introduces them. The warnings then go before the text. */
+function addWarnings(advice: Advice, warnings: readonly string[]): Advice {
   if (warnings.length === 0) return advice;
   const sentences = hasCommands(advice) ? [...warnings, advice.text] : [advice.text, ...warnings];
   return { ...advice, text: sentences.join(' ') };
 }
 
-const isHung = ({ current }: HostFacts): boolean => current?.engine?.state === 'hung';
+/** The commands to run on hosts, whether they follow the text or the text describes them. */
+function listHostCommands({ shown, described = [] }: Advice): readonly HostCommand[] {
+  return [...new Set([...shown, ...described])].filter((action) => 'command' in action);
+}
+
+function listStops(facts: Facts, advice: Advice): readonly Stop[] {
+  return listHostCommands(advice).flatMap((command) => {
+    const host = facts.host(command.host);
+    return host !== undefined && stopsK3s(host, command) ? { host, command } : [];
+  });
+}
 
 function stopsK3s(host: HostFacts, { kind, role }: HostCommand): boolean {
-  return kind === 'start-engine' ? isHung(host) : (kind === 'stop' || kind === 'restart') && host.isUp(role);
+  // For a hung Docker engine, this command is a restart, which stops every container.
+  if (kind === 'start-engine') return hasHungEngine(host);
+  return (kind === 'stop' || kind === 'restart') && host.isUp(role);
 }
 
-/** k3s keeps running in a hung engine, so such a voter may be one of those that the quorum rests on. */
-function isSupporting(host: HostFacts): boolean {
-  return (host.isApiReady && !host.isLearner) || (isHung(host) && mayVote(host));
+function hasHungEngine({ current }: HostFacts): boolean {
+  return current?.engine?.state === 'hung';
 }
 
-/** The member list has no name for a host that cannot be inspected, unless its address or the inventory gives one. */
-function mayVote(host: HostFacts): boolean {
-  const isRuledOut = host.member === 'none' || host.node?.ready === false;
-  return !isRuledOut && (host.member === 'voter' || (host.member === 'unknown' && host.host.role === 'server'));
-}
-
-function costsQuorum(facts: Facts, host: HostFacts): boolean {
-  const others = facts.hosts.filter((other) => other !== host && isSupporting(other));
-  const voters = facts.members.voters.length || facts.state.desired.cluster.servers.length;
-  return others.length < quorumOf(voters);
+function warnAboutJobs(facts: Facts, stops: readonly Stop[]): readonly string[] {
+  const hosts = stops.filter((stop) => endsJobs(facts, stop)).map(({ host }) => host);
+  if (hosts.length === 0) return [];
+  return [`The fix ends the jobs on ${listOf(hosts)}, so let them finish first.`];
 }
 
 /** Pods outlive a stop of the systemd unit, but not that of a container. A Node that is not Ready runs no job. */
-function endsJobs({ members }: Facts, host: HostFacts, { role }: HostCommand): boolean {
-  if (isHung(host)) return host.node?.ready !== false;
-  // A host with a wrong name may run its jobs under that one.
-  const nodes = [host.node, members.nodes?.get(host.current?.nodeName ?? '')];
-  return (
-    !host.runsUnderSystemd &&
-    host.service(role)?.state === 'running' &&
-    (members.nodes === null || nodes.some((node) => node?.ready))
-  );
+function endsJobs({ members }: Facts, { host, command }: Stop): boolean {
+  if (hasHungEngine(host)) return host.node?.ready !== false;
+  if (host.runsUnderSystemd || host.service(command.role)?.state !== 'running') return false;
+  if (members.nodes === null) return true;
+  // A host that reports a wrong node name may run its jobs under that name.
+  const reportedNode = members.nodes.get(host.current?.nodeName ?? '');
+  return host.node?.ready === true || reportedNode?.ready === true;
+}
+
+/** Each server with a hung engine gets a fix of its own, and quorum may survive only one of those fixes at a time. */
+function warnAboutParallelRestarts(facts: Facts, stoppedVoters: readonly HostFacts[]): readonly string[] {
+  const hung = facts.hosts.filter((host) => hasHungEngine(host) && isActiveVoter(host));
+  if (hung.length < 2 || !stoppedVoters.some(hasHungEngine)) return [];
+  return [`Restart ${listOf(hung)} one at a time, each once the last is Ready, or etcd loses quorum.`];
+}
+
+function stopsActiveVoter({ host, command }: Stop): boolean {
+  return isActiveVoter(host) && (command.role === 'server' || hasHungEngine(host));
+}
+
+/** Whether the host may count towards quorum now. k3s keeps running in a hung engine, where it cannot be inspected. */
+function isActiveVoter(host: HostFacts): boolean {
+  return (host.isApiReady && !host.isLearner) || (hasHungEngine(host) && mayBeVoter(host));
+}
+
+/** A host that cannot be inspected reports no node name, so its member may be unknown. The inventory then decides. */
+function mayBeVoter(host: HostFacts): boolean {
+  if (host.node?.ready === false) return false;
+  return host.member === 'voter' || (host.member === 'unknown' && host.host.role === 'server');
+}
+
+function isNeededForQuorum(facts: Facts, host: HostFacts): boolean {
+  const others = facts.hosts.filter((other) => other !== host && isActiveVoter(other));
+  // Without a member list, the number of declared servers stands in for the number of voters.
+  const voterCount = facts.members.voters.length || facts.state.desired.cluster.servers.length;
+  return others.length < quorumOf(voterCount);
 }

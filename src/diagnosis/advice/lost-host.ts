@@ -4,148 +4,160 @@ import {
   type Advice,
   APPLY,
   advise,
-  hasCommands,
-  inline,
   quoteCommands,
   type RemedyAction,
   STATUS,
   withFallback,
 } from '../../operations/remedy.js';
 import { inputHint } from '../../options.js';
-import { isDeadVoter } from '../../state/dead-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isOrWasServer } from '../../state/host-index.js';
-import type { Finding, HostDetector } from '../finding.js';
+import { powerOff, reconnect } from './actions.js';
 
-// How to give up a machine that is down. Only the operator knows whether it returns, so the remedy is always to
-// reconnect or repair it, and the text and the fallback are for the other case.
+// How the operator gives up a machine that is down, so that the cluster continues without it. Only the operator knows
+// whether the machine will return. The remedy is therefore always to reconnect it, and giving it up is the fallback.
+//
+// For example, the server n3 does not answer SSH, and the agent n4 could take its place. The advice reads "Only if n3
+// stays off, replace it:", followed by `fleet-role move n3 n4 --lost`.
 
-type Fallback = readonly [text: string, ...actions: readonly RemedyAction[]];
-
-export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
-  // Without the API, the advice on the outage covers lost servers.
-  const [text, ...fallback]: Fallback = facts.members.identity === null ? ['', STATUS] : fallbackFor(facts, host);
-  // A move only edits the working tree, and prints what follows. The other commands give the machine up at once.
-  const shown = fallback.filter(({ kind }) => kind === 'move');
-  return { ...withFallback(advise(text, { kind: 'reconnect', host: host.name }), ...fallback), shown };
+/** How to give up one host, in words and as the actions of a remedy's fallback. */
+export interface GiveUpAdvice {
+  readonly text: string;
+  readonly actions: readonly RemedyAction[];
 }
 
-/** Adds the way to replace a dead server that still answers SSH to the fix of its fault. */
-export function orReplace(detector: HostDetector): HostDetector {
-  return (facts, host) => {
-    const found = detector(facts, host);
-    if (found === null || !host.answersSsh || !isDeadVoter(facts, host) || host.isDeclaredLost) return found;
-    if (!facts.isAdopted) return orPowerOff(facts, host, found);
-    // A server that is taken out is expected to be down, and one that was not checked has no replacement to name.
-    if (host.desiredRole === 'server' && !facts.state.observed.replacements?.has(host.name)) return found;
-    const [ifDead, ...actions] =
-      host.desiredRole === 'server' ? byReplacement(facts, host) : byDeclaration(facts, host);
-    const fallback = actions.filter(({ kind }) => kind !== 'power-off');
-    const replace = { ...advise(ifDead), shown: fallback.filter(({ kind }) => kind === 'move') };
-    const { fix } = found;
-    const remedy = { ...fix.remedy, ...(fallback.length > 0 && { fallback }) };
-    // Only one command can follow the text, and a repair is the likelier one.
-    if (!hasCommands(fix))
-      return { ...found, fix: { ...fix, text: `${fix.text} ${ifDead}`, shown: replace.shown, remedy } };
-    const text = `${inline(replace).message} Otherwise, ${fix.text.charAt(0).toLowerCase()}${fix.text.slice(1)}`;
-    return { ...found, fix: { ...fix, text, remedy } };
+export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
+  // While the API is down, the advice on the outage covers lost servers.
+  const isApiDown = facts.members.identity === null;
+  const giveUp = isApiDown ? { text: '', actions: [STATUS] } : chooseHowToGiveUp(facts, host);
+  const advice = withFallback(advise(giveUp.text, reconnect(host)), ...giveUp.actions);
+  return { ...advice, shown: listSafeToPrint(giveUp) };
+}
+
+/**
+ * The commands to print below the text. `fleet-role move` only edits the working tree and says what follows, so pasting
+ * it does no harm. The other commands would give the machine up at once.
+ */
+export function listSafeToPrint({ actions }: GiveUpAdvice): readonly RemedyAction[] {
+  return actions.filter(({ kind }) => kind === 'move');
+}
+
+function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
+  // This comes first, because the other ways remove an etcd member only if it is known to be this host's.
+  const unidentified = giveUpUnidentifiedServer(facts, host);
+  if (unidentified !== null) return unidentified;
+  switch (host.desiredRole) {
+    case 'nobody':
+      return giveUpLeavingHost(facts, host);
+    case 'agent':
+      if (host.isMember) return giveUpLeavingHost(facts, host);
+      return giveUpByEdit(facts, host, 'nobody', 'remove it from the inventory');
+    case 'server':
+      return giveUpDeclaredServer(facts, host);
+  }
+}
+
+/**
+ * For a server whose node name is unknown, while an etcd member matches no host; null otherwise. The operator has to
+ * declare the name. A host that is deleted from the inventory cannot be given one, so it becomes an agent instead.
+ */
+function giveUpUnidentifiedServer(facts: Facts, host: HostFacts): GiveUpAdvice | null {
+  const { members } = facts;
+  const candidates = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
+  if (host.host.nodeName !== null || !isOrWasServer(host.entry) || candidates.length === 0) return null;
+  // A single unmatched member is mapped to the host as soon as its Node is no longer Ready, so waiting may be enough.
+  const mayBeMappedSoon = candidates.length === 1 && members.nodes?.get(candidates[0] ?? '')?.ready === true;
+  const wait = mayBeMappedSoon
+    ? ', whose Node is still Ready. If it has just gone down, run this again in a minute'
+    : '';
+  const edit = `declare it as an agent, set ${NODE_NAME} to the node name that it had`;
+  const { text, actions } = giveUpByEdit(facts, host, 'agent', edit);
+  return { text: `It may be the etcd member ${candidates.join(' or ')}${wait}. ${text}`, actions };
+}
+
+/** The inventory already demotes or removes the host, so the operator only has to declare that it is lost. */
+export function giveUpLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
+  // The hosts that leave etcd are paired, in order, with those that join it.
+  const position = facts.hosts.filter((each) => each.needsMemberRemoval).indexOf(host);
+  const successor = facts.hosts.filter((each) => each.needsJoin)[position];
+  if (successor !== undefined && canDeclareLost(facts, host)) return giveUpByMove(facts, host, successor.name);
+  return giveUpByEdit(facts, host, host.desiredRole === 'nobody' ? 'nobody' : 'agent');
+}
+
+function giveUpDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
+  // `fleet-role move` needs another declared server, which it can list first.
+  const hasOtherServers = facts.state.desired.cluster.servers.length > 1;
+  if (host.member === 'voter' && facts.isAdopted && hasOtherServers) return giveUpByReplacement(facts, host);
+  const byEdit = giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory');
+  // A server that a recovery has left out may still have its old datastore.
+  const mayBeSuperseded = facts.members.recoveries.lastReset !== null && host.member === 'none';
+  if (!mayBeSuperseded) return byEdit;
+  const ifBack = `If it boots again, run ${quoteCommands(APPLY)} at once. ${holdPlaybook(host.host)}`;
+  return { text: `${byEdit.text} ${ifBack}`, actions: byEdit.actions };
+}
+
+/** Replaces a voter with the agent that was found for it, if this run has looked for one. */
+export function giveUpByReplacement(facts: Facts, host: HostFacts): GiveUpAdvice {
+  const { name } = host;
+  const replacement = facts.state.observed.replacements?.get(name);
+  if (replacement?.kind === 'found') return giveUpByMove(facts, host, replacement.host);
+  if (replacement?.kind === 'none') {
+    const text = `${replacement.why} If ${describeLoss(facts, host)}, see docs/operations.md#without-a-spare-agent.`;
+    return { text, actions: giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
+  }
+  // A status would name no replacement for a server that is taken out, because it expects that server back.
+  if (host.isTakenOut)
+    return { text: `If ${name} never returns, see docs/drain.md#if-it-never-returns.`, actions: [STATUS] };
+  const text = `If ${describeLoss(facts, host)}, run ${quoteCommands(STATUS)} to find a replacement.`;
+  return { text, actions: [STATUS] };
+}
+
+function giveUpByMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdvice {
+  const otherDead = [...(facts.state.observed.replacements?.keys() ?? [])].filter((name) => name !== host.name);
+  const others = otherDead.length === 0 ? '' : `${otherDead.join(', ')} must return, or be replaced in the same edit. `;
+  const unpin = host.host.pinned && host.desiredRole === 'server' ? 'remove its pin from the inventory and ' : '';
+  return {
+    text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}replace it:`,
+    actions: [powerOff(host), { kind: 'move', host: host.name, to: successor, lost: true }, APPLY],
   };
 }
 
-/** Before the adoption, no guard is known to hold the server, so it can be given up only once it is off. */
-function orPowerOff({ ties }: Facts, { name, current }: HostFacts, found: Finding): Finding {
-  if (current === null || ties.conflicts.has(name)) return found;
-  const text = `If ${name} is beyond repair, power it off and run this again. ${found.fix.text}`;
-  return { ...found, fix: withFallback({ ...found.fix, text }, { kind: 'power-off', host: name }, STATUS) };
-}
-
-/** Continues "if HOST". */
-function fateOf({ ties }: Facts, { name, answersSsh }: HostFacts): string {
-  if (ties.conflicts.has(name)) return 'is dead and another machine has its address';
-  return answersSsh ? 'is beyond repair' : 'stays off';
-}
-
-function fallbackFor(facts: Facts, subject: HostFacts): Fallback {
-  const { members } = facts;
-  const { host, entry, desiredRole, member, isMember } = subject;
-  // An apply removes only a member that is tied to the host, and a deleted host cannot be given a node name.
-  const unmatched = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
-  if (host.nodeName === null && isOrWasServer(entry) && unmatched.length > 0) {
-    // The only member that is left over is tied to the host once its Node is no longer Ready.
-    const isEarly = unmatched.length === 1 && members.nodes?.get(unmatched[0] ?? '')?.ready === true;
-    const wait = isEarly ? ', whose Node is still Ready. If it has just gone down, run this again in a minute' : '';
-    const edit = `declare it as an agent, set ${NODE_NAME} to the node name that it had`;
-    const [text, ...actions] = byEdit(facts, subject, 'agent', edit);
-    return [`It may be the etcd member ${unmatched.join(' or ')}${wait}. ${text}`, ...actions];
-  }
-  if (desiredRole === 'nobody' || (desiredRole === 'agent' && isMember)) return byDeclaration(facts, subject);
-  if (desiredRole === 'agent') return byEdit(facts, subject, 'nobody', 'remove it from the inventory');
-  const [text, ...actions] = byEdit(facts, subject, 'nobody', 'replace it in the inventory');
-  // A move needs another declared server to put first.
-  const hasPeers = facts.state.desired.cluster.servers.length > 1;
-  if (member === 'voter' && facts.isAdopted && hasPeers) return byReplacement(facts, subject);
-  const mayBeSuperseded = members.recoveries.lastReset !== null && member === 'none';
-  const ifBack = mayBeSuperseded
-    ? ` If it boots again, run ${quoteCommands(APPLY)} at once. ${holdPlaybook(host)}`
-    : '';
-  return [text + ifBack, ...actions];
-}
-
-/** The inventory has the host leave already, so only its loss is left to declare. */
-function byDeclaration(facts: Facts, host: HostFacts): Fallback {
-  const position = facts.hosts.filter((each) => each.needsMemberRemoval).indexOf(host);
-  const successor = facts.hosts.filter((each) => each.needsJoin)[position];
-  if (successor !== undefined && canDeclareLost(facts, host)) return byMove(facts, host, successor.name);
-  return byEdit(facts, host, host.desiredRole === 'nobody' ? 'nobody' : 'agent');
-}
-
-function byReplacement(facts: Facts, host: HostFacts): Fallback {
+/**
+ * The operator edits the inventory by hand, and applies it. `roleEdit` is the instruction that gives the host `role`.
+ * It is omitted if the inventory has that role already.
+ */
+function giveUpByEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', roleEdit?: string): GiveUpAdvice {
   const { name } = host;
-  const replacement = facts.state.observed.replacements?.get(name);
-  switch (replacement?.kind) {
-    case undefined:
-      // A status expects such a server back, and names no replacement.
-      if (host.isTakenOut) return [`If ${name} never returns, see docs/drain.md#if-it-never-returns.`, STATUS];
-      return [`If ${name} ${fateOf(facts, host)}, run ${quoteCommands(STATUS)} to find a replacement.`, STATUS];
-    case 'found':
-      return byMove(facts, host, replacement.host);
-    case 'none': {
-      const [, ...withoutSpare] = byEdit(facts, host, 'nobody', 'replace it in the inventory');
-      const text = `${replacement.why} If ${name} ${fateOf(facts, host)}, see docs/operations.md#without-a-spare-agent.`;
-      return [text, ...withoutSpare];
-    }
+  const declaresLost = canDeclareLost(facts, host);
+  const edits = roleEdit === undefined ? [] : [roleEdit];
+  if (declaresLost) {
+    // An entry in the list counts only in the edit that adds it.
+    const isListed = facts.state.desired.cluster.lostHosts?.includes(name);
+    edits.push(`add it to ${LOST_HOSTS}${isListed ? ' once more' : ''}`);
   }
+
+  const isMemberDeclaredLost = facts.isAdopted && host.isDeclaredLost && host.isMember;
+  const needsForce = !declaresLost && !isMemberDeclaredLost;
+  const apply = needsForce ? { ...APPLY, forceUnreachable: true } : APPLY;
+  const run = `run ${quoteCommands(apply)}${needsForce ? inputHint('force-unreachable', true) : ''}`;
+
+  const condition = `Only if ${name} is permanently lost`;
+  if (edits.length === 0) return { text: `${condition}, ${run}.`, actions: [powerOff(host), apply] };
+  const declaration = { kind: 'declare', host: name, role } as const;
+  return {
+    text: `${condition}, ${edits.join(', ')}, commit that and ${run}.`,
+    actions: [powerOff(host), declaresLost ? { ...declaration, lost: true } : declaration, apply],
+  };
 }
 
-function byMove(facts: Facts, subject: HostFacts, to: string): Fallback {
-  const { name, host, desiredRole } = subject;
-  const move = { kind: 'move', host: name, to, lost: true } as const;
-  const unpin = host.pinned && desiredRole === 'server' ? 'remove its pin from the inventory and ' : '';
-  const others = [...(facts.state.observed.replacements?.keys() ?? [])].filter((each) => each !== name);
-  const together = others.length === 0 ? '' : `${others.join(', ')} must return, or be replaced in the same edit. `;
-  const text = `${together}Only if ${name} ${fateOf(facts, subject)}, ${unpin}replace it:`;
-  return [text, { kind: 'power-off', host: name }, move, APPLY];
-}
-
-/** `edit` words the change to `role`, unless the inventory has it already. */
-function byEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', edit?: string): Fallback {
-  const { name } = host;
-  const lost = canDeclareLost(facts, host);
-  const isForced = !lost && !(facts.isAdopted && host.isDeclaredLost && host.isMember);
-  const apply = isForced ? { ...APPLY, forceUnreachable: true } : APPLY;
-  const again = facts.state.desired.cluster.lostHosts?.includes(name) ? ' once more' : '';
-  const edits = [edit ?? [], lost ? `add it to ${LOST_HOSTS}${again}` : []].flat().join(', ');
-  const run = `run ${quoteCommands(apply)}${isForced ? inputHint('force-unreachable', true) : ''}`;
-  return [
-    `Only if ${name} is permanently lost, ${edits === '' ? '' : `${edits}, commit that and `}${run}.`,
-    { kind: 'power-off', host: name },
-    ...(edits === '' ? [] : [{ kind: 'declare', host: name, role, ...(lost && { lost }) } as const]),
-    apply,
-  ];
-}
-
-/** An edit needs a last applied commit to start from. */
+/** A loss is declared in an edit, which needs a last applied commit as its base. The cluster must thus be adopted. */
 function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
   return isAdopted && !host.isDeclaredLost;
+}
+
+/** The condition under which to give the host up, such as `n3 stays off`. */
+function describeLoss({ ties }: Facts, { name, answersSsh }: HostFacts): string {
+  if (ties.conflicts.has(name)) return `${name} is dead and another machine has its address`;
+  return answersSsh ? `${name} is beyond repair` : `${name} stays off`;
 }

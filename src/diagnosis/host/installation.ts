@@ -12,12 +12,19 @@ import { optionNamed } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDriftCheck } from '../../state/run.js';
+import { declareRole, installK3s } from '../advice/actions.js';
 import type { HostDetector } from '../finding.js';
 
-export const notInstalled: HostDetector = (facts, host) =>
-  host.current === null || host.isProvisioned
-    ? null
-    : { cause: `k3s is not installed on ${host.name}.`, fix: adviseInstallation(facts, host) };
+// A host without k3s. fleet-role never installs k3s, so the fix says when it is safe to run the provisioning tool.
+//
+// That tool starts k3s as it installs it. For example, the first server n1 gets a new disk, and the playbook would
+// bootstrap a second cluster there. The advice is therefore to fence n1 with an apply, then to install k3s, which cannot
+// start behind the fence, and finally to let fleet-role join n1 to the cluster.
+
+export const notInstalled: HostDetector = (facts, host) => {
+  if (host.current === null || host.isProvisioned) return null;
+  return { cause: `k3s is not installed on ${host.name}.`, fix: adviseInstallation(facts, host) };
+};
 
 /** Every host was reached, and none has k3s. */
 export function isUninstalled({ hosts }: Facts): boolean {
@@ -25,63 +32,92 @@ export function isUninstalled({ hosts }: Facts): boolean {
 }
 
 function adviseInstallation(facts: Facts, host: HostFacts): Advice {
-  const install = { kind: 'install', host: host.name } as const;
-  if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', install);
-  if (host.desiredRole === 'server') return adviseBareServer(facts, host);
-  const run = agentInstallation(facts, host);
-  return run === null
-    ? advise(`${holdPlaybook(host.host)} Repair the servers, then run:`, STATUS)
-    : advise(`Install it, or remove the host from the inventory. ${run}`, install);
+  if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', installK3s(host));
+  return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
 
-/** Provisioning tools point an agent at the first server, whatever runs there. Null if the servers have to come first. */
-function agentInstallation(facts: Facts, host: HostFacts): string | null {
+/** An agent can be installed at any time, provided that the server which it would join serves this cluster. */
+function adviseInstallingAgent(facts: Facts, host: HostFacts): Advice {
+  const instructions = describeAgentInstallation(facts, host);
+  if (instructions === null) return advise(`${holdPlaybook(host.host)} Repair the servers, then run:`, STATUS);
+  return advise(`Install it, or remove the host from the inventory. ${instructions}`, installK3s(host));
+}
+
+/** How to run the provisioning tool for an agent; null if the servers have to be repaired first. */
+function describeAgentInstallation(facts: Facts, host: HostFacts): string | null {
   const { members, joinUrls } = facts;
   const { cluster } = facts.state.desired;
-  const [live] = members.apiServers;
-  if (live === undefined) return null;
-  const needed = toolOf(host.host).addsWithFullRun ? cluster.servers : [cluster.bootstrap ?? live.name];
-  const down = needed.filter((name) => !members.apiServers.some((server) => server.name === name));
-  const declared = host.host.joinUrlFile ?? '';
-  const isJoinable = !joinUrls.isDead(declared) && joinUrls.targetOf(declared)?.answersSsh !== false;
-  if (down.length === 0 && isJoinable) return addAgents([host.host]);
-  // A first server that is up can be repaired, and may be serving a second cluster.
-  const isRepairable = down.some((name) => name === cluster.bootstrap && facts.host(name)?.answersSsh);
+  const [workingServer] = members.apiServers;
+  if (workingServer === undefined) return null;
+
+  // An ordinary run points the agent at the first server, whatever runs there. Some tools also run on every server.
+  const neededServers = toolOf(host.host).addsWithFullRun ? cluster.servers : [cluster.bootstrap ?? workingServer.name];
+  const downServers = neededServers.filter((name) => !members.apiServers.some((server) => server.name === name));
+  const declaredUrl = host.host.joinUrlFile ?? '';
+  const isDeclaredUrlUsable = !joinUrls.isDead(declaredUrl) && joinUrls.targetOf(declaredUrl)?.answersSsh !== false;
+  if (downServers.length === 0 && isDeclaredUrlUsable) return addAgents([host.host]);
+
+  // A first server that answers SSH can be repaired, and may be serving a second cluster, so it is not bypassed.
+  const canRepairFirstServer = downServers.some((name) => name === cluster.bootstrap && facts.host(name)?.answersSsh);
+  if (canRepairFirstServer || members.recoveries.pending.length > 0) return null;
+
+  // Otherwise, the tool can be told to join the agent through a working server.
   const url = joinUrls.desiredFor(host);
   const address = parseJoinUrl(url)?.host;
-  if (isRepairable || address === undefined || joinUrls.isDead(url) || members.recoveries.pending.length > 0)
-    return null;
+  if (address === undefined || joinUrls.isDead(url)) return null;
   const hasDeclaredBootstrap = cluster.hosts.some(({ declaredBootstrap }) => declaredBootstrap === true);
-  return addAgentThrough(host.host, { url, address, server: live.name, hasDeclaredBootstrap });
+  return addAgentThrough(host.host, { url, address, server: workingServer.name, hasDeclaredBootstrap });
 }
 
-/** systemd applies a drop-in to a unit that is installed later. A host without a Compose project has an obstacle. */
-export function canFenceBeforeInstallation({ state }: Facts, { current }: HostFacts): boolean {
-  return current?.obstacle === null && !state.intent.skipGuards;
-}
-
-/** A provisioning tool starts k3s as it installs it, so the installation is advised only once the fence is observed. */
-function adviseBareServer(facts: Facts, host: HostFacts): Advice {
-  const { name, current } = host;
+/** A server may be installed only once it is fenced. Until then, the advice is how to get there. */
+function adviseInstallingServer(facts: Facts, host: HostFacts): Advice {
   const risk = host.host.bootstrap
     ? 'would bootstrap a second cluster'
     : 'could start a second cluster or join etcd unchecked';
   const warning = `Do not run your playbook yet: it ${risk} there.`;
   if (facts.members.identity === null) return advise(`${warning} Restore the cluster's API first.`);
-  const join = host.isMember ? rejoin(name) : APPLY;
-  // A plan only predicts its steps, and no run follows that of a drift check.
-  const isNew = host.did('write-role') || host.did('install-guards');
-  const isFenced = host.hasFenceFile && current?.hasGuards === true && current.obstacle === null;
-  if (isFenced && !(isNew && isDriftCheck(facts.state.intent))) {
-    const lead = isNew
-      ? 'This run fences it against starting a second cluster; a dry run does not. Once it is fenced,'
-      : 'It is fenced, so';
-    const text = `${lead} install k3s. ${reinstallServer(host.host)} k3s will not start, so the tool may fail while it waits for it. Then run:`;
-    return advise(text, { kind: 'install', host: name }, join);
-  }
+  if (isFenced(facts, host)) return adviseInstallingBehindFence(host);
   if (canFenceBeforeInstallation(facts, host))
     return advise(`${warning} To fence the host and get the next step, run:`, APPLY);
-  const obstacle = current?.obstacle ?? `The ${optionNamed('install-guards')} is never.`;
-  const text = `${warning} The host cannot be fenced. ${obstacle} Swap ${name} with an agent in the inventory, or reduce the servers to an odd number without it, and list a surviving server first. ${addAgentBeforeApply(host.host)} You can promote ${name} again after you run:`;
-  return advise(text, { kind: 'declare', host: name, role: 'agent' }, { kind: 'install', host: name }, APPLY);
+  return adviseInstallingAsAgent(host, warning);
+}
+
+function isFenced({ state }: Facts, host: HostFacts): boolean {
+  // A drift check only predicts its steps and no apply follows it, so a fence that it plans does not count.
+  if (isFencedByThisRun(host) && isDriftCheck(state.intent)) return false;
+  return host.hasFenceFile && host.current?.hasGuards === true && host.current.obstacle === null;
+}
+
+/** In a plan or a dry run, these steps are only predicted. */
+function isFencedByThisRun(host: HostFacts): boolean {
+  return host.did('write-role') || host.did('install-guards');
+}
+
+/**
+ * systemd applies the guards' drop-in to a unit that is installed later, so a host without k3s can be fenced. A Compose
+ * host needs its project for that. If the project is missing, the host's `obstacle` says so.
+ */
+export function canFenceBeforeInstallation({ state }: Facts, { current }: HostFacts): boolean {
+  return current?.obstacle === null && !state.intent.skipGuards;
+}
+
+function adviseInstallingBehindFence(host: HostFacts): Advice {
+  const lead = isFencedByThisRun(host)
+    ? 'This run fences it against starting a second cluster; a dry run does not. Once it is fenced,'
+    : 'It is fenced, so';
+  const text =
+    `${lead} install k3s. ${reinstallServer(host.host)} ` +
+    'k3s will not start, so the tool may fail while it waits for it. Then run:';
+  return advise(text, installK3s(host), host.isMember ? rejoin(host.name) : APPLY);
+}
+
+/** A host that cannot be fenced is installed as an agent, which cannot bootstrap a cluster, and is promoted later. */
+function adviseInstallingAsAgent(host: HostFacts, warning: string): Advice {
+  const { name, current } = host;
+  const reason = current?.obstacle ?? `The ${optionNamed('install-guards')} is never.`;
+  const text =
+    `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, ` +
+    'or reduce the servers to an odd number without it, and list a surviving server first. ' +
+    `${addAgentBeforeApply(host.host)} You can promote ${name} again after you run:`;
+  return advise(text, declareRole(host, 'agent'), installK3s(host), APPLY);
 }

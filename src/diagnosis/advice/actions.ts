@@ -1,0 +1,24 @@
+import type { Role } from '../../fleet/fleet.js';
+import type { ManualAction } from '../../operations/remedy.js';
+import type { HostFacts } from '../../state/host-facts.js';
+
+// The actions of a remedy that the operator does by hand. They have no command, so the advice's text describes them.
+
+/** Boot the machine, or repair the connection to it. */
+export function reconnect({ name }: HostFacts): ManualAction {
+  return { kind: 'reconnect', host: name };
+}
+
+export function powerOff({ name }: HostFacts): ManualAction {
+  return { kind: 'power-off', host: name };
+}
+
+/** Install k3s with the provisioning tool. */
+export function installK3s({ name }: HostFacts): ManualAction {
+  return { kind: 'install', host: name };
+}
+
+/** Commit this role for the host. The role `nobody` removes the host from the inventory. */
+export function declareRole({ name }: HostFacts, role: Role | 'nobody'): ManualAction {
+  return { kind: 'declare', host: name, role };
+}

@@ -1,0 +1,27 @@
+import { type Step, stopsIdleService } from '../operations/step.js';
+import { matchesAny, type StepSelector } from '../operations/step-properties.js';
+import type { HostFacts } from '../state/host-facts.js';
+
+/** The steps of a plan, indexed by host. */
+export class PlannedSteps {
+  /** In the order in which they run. */
+  readonly steps: readonly Step[];
+  readonly #stepsByHost: ReadonlyMap<string, readonly Step[]>;
+
+  constructor(steps: readonly Step[]) {
+    this.steps = steps;
+    this.#stepsByHost = Map.groupBy(steps, ({ host }) => host);
+  }
+
+  stepsOf({ name }: HostFacts): readonly Step[] {
+    return this.#stepsByHost.get(name) ?? [];
+  }
+
+  /**
+   * Whether the host has a step that matches any selector, which is an action or a predicate. Stopping an idle service
+   * disrupts nothing, so such a step does not count.
+   */
+  has(host: HostFacts, ...selectors: readonly StepSelector[]): boolean {
+    return this.stepsOf(host).some((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  }
+}

@@ -1,0 +1,82 @@
+import { displacesPods } from '../operations/step-properties.js';
+import { absenceOf } from '../state/absence.js';
+import type { Facts } from '../state/facts.js';
+import { type HostFacts, isBareServer } from '../state/host-facts.js';
+import { maintenanceOf } from '../state/maintenance.js';
+import { isMaintenance } from '../state/run.js';
+import type { PlannedSteps } from './planned-steps.js';
+
+// A failed preflight check protects a working node from a change. It must not block a repair: steps that finish or
+// revert a half-done change, restore a stopped node or remove a failed server. Blocking those would protect nothing, and
+// would leave the node or its etcd member out of service.
+//
+// For example, an apply is cancelled after it has fenced n3. The next apply finds a PodDisruptionBudget that forbids an
+// eviction. It still finishes the change on n3, but begins no change on another host.
+
+/** Whether the plan's steps for this host are a repair. */
+export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  const { intent } = facts.state;
+  if (intent.maintenance !== undefined) return resumesNodeRestart(facts, plan, host);
+  // The run is a `drain` or an `uncordon`. Only taking a node out is a new disruption.
+  if (isMaintenance(intent)) return !plan.has(host, 'take-out');
+  // Nothing can be repaired on an unreachable host, but a lost one can be removed.
+  if (host.current === null) return absenceOf(facts, host)?.reason === 'lost';
+  return isRepairOfReachedHost(facts, plan, host);
+}
+
+/** In a restart or an upgrade, only the node in progress is repaired, unless it still works and has yet to be drained. */
+function resumesNodeRestart(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  const isInProgress = maintenanceOf(facts)?.active?.host === host.name;
+  const disruptsWorkingNode = host.isInService && plan.has(host, displacesPods);
+  return isInProgress && !disruptsWorkingNode;
+}
+
+/** The four phases are in order of precedence. A host often matches several, as the target of a rejoin does. */
+function isRepairOfReachedHost(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  // 1. Some states must be dealt with in any run, including a rejoin.
+  if (isUnsafeToLeave(facts, plan, host)) return true;
+  // 2. Any other rejoin is not a repair. evaluate.ts has a narrower waiver for it.
+  if (host.needsRejoin) return false;
+  // 3. The host is already out of service.
+  if (isFailedMember(host)) return isRepairOfFailedMember(plan, host);
+  if (isOutOfService(host)) return true;
+  // 4. Nothing shows a fault, so the planned steps decide.
+  return onlyReturnsToService(plan, host);
+}
+
+function isUnsafeToLeave({ members }: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  // A server with a superseded datastore, or a declared server without k3s, could start a second cluster.
+  if (host.isSuperseded || isBareServer(host)) return true;
+  // A fenced node is in the middle of a change, and its k3s could not restart.
+  if (host.hasFenceFile && (host.node !== null || host.isMember)) return true;
+  // A second cluster blocks the runs that could clear the check, so it is stopped even if its server cannot join yet.
+  return members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
+}
+
+function isFailedMember(host: HostFacts): boolean {
+  return host.isMember && !host.isHealthyVoter && host.unknownReadiness === null;
+}
+
+/** If k3s still runs steadily, the server has pods and volumes to lose. Only its removal may then displace them. */
+function isRepairOfFailedMember(plan: PlannedSteps, host: HostFacts): boolean {
+  return host.needsMemberRemoval || !host.isSteady || !plan.has(host, displacesPods);
+}
+
+function isOutOfService(host: HostFacts): boolean {
+  // An earlier run has cordoned the node, and k3s has not started since.
+  const isRunning = host.runningRole !== null && host.service(host.runningRole)?.state === 'running';
+  if (host.isCordonedByUs && !isRunning) return true;
+  if (host.member === 'none') {
+    // A promoted host has not joined etcd yet, or a server's member was removed.
+    if (host.current?.roleFile === 'server' && host.node !== null) return true;
+    // A server that waits to join must stop before an unhealthy member can be removed.
+    if (host.isUp('server')) return true;
+  }
+  return host.desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService;
+}
+
+function onlyReturnsToService(plan: PlannedSteps, host: HostFacts): boolean {
+  if (plan.has(host, displacesPods) && host.runningRole !== null) return false;
+  if (host.desiredRole === 'agent') return plan.has(host, 'start-service', 'uncordon');
+  return !plan.has(host, displacesPods, 'await-voter') && plan.has(host, 'uncordon', 'cancel-removal');
+}

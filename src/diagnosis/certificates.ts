@@ -7,52 +7,56 @@ import { type ClusterDetector, finding, type HostDetector } from './finding.js';
 // k3s's certificates last a year, and k3s renews them only when it starts. A cluster that is left running therefore
 // loses its API, and the restart that repairs it cannot use that API for a drain or the lock.
 
-/** Within the period in which a restart renews the certificates, which is 90 days or more. */
+/** How early to warn. A restart renews certificates that expire within 90 days or more, so it helps by then. */
 const WARNING_MILLISECONDS = 30 * 86_400_000;
 
 /** Whether a certificate expires within that time of the observation, and a restart is a safe way to renew it. */
 function expiresWithin(milliseconds: number, { state }: Facts, host: HostFacts): boolean {
-  const [expiresAt, now] = [host.current?.firstExpiry?.expiresAt, state.observed.time];
+  const expiresAt = host.current?.firstExpiry?.expiresAt;
+  const now = state.observed.time;
   if (expiresAt === undefined || now === undefined || expiresAt > now + milliseconds) return false;
   // A server that has lost its datastore could bootstrap a second cluster when it restarts.
   return host.runningRole === 'agent' || (host.isUp('server') && (host.hasEtcdDatastore || host.isOnSqlite));
 }
 
-function firstDate(hosts: readonly HostFacts[]): string {
+function hasExpired(facts: Facts, host: HostFacts): boolean {
+  return expiresWithin(0, facts, host);
+}
+
+function formatFirstExpiry(hosts: readonly HostFacts[]): string {
   const times = hosts.flatMap(({ current }) => current?.firstExpiry?.expiresAt ?? []);
   return new Date(Math.min(...times)).toISOString().slice(0, 10);
 }
 
 const describeExpired = (hosts: readonly HostFacts[]): string =>
-  `k3s's certificates on ${listOf(hosts)} expired on ${firstDate(hosts)}.`;
+  `k3s's certificates on ${listOf(hosts)} expired on ${formatFirstExpiry(hosts)}.`;
 
-export const certificateExpired: HostDetector = (facts, host) =>
-  expiresWithin(0, facts, host)
-    ? finding(
-        describeExpired([host]),
-        'To renew them once the servers work, run:',
-        restartWithoutWaiting(host, host.runningRole ?? 'agent'),
-      )
-    : null;
+export const certificateExpired: HostDetector = (facts, host) => {
+  if (!hasExpired(facts, host)) return null;
+  const restart = restartWithoutWaiting(host, host.runningRole ?? 'agent');
+  return finding(describeExpired([host]), 'To renew them once the servers work, run:', restart);
+};
 
 export const serverCertificatesExpired: ClusterDetector = (facts) => {
-  const servers = facts.hosts.filter((host) => host.isUp('server') && expiresWithin(0, facts, host));
+  const servers = facts.hosts.filter((host) => host.isUp('server') && hasExpired(facts, host));
   if (servers.length === 0) return [];
   const fix =
     servers.length === 1
       ? 'To renew them, run:'
-      : 'A restart renews them. A restarted server may not become ready before the others restart too, so do not wait in between. Run:';
+      : 'A restart renews them. A restarted server may not become ready ' +
+        'before the others restart too, so do not wait in between. Run:';
   const restarts = servers.map((host) => restartWithoutWaiting(host, 'server'));
   return [{ ...finding(describeExpired(servers), fix, ...restarts), hosts: namesOf(servers) }];
 };
 
 export const certificatesExpiring: ClusterDetector = (facts) => {
   const hosts = facts.hosts.filter(
-    (host) => expiresWithin(WARNING_MILLISECONDS, facts, host) && !expiresWithin(0, facts, host),
+    (host) => expiresWithin(WARNING_MILLISECONDS, facts, host) && !hasExpired(facts, host),
   );
-  const [only] = hosts;
-  if (only === undefined) return [];
-  const cause = `k3s's certificates on ${listOf(hosts)} expire soon, the first on ${firstDate(hosts)}.`;
-  const restart = { kind: 'maintenance', mode: 'restart', ...(hosts.length === 1 && { host: only.name }) } as const;
+  const [first] = hosts;
+  if (first === undefined) return [];
+  const cause = `k3s's certificates on ${listOf(hosts)} expire soon, the first on ${formatFirstExpiry(hosts)}.`;
+  const restartAll = { kind: 'maintenance', mode: 'restart' } as const;
+  const restart = hosts.length === 1 ? { ...restartAll, host: first.name } : restartAll;
   return [{ ...finding(cause, 'To renew them with a drained restart, run:', restart), hosts: namesOf(hosts) }];
 };

@@ -21,17 +21,18 @@ import { lossUnconfirmed } from './host/lost.js';
 import { formerName, wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
-import { downForWork, takenOutNodes } from './taken-out.js';
+import { offlineForMaintenance, takenOutNodes } from './taken-out.js';
 
 // Everything that can be wrong with a host or a cluster. Each condition has one detector, which supplies its cause and
-// its fix. The tables in views/ say what a condition means to each kind of report, and must list every condition.
+// its fix. A view is a table in views/ that says what the conditions mean to one kind of report. The views that decide
+// whether a run is safe, has succeeded or is healthy must list every condition, so that a new one cannot be overlooked.
 //
 // For example, a voter whose disk was wiped has the conditions `datastore-lost`, `stopped` and `node-not-ready`. Status
 // reports only the first, as `needs-rejoin`, because starting k3s would be the wrong fix. The same condition blocks an
 // apply on that host. The end-state check fails on `stopped`, as `unhealthy-voter`.
 
 const HOST_DETECTORS = {
-  'down-for-work': downForWork,
+  'offline-for-maintenance': offlineForMaintenance,
   unreachable: withReplacementAdvice(access.unreachable),
   'loss-unconfirmed': lossUnconfirmed,
   'engine-down': withReplacementAdvice(access.engineDown),
@@ -101,6 +102,7 @@ export interface HostRow {
 }
 
 export interface ClusterRow {
+  /** Narrows the condition to the cases that matter to the view. */
   readonly applies?: (facts: Facts) => boolean;
 }
 
@@ -108,35 +110,41 @@ export interface ClusterRow {
 export type HostView<Row extends HostRow> = { readonly [C in HostCondition]: Row | null };
 export type ClusterView<Row extends ClusterRow> = { readonly [C in ClusterCondition]: Row | null };
 
+/** A view for which it is safe to ignore a condition. It lists only those that it reports, in order of priority. */
+export type PartialHostView<Row extends HostRow> = { readonly [C in HostCondition]?: Row };
+export type PartialClusterView<Row extends ClusterRow> = { readonly [C in ClusterCondition]?: Row };
+
 export function detectInCluster(condition: ClusterCondition, facts: Facts): readonly ClusterFinding[] {
   return CLUSTER_DETECTORS[condition](facts).map((found) => ({ ...found, fix: withCosts(facts, found.fix) }));
 }
 
 /** The conditions that a view does not ignore, in its order. */
-export const rowsOf = memoize(
-  <C extends string, Row>(view: Readonly<Record<C, Row | null>>): readonly (readonly [C, Row])[] =>
+export const listRows = memoize(
+  <C extends string, Row>(view: Readonly<Partial<Record<C, Row | null>>>): readonly (readonly [C, Row])[] =>
     (Object.entries(view) as [C, Row | null][]).filter((entry): entry is [C, Row] => entry[1] !== null),
 );
 
 /** The first of the conditions in `rows` that the host has. Later ones usually follow from it. */
-export function firstOnHost<Row extends HostRow>(
+export function detectFirstOnHost<Row extends HostRow>(
   rows: readonly (readonly [HostCondition, Row])[],
   facts: Facts,
   host: HostFacts,
 ): (Finding & { readonly row: Row }) | null {
   for (const [condition, row] of rows) {
-    const found = row.applies?.(facts, host) === false ? null : HOST_DETECTORS[condition](facts, host);
+    if (row.applies?.(facts, host) === false) continue;
+    const found = HOST_DETECTORS[condition](facts, host);
     if (found !== null) return { ...found, fix: withCosts(facts, found.fix), row };
   }
   return null;
 }
 
 /** The findings of all conditions in `rows`, in that order. */
-export function allInCluster<Row extends ClusterRow>(
+export function detectAllInCluster<Row extends ClusterRow>(
   rows: readonly (readonly [ClusterCondition, Row])[],
   facts: Facts,
 ): readonly (ClusterFinding & { readonly row: Row })[] {
-  return rows.flatMap(([condition, row]) =>
-    row.applies?.(facts) === false ? [] : detectInCluster(condition, facts).map((found) => ({ ...found, row })),
-  );
+  return rows.flatMap(([condition, row]) => {
+    if (row.applies?.(facts) === false) return [];
+    return detectInCluster(condition, facts).map((found) => ({ ...found, row }));
+  });
 }

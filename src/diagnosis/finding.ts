@@ -14,20 +14,23 @@ import type { HostFacts } from '../state/host-facts.js';
 export interface Finding {
   /** What was observed, in whole sentences. */
   readonly cause: string;
-  /** Its text follows the cause. It is empty if the cause includes the fix. */
+  /** What to do. A report prints its text after the cause. That text is empty if the cause includes the fix. */
   readonly fix: Advice;
-  /** The other hosts that a host's condition involves, by inventory name. */
+  /** Set if a host's condition involves other hosts, by inventory name. The report names them after that host. */
   readonly others?: readonly string[];
 }
 
 export interface ClusterFinding extends Finding {
-  /** Inventory names. */
+  /** The hosts that the condition affects, by inventory name. */
   readonly hosts: readonly string[];
 }
 
+/** Returns null if the host does not have the condition. */
 export type HostDetector = (facts: Facts, host: HostFacts) => Finding | null;
+/** Returns nothing if the cluster does not have the condition. */
 export type ClusterDetector = (facts: Facts) => readonly ClusterFinding[];
 
+/** A finding whose fix is followed by the commands of `actions`. */
 export function finding(cause: string, fix: string, ...actions: readonly RemedyAction[]): Finding {
   return { cause, fix: advise(fix, ...actions) };
 }
@@ -40,7 +43,7 @@ export function adviceOf({ cause, fix }: Finding): Advice {
   return withCause(cause, fix);
 }
 
-/** A refusal or a note. */
+/** Turns a finding into a refusal or a note with this code. */
 export function reportOf<Code>(
   code: Code,
   found: ClusterFinding,

@@ -35,12 +35,13 @@ export function blocksEveryRun({ kind }: Situation): boolean {
   return kind === 'slow-api' || kind === 'stale-commit' || kind === 'invalid-edit';
 }
 
-/** What a problem says once a situation has taken over its fix. Its own fix would compete with that one. */
+/** Reduces a problem's advice to its cause, because its own fix would compete with the fix of the situation. */
 export function causeOnly(advice: Advice, situation: Situation): Advice {
   const cause = advice.cause ?? inline(advice).message;
   return { cause, text: cause, remedy: situation.advice.remedy, shown: [] };
 }
 
+/** Marks a refusal or a note as explained by the situation, and removes its fix. */
 export function asSymptom<T extends Notice>(notice: T, situation: Situation): T {
   return { ...notice, ...inline(causeOnly(adviceIn(notice), situation)), isSymptom: true };
 }

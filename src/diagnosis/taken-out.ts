@@ -1,10 +1,11 @@
-import { advise, uncordon } from '../operations/remedy.js';
+import { advise, uncordon, withFallback } from '../operations/remedy.js';
 import { absenceOf } from '../state/absence.js';
 import { isDeadVoter } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { takenOutHosts } from '../state/taken-out.js';
 import { quoteWords } from '../text/quoting.js';
+import { reconnect } from './advice/actions.js';
 import { adviseIfLost } from './advice/lost-host.js';
 import { formatAge } from './age.js';
 import { type ClusterDetector, type Finding, finding, type HostDetector } from './finding.js';
@@ -13,21 +14,21 @@ import { type ClusterDetector, type Finding, finding, type HostDetector } from '
 
 /** Such as `n2 was taken out 3 hours ago`. */
 export function describeTakenOut({ state }: Facts, { name, node }: HostFacts): string {
-  const seconds = ((state.observed.time ?? Number.NaN) - Date.parse(node?.takenOut?.since ?? '')) / 1000;
+  const now = state.observed.time ?? Number.NaN;
+  const seconds = (now - Date.parse(node?.takenOut?.since ?? '')) / 1000;
   if (Number.isNaN(seconds)) return `${name} is taken out`;
-  return `${name} was taken out ${seconds < 60 ? 'just now' : `${formatAge(seconds)} ago`}`;
+  if (seconds < 60) return `${name} was taken out just now`;
+  return `${name} was taken out ${formatAge(seconds)} ago`;
 }
 
-/** The machine is expected back, so only the remedy's fallback gives it up. */
-export const downForWork: HostDetector = (facts, host) => {
+/** A host that is taken out and is down. The machine is expected back, so only the remedy's fallback gives it up. */
+export const offlineForMaintenance: HostDetector = (facts, host) => {
   if (absenceOf(facts, host)?.reason !== 'taken-out') return null;
-  const { name, answersSsh } = host;
-  const fix = advise('When the machine is ready, run:', { kind: 'reconnect', host: name }, uncordon(name));
-  const ifLost = answersSsh && !isDeadVoter(facts, host) ? {} : adviseIfLost(facts, host).remedy;
-  return {
-    cause: `${describeTakenOut(facts, host)}, and ${describeDown(host)}.`,
-    fix: { ...fix, remedy: { ...ifLost, ...fix.remedy } },
-  };
+  const cause = `${describeTakenOut(facts, host)}, and ${describeDown(host)}.`;
+  const fix = advise('When the machine is ready, run:', reconnect(host), uncordon(host.name));
+  const mayBeLost = !host.answersSsh || isDeadVoter(facts, host);
+  if (!mayBeLost) return { cause, fix };
+  return { cause, fix: withFallback(fix, ...(adviseIfLost(facts, host).remedy.fallback ?? [])) };
 };
 
 function describeDown(host: HostFacts): string {
@@ -41,12 +42,13 @@ function describeDown(host: HostFacts): string {
 export function takenOutFinding(facts: Facts, host: HostFacts): Finding {
   const cause = `${describeTakenOut(facts, host)}.`;
   const lead = 'To return it to service, run';
+  // `fleet-role uncordon` needs fleet-role to be enabled.
   if (facts.state.desired.cluster.isEnabled !== true)
     return finding(cause, `${lead} ${quoteWords('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`);
-  return downForWork(facts, host) ?? finding(cause, `${lead}:`, uncordon(host.name));
+  return offlineForMaintenance(facts, host) ?? finding(cause, `${lead}:`, uncordon(host.name));
 }
 
-/** A host that is down has a condition of its own. */
+/** The hosts that are taken out, except those that `offlineForMaintenance` reports. */
 export const takenOutNodes: ClusterDetector = (facts) =>
   takenOutHosts(facts)
     .filter((host) => host.desiredRole !== 'nobody' && absenceOf(facts, host)?.reason !== 'taken-out')

@@ -1,10 +1,20 @@
 import { dockerCommand, type Role } from '../../fleet/fleet.js';
-import type { Advice } from '../../operations/remedy.js';
-import { APPLY, advise, type HostCommand, type RemedyAction, shellWords } from '../../operations/remedy.js';
+import {
+  type Advice,
+  APPLY,
+  advise,
+  type HostCommand,
+  type RemedyAction,
+  shellWords,
+} from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 
 // The commands that a remedy has the operator run on a host, for either runtime.
 
+/**
+ * `words` gets the name of the role's unit or container, and returns the command for each runtime: `unit` under systemd,
+ * and `container` as the arguments of `docker`.
+ */
 function onService(
   kind: HostCommand['kind'],
   host: HostFacts,
@@ -16,13 +26,15 @@ function onService(
   return { kind, host: host.name, role, command };
 }
 
-/** A service that is fenced or has no container needs an apply. */
+/** Returns an apply instead if the service does not exist, or if the role file would keep it from starting. */
 export function startService(host: HostFacts, role: Role): RemedyAction {
   const service = host.service(role);
-  if (!service?.name || service.state === 'absent' || (host.current?.roleFile ?? role) !== role) return APPLY;
+  const isRoleAllowed = (host.current?.roleFile ?? role) === role;
+  if (!service?.name || service.state === 'absent' || !isRoleAllowed) return APPLY;
   return onService('start', host, role, (name) => ({
     // Without quorum, a server's unit does not finish starting until the others have started.
     unit: ['systemctl', 'start', '--no-block', name],
+    // A container that its guards hold is running already.
     container: [service.state === 'held' ? 'restart' : 'start', name],
   }));
 }
@@ -45,7 +57,7 @@ export function restartService(host: HostFacts, role: Role): HostCommand {
   }));
 }
 
-/** Servers with expired certificates reject each other, so a unit finishes starting only once a majority has restarted. */
+/** Servers with expired certificates reject each other, so no unit finishes starting until a majority has restarted. */
 export function restartWithoutWaiting(host: HostFacts, role: Role): HostCommand {
   return onService('restart', host, role, (name) => ({
     unit: ['systemctl', 'restart', '--no-block', name],
@@ -63,7 +75,8 @@ export function setHostname(host: HostFacts, hostname: string, restartsAgent: bo
 /** Null without a Compose service, and for a stopped server, which could bootstrap a second cluster when it starts. */
 export function recreateContainer({ name, host, current, runningRole }: HostFacts): HostCommand | null {
   const role = runningRole ?? host.role;
-  const command = role === 'server' && runningRole === null ? undefined : current?.recreateCommands?.[role];
+  if (role === 'server' && runningRole === null) return null;
+  const command = current?.recreateCommands?.[role];
   return command === undefined ? null : { kind: 'restart', host: name, role, command };
 }
 
@@ -80,33 +93,39 @@ export function adviseLog(host: HostFacts): Advice {
 }
 
 /**
- * Null unless the host's Compose project was taken down. A server without a current datastore could start a second
- * cluster, so it only gets a container, with which fleet-role can inspect and fence it.
+ * The next action for a host whose containers were removed, as by `docker compose down`; null for any other host. It is
+ * one of these:
+ *
+ * - `declare`: the inventory has to declare the host as a server first.
+ * - `start`: k3s can safely start.
+ * - `create-container`: the host only gets a stopped container, with which fleet-role can inspect and fence it.
  */
 export function startProject(host: HostFacts): RemedyAction | null {
   const project = host.current?.takenDown;
   if (project === undefined) return null;
   const { role, start, create } = project;
   // Without a role file, the inventory selects the service. If it was edited early, an agent would replace a server.
-  const mayServe = (host.hasEtcdDatastore || host.isOnSqlite) && !host.cannotBeMember;
-  if (role === 'agent' && host.current?.roleFile === null && mayServe && host.desiredRole === 'agent')
-    return { kind: 'declare', host: host.name, role: 'server' };
+  const wouldStartAgent = role === 'agent' && host.current?.roleFile === null && host.desiredRole === 'agent';
+  const mayBeServer = (host.hasEtcdDatastore || host.isOnSqlite) && !host.cannotBeMember;
+  if (wouldStartAgent && mayBeServer) return { kind: 'declare', host: host.name, role: 'server' };
+  // A server without this cluster's current datastore could start a second cluster.
   const isSafe = role === 'agent' || host.hasRecordedDatastore;
-  const starts = isSafe && host.desiredRole !== 'nobody';
-  return { kind: starts ? 'start' : 'create-container', host: host.name, role, command: starts ? start : create };
+  if (isSafe && host.desiredRole !== 'nobody') return { kind: 'start', host: host.name, role, command: start };
+  return { kind: 'create-container', host: host.name, role, command: create };
 }
 
-/** The command does not take the port from the server's configuration. */
+/** `k3s etcd-snapshot` does not read the API port from the server's configuration, so any other than 6443 is passed. */
 export function saveSnapshot(host: HostFacts, declaredPort = 6443): HostCommand {
   const port = host.current?.apiPort ?? declaredPort;
-  const save = ['etcd-snapshot', 'save', ...(port === 6443 ? [] : [`--etcd-server=https://127.0.0.1:${port}`])];
+  const save = ['etcd-snapshot', 'save'];
+  if (port !== 6443) save.push(`--etcd-server=https://127.0.0.1:${port}`);
   return onService('save-snapshot', host, 'server', (name) => ({
     unit: [host.service('server')?.program ?? 'k3s', ...save, `--data-dir=${host.current?.dataDir}`],
     container: ['exec', name, 'k3s', ...save],
   }));
 }
 
-/** The operator may have no kubeconfig, or that of another cluster. */
+/** Runs kubectl on a server, because the operator may have no kubeconfig, or that of another cluster. */
 export function kubectlOn(kind: HostCommand['kind'], server: HostFacts, args: readonly string[]): HostCommand {
   return onService(kind, server, 'server', (name) => ({
     unit: [server.service('server')?.program ?? 'k3s', 'kubectl', ...args],
@@ -133,24 +152,23 @@ export function createDirectory(host: HostFacts, path: string): HostCommand {
 /** Removes the files by which the guards hold k3s. Their scripts stay, and let k3s start as it would without them. */
 export function releaseGuards(host: HostFacts): HostCommand {
   const { current, runsUnderSystemd } = host;
-  const files = [
-    ...(current?.keepsRoleFile ? [] : ['role']),
-    ...(runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url']),
-    'applied-role',
-    'cluster',
-    'recovering',
-    'recovered',
-  ];
+  const roleFiles = current?.keepsRoleFile ? [] : ['role'];
+  const joinFiles = runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url'];
+  const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'recovering', 'recovered'];
   return removeFiles('remove-guards', host, files);
 }
 
+/** Removes the files that record which cluster the host belongs to. */
 export function removeIdentity(host: HostFacts): HostCommand {
   return removeFiles('remove-files', host, ['cluster', 'recovered']);
 }
 
 export function removeRecoveryFiles(host: HostFacts): HostCommand {
   const { marker, record } = host.recovery;
-  return removeFiles('remove-files', host, [...(marker ? ['recovering'] : []), ...(record ? ['recovered'] : [])]);
+  const files: string[] = [];
+  if (marker) files.push('recovering');
+  if (record) files.push('recovered');
+  return removeFiles('remove-files', host, files);
 }
 
 function removeFiles(
@@ -159,6 +177,7 @@ function removeFiles(
   files: readonly string[],
 ): HostCommand {
   const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
+  // A leading tilde stays unescaped, so that the shell expands it.
   const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
   return { kind, host: host.name, role: host.role, command };
 }

@@ -15,6 +15,7 @@ import { faultOf, type ServerFault } from '../../state/server-faults.js';
 import type { StatusEvidence } from '../../state/status-evidence.js';
 import { membershipOf, runningMajority } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
+import { capitalize } from '../../text/sentences.js';
 import { powerOff, reconnect } from './actions.js';
 import { readLog } from './host-commands.js';
 import { unlessLeftOver } from './leftover-identity.js';
@@ -83,7 +84,7 @@ function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): rea
 /** Too few voters run, so only the unreachable hosts or a rebuild can restore quorum. */
 function adviseWithoutMajority({ unreachable, rebuild, lastResort }: Outage): Advice {
   if (unreachable.length === 0) return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
-  const reach = describeHowToReach(unreachable).replace(/^./, (first) => first.toUpperCase());
+  const reach = capitalize(describeHowToReach(unreachable));
   const them = unreachable.length === 1 ? 'it' : 'them';
   // The printed command lacks the flag, so that pasting it cannot start a second cluster.
   const text =

@@ -5,11 +5,14 @@ import { isSurplusVoter } from '../../state/voters.js';
 import { stopServer } from './host-commands.js';
 
 /**
- * The first apply demotes no working server, and the inventory cannot declare an even number of them. Stopping the
- * server is how the operator confirms that it is the one to leave. Null if the cluster is not in that situation.
+ * For a cluster that is not adopted yet and has an even number of voters, of which this host is the one too many; null
+ * otherwise. The inventory cannot declare an even number of servers, and the first apply demotes no working server. The
+ * operator therefore stops this one, which confirms that it is the one to leave.
  */
 export function adviseSurplusVoter(facts: Facts, host: HostFacts): Advice | null {
   if (!isSurplusVoter(facts, host)) return null;
-  const text = `etcd has ${facts.members.voters.length} voters, and the inventory must declare an odd number. To remove ${host.name} from etcd, run:`;
+  const text =
+    `etcd has ${facts.members.voters.length} voters, and the inventory must declare an odd number. ` +
+    `To remove ${host.name} from etcd, run:`;
   return advise(text, stopServer(host), APPLY);
 }

@@ -4,8 +4,12 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { formatAge } from '../age.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
+// The time that most machines agree on counts as right. The machine that runs fleet-role is one of them.
+
+/** Such as `about 5 minutes ahead of`. */
 function describeError(milliseconds: number): string {
-  return `about ${formatAge(Math.abs(milliseconds) / 1000, Math.round)} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
+  const duration = formatAge(Math.abs(milliseconds) / 1000, Math.round);
+  return `about ${duration} ${milliseconds > 0 ? 'ahead of' : 'behind'}`;
 }
 
 export function wrongClock(facts: Facts, { name, runsUnderSystemd }: HostFacts): Finding | null {
@@ -16,9 +20,10 @@ export function wrongClock(facts: Facts, { name, runsUnderSystemd }: HostFacts):
   const how = runsUnderSystemd
     ? 'with NTP, for example with "sudo timedatectl set-ntp true".'
     : "with NTP. On a Mac, k3s uses the clock of Docker's virtual machine.";
-  return isCertain
-    ? finding(`${cause} the others, so tokens and certificates may be rejected.`, `Synchronize it ${how}`)
-    : finding(`${cause} that of the machine that runs fleet-role.`, `Synchronize whichever is wrong ${how}`);
+  if (isCertain)
+    return finding(`${cause} the others, so tokens and certificates may be rejected.`, `Synchronize it ${how}`);
+  // No majority agrees on a time, so either clock may be the wrong one.
+  return finding(`${cause} that of the machine that runs fleet-role.`, `Synchronize whichever is wrong ${how}`);
 }
 
 export const wrongClocks: ClusterDetector = (facts) => {

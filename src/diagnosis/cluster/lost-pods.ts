@@ -15,19 +15,22 @@ export function deletePods(server: HostFacts, selection: readonly string[]): Hos
   return kubectlOn('delete-pods', server, ['delete', 'pod', ...selection, '--wait=false']);
 }
 
-/** The lost servers that this run has removed from etcd. Those whose Nodes it has deleted lose their pods anyway. */
+/** The lost servers that this run has removed from etcd and that still have a Node. A deleted Node loses its pods. */
 export function serversGivenUp({ hosts }: Facts): readonly HostFacts[] {
   return hosts.filter((host) => host.current === null && host.node !== null && host.did('confirm-removed'));
 }
 
+/** A note for each server that was given up, if pods of a ReplicaSet still wait there to be replaced. */
 export function lostPodNotes(facts: Facts, pods: readonly Pod[]): readonly Note[] {
-  const server = facts.host(facts.members.apiServers[0]?.name ?? '');
+  const apiServer = facts.host(facts.members.apiServers[0]?.name ?? '');
+  if (apiServer === undefined) return [];
   return serversGivenUp(facts).flatMap(({ name, host: { nodeName } }) => {
     const down = pods.filter((pod) => pod.node === nodeName && isCurrent(pod) && pod.controller?.kind === 'ReplicaSet');
-    if (server === undefined || down.length === 0) return [];
+    if (down.length === 0) return [];
     const hasOtherDns = pods.some((pod) => isDnsPod(pod) && pod.ready && pod.node !== nodeName);
     const dns = down.some(isDnsPod) && !hasOtherDns ? 'Cluster DNS is down. ' : '';
-    const fix = inline(advise(EVICT_NOW, deletePods(server, ['-A', '--field-selector', `spec.nodeName=${nodeName}`])));
+    const deletion = deletePods(apiServer, ['-A', '--field-selector', `spec.nodeName=${nodeName}`]);
+    const fix = inline(advise(EVICT_NOW, deletion));
     const message = `${dns}These pods are down with ${name}: ${abbreviate(down.map(keyOf))}. ${fix.message}`;
     return { code: 'pods-stranded', message, hosts: [name], remedy: fix.remedy };
   });

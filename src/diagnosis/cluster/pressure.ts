@@ -7,7 +7,7 @@ const WORDS: Readonly<Record<Pressure, { readonly resource: string; readonly fix
   PIDPressure: { resource: 'process IDs', fix: 'Stop the workload that starts too many processes.' },
 };
 
-/** The conditions of a Node that is not Ready may be outdated. */
+/** The Nodes that report a pressure condition. One that is not Ready is skipped, because its report may be outdated. */
 export const nodePressure: ClusterDetector = ({ hosts }) =>
   hosts.flatMap(({ name, node, current, runsUnderSystemd, desiredRole }) => {
     if (!node?.ready || node.pressures === undefined || desiredRole === 'nobody') return [];

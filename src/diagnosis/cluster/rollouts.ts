@@ -1,6 +1,6 @@
 import { canRunOneAtATime } from '../../fleet/tools/advice.js';
 import { ONE_AT_A_TIME } from '../../fleet/tools/tools.js';
-import { APPLY, advise, type FleetRoleCommand } from '../../operations/remedy.js';
+import { type Advice, APPLY, advise, type FleetRoleCommand } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { ClusterState } from '../../state/state.js';
@@ -19,23 +19,26 @@ function isUnguardedAgentContainer(host: HostFacts): boolean {
 /** The one command that rolls out pending settings, and activates the guards on all of these hosts. */
 export function rolloutFor({ desired }: ClusterState, hosts: readonly HostFacts[]): FleetRoleCommand {
   if (desired.cluster.settings?.rollsOut) return APPLY;
-  return { ...APPLY, rollout: true, ...(hosts.some(isUnguardedAgentContainer) && { rolloutAgents: true }) };
+  const rollout = { ...APPLY, rollout: true };
+  return hosts.some(isUnguardedAgentContainer) ? { ...rollout, rolloutAgents: true } : rollout;
 }
 
 function isUnguardedServer(host: HostFacts): boolean {
   return host.desiredRole === 'server' && host.isUp('server') && host.service('server')?.guarded === false;
 }
 
-function withoutDrain({ isAdopted, state }: Facts): string {
+/** How a playbook would restart the nodes, as the end of a sentence. */
+function describeUndrainedRestart({ isAdopted, state }: Facts): string {
   const hasRecipe = isAdopted && canRunOneAtATime(state.desired.cluster);
   return `without a drain${hasRecipe ? `, unless you follow ${ONE_AT_A_TIME}` : ''}`;
 }
 
+/** Running nodes whose guards take effect only after a restart. */
 export const inactiveGuards: ClusterDetector = (facts) => {
   // Under systemd, the apply that installs the guards also activates them.
   const awaitsInstallation = ({ runsUnderSystemd, current }: HostFacts): boolean =>
     runsUnderSystemd && current?.hasGuards === false && !facts.state.intent.skipGuards;
-  // The plan of a rollout has the restarts themselves.
+  // A host with a `pendingActivation` is left out, because this run's rollout restarts it.
   const hosts = facts.hosts.filter(
     (host) =>
       (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
@@ -43,37 +46,38 @@ export const inactiveGuards: ClusterDetector = (facts) => {
       !awaitsInstallation(host),
   );
   if (hosts.length === 0) return [];
+  const cause = `The guards are not active on ${listOf(hosts)}.`;
   const fix = hosts.every((host) => host.runsUnderSystemd)
     ? 'To activate them, which may restart one server at a time, run:'
-    : `Your playbook may recreate these containers ${withoutDrain(facts)}. To drain and restart one node at a time first, run:`;
-  return [
-    {
-      ...finding(`The guards are not active on ${listOf(hosts)}.`, fix, rolloutFor(facts.state, hosts)),
-      hosts: namesOf(hosts),
-    },
-  ];
+    : `Your playbook may recreate these containers ${describeUndrainedRestart(facts)}. ` +
+      'To drain and restart one node at a time first, run:';
+  return [{ ...finding(cause, fix, rolloutFor(facts.state, hosts)), hosts: namesOf(hosts) }];
 };
 
 /** Running nodes whose settings have changed since they started. */
 export const pendingRollout: ClusterDetector = (facts) => {
-  const { hosts, state } = facts;
-  const fix =
-    state.desired.cluster.isEnabled === true
-      ? advise(
-          `Your playbook would restart them ${withoutDrain(facts)}. To drain and restart them first, run:`,
-          rolloutFor(state, []),
-        )
-      : advise('Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.');
-  const on = (affected: readonly HostFacts[], cause: string): readonly ClusterFinding[] =>
-    affected.length === 0 ? [] : [{ cause, fix, hosts: namesOf(affected) }];
-  const agents = hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
-  const servers = hosts.filter((host) => host.staleSettings.length > 0);
-  const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');
-  return [
-    ...on(agents, `The agents on ${listOf(agents)} keep their old join URL until they restart with the new one.`),
-    ...on(
-      servers,
-      `The server ${servers.length === 1 ? 'container' : 'containers'} on ${listOf(servers)} must be recreated to update ${variables}.`,
-    ),
-  ];
+  const fix = adviseRollout(facts);
+  const findings: ClusterFinding[] = [];
+  const agents = facts.hosts.filter((host) => host.desiredRole === 'agent' && host.current?.hasStaleJoinUrl === true);
+  if (agents.length > 0) {
+    const cause = `The agents on ${listOf(agents)} keep their old join URL until they restart with the new one.`;
+    findings.push({ cause, fix, hosts: namesOf(agents) });
+  }
+  const servers = facts.hosts.filter((host) => host.staleSettings.length > 0);
+  if (servers.length > 0) {
+    const containers = servers.length === 1 ? 'container' : 'containers';
+    const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');
+    const cause = `The server ${containers} on ${listOf(servers)} must be recreated to update ${variables}.`;
+    findings.push({ cause, fix, hosts: namesOf(servers) });
+  }
+  return findings;
 };
+
+function adviseRollout(facts: Facts): Advice {
+  if (facts.state.desired.cluster.isEnabled !== true)
+    return advise(
+      'Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.',
+    );
+  const risk = `Your playbook would restart them ${describeUndrainedRestart(facts)}.`;
+  return advise(`${risk} To drain and restart them first, run:`, rolloutFor(facts.state, []));
+}

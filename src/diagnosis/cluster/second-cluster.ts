@@ -4,101 +4,141 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
 import { listOf, namesOf } from '../../text/lists.js';
+import { declareRole } from '../advice/actions.js';
 import { stopServer } from '../advice/host-commands.js';
 import { unlessLeftOver } from '../advice/leftover-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
-/** Some hosts serve a cluster that is not the managed one, or that cannot be told from it. */
+// The hosts of one inventory belong to more than one cluster. For example, the server n1 is wiped, and a playbook
+// bootstraps a new cluster there while n2 and n3 keep serving the old one.
+//
+// If it is known which cluster is the managed one, the fix moves the other's datastore aside. If that is not known, the
+// wrong choice would discard the cluster's data, so the finding gives the evidence and the operator decides.
+
 export const secondCluster: ClusterDetector = (facts) => {
   const { foreignClusters, rivalServers } = facts.members;
-  const hosts = foreignClusters.length > 0 ? foreignClusters.flatMap((partition) => partition.hosts) : rivalServers;
-  return hosts.length === 0 ? [] : [{ ...describe(facts), hosts }];
+  const hosts = foreignClusters.length > 0 ? foreignClusters.flatMap((cluster) => cluster.hosts) : rivalServers;
+  return hosts.length === 0 ? [] : [{ ...explain(facts), hosts }];
 };
 
-/** A server that is only stopped would still compete with the others, and any start would bring its cluster back. */
+/** Stopping a server is not enough: its datastore would still conflict, and any start would bring its cluster back. */
 const CHOOSE =
-  'Decide which cluster to keep. On the servers of the other, stop k3s and move server/db in its data directory aside. Then run this again.';
+  'Decide which cluster to keep. On the servers of the other, stop k3s and move server/db in its data directory ' +
+  'aside. Then run this again.';
 
 const OLD_COPY = 'One side may come from an old disk image, a snapshot or a join that never finished';
 
-const isCopy = ({ current }: HostFacts): boolean => current?.isOnlyMember === true && current.clusterId !== null;
-
-function describeRivals({ members, hosts }: Facts): string {
-  const rivals = hosts.filter(({ name }) => members.rivalServers.includes(name));
-  const responding = hosts.filter((host) => members.servesForeignCluster(host.name) && !rivals.includes(host));
-  const [copy, ...unlisted] = rivals.toSorted((a, b) => Number(isCopy(b)) - Number(isCopy(a)));
-  if (responding.length === 0 && copy !== undefined && isCopy(copy))
-    return `the datastore on ${copy.name} lists no other member, but ${listOf(unlisted)} also ${unlisted.length === 1 ? 'has' : 'have'} one. ${OLD_COPY}`;
-  if (responding.length === 0) {
-    const groups = Map.groupBy(rivals, ({ current }) => current?.serverCa);
-    const names = [...groups.values()].map((group) => namesOf(group).join(' and '));
-    return `its servers have datastores with different CAs (${names.join('; ')})`;
-  }
-  const names = namesOf(rivals).join(' and ');
-  if (
-    rivals.every(({ current }) => responding.every((each) => !haveDifferentCas(each.current, current))) &&
-    members.isIdentityRecorded
-  )
-    return `one responds on ${namesOf(responding).join(' and ')}, but it does not list ${names}, where another copy of its data may be. ${OLD_COPY}`;
-  const trusted = hosts.flatMap(({ runningRole, current }) => (runningRole === 'agent' && current?.trustedCa) || []);
-  const evidence = rivals.every(({ current }) => trusted.includes(current?.serverCa ?? ''))
-    ? `the agents trust the CA of ${names}`
-    : `the datastore on ${names} may be from an earlier one`;
-  return `one responds on ${namesOf(responding).join(' and ')}, but ${evidence}`;
-}
-
-/** Nothing can be stopped on rivals that are away or empty. Declaring the host that responds is then how to choose it. */
-function adviseChoice({ members, hosts }: Facts, responding: readonly HostFacts[]): Advice {
-  const hasRivalData = hosts.some((host) => members.rivalServers.includes(host.name) && host.hasServerData);
-  if (hasRivalData || responding.length === 0 || responding.some(({ desiredRole }) => desiredRole === 'server'))
-    return advise(CHOOSE);
-  const declarations = responding.map(({ name }) => ({ kind: 'declare', host: name, role: 'server' }) as const);
-  const text = `${CHOOSE} To keep the one on ${listOf(responding)}, declare that host as a server.`;
-  return withFallback(advise(text), ...declarations);
-}
-
-function describe(facts: Facts): Finding {
+function explain(facts: Facts): Finding {
   const { members, state, hosts } = facts;
+  // These hosts serve an API that is not known to be the managed cluster's.
+  const responding = hosts.filter((host) => members.servesForeignCluster(host.name));
+  if (members.identity !== null) return explainForeignServers(facts, responding);
+  if (members.rivalServers.length === 0) return explainDisagreeingServers(facts, responding);
   const { name } = state.desired.cluster;
-  const groups = members.foreignClusters.map((partition) => partition.hosts.join(' and ')).join('; ');
-  const foreign = hosts.filter((host) => members.servesForeignCluster(host.name));
-  if (members.identity !== null) {
-    const servers = foreign.filter(({ desiredRole }) => desiredRole === 'server');
-    return finding(
-      `${groups} ${foreign.length > 1 ? 'belong' : 'belongs'} to a different cluster than the rest of ${name}.`,
-      'To move that datastore aside, run:',
-      ...foreign.filter((host) => !servers.includes(host)).map(stopServer),
-      ...(servers.length > 0 ? namesOf(servers).map(rejoin) : [APPLY]),
-    );
-  }
-  if (members.rivalServers.length > 0)
-    return {
-      cause: `fleet-role cannot determine which cluster is ${name}: ${describeRivals(facts)}.`,
-      fix: adviseChoice(facts, foreign),
-    };
-  const cause = `fleet-role cannot determine which cluster is ${name}, because its servers disagree on the cluster identity or members (${groups}).`;
-  const recorded = new Set(hosts.flatMap(({ current }) => current?.clusterId ?? []));
-  // A server whose demotion is pending has a record too.
-  const unrecorded = members.foreignClusters.filter(({ identity }) => !recorded.has(identity));
-  const wrong = foreign.filter(
-    (host) =>
-      members.strayServers.includes(host.name) && unrecorded.some((partition) => partition.hosts.includes(host.name)),
+  return {
+    cause: `fleet-role cannot determine which cluster is ${name}: ${describeConflictingDatastores(facts)}.`,
+    fix: adviseChoice(facts, responding),
+  };
+}
+
+/** The servers of each foreign cluster, such as `n1; n2 and n3`. */
+function formatForeignClusters({ members }: Facts): string {
+  return members.foreignClusters.map((cluster) => cluster.hosts.join(' and ')).join('; ');
+}
+
+/** The managed cluster responds too. A declared server rejoins it, and any other host is stopped for an apply. */
+function explainForeignServers(facts: Facts, foreign: readonly HostFacts[]): Finding {
+  const { name } = facts.state.desired.cluster;
+  const belong = foreign.length > 1 ? 'belong' : 'belongs';
+  const cause = `${formatForeignClusters(facts)} ${belong} to a different cluster than the rest of ${name}.`;
+  const servers = foreign.filter(({ desiredRole }) => desiredRole === 'server');
+  const stops = foreign.filter((host) => !servers.includes(host)).map(stopServer);
+  const repairs = servers.length > 0 ? namesOf(servers).map(rejoin) : [APPLY];
+  return finding(cause, 'To move that datastore aside, run:', ...stops, ...repairs);
+}
+
+/** A clause with the evidence that some datastores belong to different clusters, or are diverged copies of one. */
+function describeConflictingDatastores(facts: Facts): string {
+  const { members, hosts } = facts;
+  const conflicting = hosts.filter(({ name }) => members.rivalServers.includes(name));
+  const responding = hosts.filter((host) => members.servesForeignCluster(host.name) && !conflicting.includes(host));
+  if (responding.length === 0) return describeStoppedDatastores(conflicting);
+
+  const lead = `one responds on ${namesOf(responding).join(' and ')}`;
+  const names = namesOf(conflicting).join(' and ');
+  const shareCa = conflicting.every((host) =>
+    responding.every((each) => !haveDifferentCas(each.current, host.current)),
   );
-  if (wrong.length > 0) {
-    const evidence = `No host has recorded the cluster on ${listOf(wrong)}.`;
-    // The record of the identity outlives a datastore. Once such a server is stopped, nothing shows that its new
-    // datastore is another cluster's, and it would be started again to regain quorum.
-    const movesData = wrong.some(({ current }) => current?.clusterId != null);
-    const move = movesData ? ', and then move server/db in its data directory aside' : '';
-    const fix = `${evidence} If the addresses in the inventory are right, stop k3s there, which takes its API down${move}:`;
-    const actions = [...wrong.map(stopServer), ...(movesData ? MANUAL.actions : []), STATUS];
-    return { cause, fix: unlessLeftOver(facts, advise(fix, ...actions)) };
+  if (shareCa && members.isIdentityRecorded)
+    return `${lead}, but it does not list ${names}, where another copy of its data may be. ${OLD_COPY}`;
+  const agents = hosts.filter(({ runningRole }) => runningRole === 'agent');
+  const trustedCas = agents.flatMap(({ current }) => current?.trustedCa || []);
+  if (conflicting.every(({ current }) => trustedCas.includes(current?.serverCa ?? '')))
+    return `${lead}, but the agents trust the CA of ${names}`;
+  return `${lead}, but the datastore on ${names} may be from an earlier one`;
+}
+
+function describeStoppedDatastores(conflicting: readonly HostFacts[]): string {
+  const listsOnlyItself = ({ current }: HostFacts): boolean =>
+    current?.isOnlyMember === true && current.clusterId !== null;
+  const [alone, ...alsoAlone] = conflicting.filter(listsOnlyItself);
+  if (alone !== undefined) {
+    const others = [...alsoAlone, ...conflicting.filter((host) => !listsOnlyItself(host))];
+    const othersHaveOne = `${listOf(others)} also ${others.length === 1 ? 'has' : 'have'} one`;
+    return `the datastore on ${alone.name} lists no other member, but ${othersHaveOne}. ${OLD_COPY}`;
   }
-  return foreign.every((host) => host.name === rejoinTarget(state.intent))
-    ? finding(
-        `${groups} cannot rejoin, because no other server of ${name} responds.`,
-        'Leave it running, and run:',
-        STATUS,
-      )
-    : { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
+  const byCa = Map.groupBy(conflicting, ({ current }) => current?.serverCa);
+  const groups = [...byCa.values()].map((group) => namesOf(group).join(' and '));
+  return `its servers have datastores with different CAs (${groups.join('; ')})`;
+}
+
+/**
+ * If the conflicting servers are unreachable or have no data, there is nothing to stop or move aside on them. The
+ * operator then chooses the cluster that responds by declaring its host as a server.
+ */
+function adviseChoice({ members, hosts }: Facts, responding: readonly HostFacts[]): Advice {
+  const hasDataToMove = hosts.some((host) => members.rivalServers.includes(host.name) && host.hasServerData);
+  if (hasDataToMove || responding.length === 0 || responding.some(({ desiredRole }) => desiredRole === 'server'))
+    return advise(CHOOSE);
+  const text = `${CHOOSE} To keep the one on ${listOf(responding)}, declare that host as a server.`;
+  return withFallback(advise(text), ...responding.map((host) => declareRole(host, 'server')));
+}
+
+/** Some servers respond, and none of their clusters is known to be the managed one. */
+function explainDisagreeingServers(facts: Facts, responding: readonly HostFacts[]): Finding {
+  const { name } = facts.state.desired.cluster;
+  const groups = formatForeignClusters(facts);
+  const cause =
+    `fleet-role cannot determine which cluster is ${name}, ` +
+    `because its servers disagree on the cluster identity or members (${groups}).`;
+  const ruledOut = listRuledOutServers(facts, responding);
+  if (ruledOut.length > 0) return { cause, fix: unlessLeftOver(facts, adviseStopping(ruledOut)) };
+  if (responding.every((host) => host.name === rejoinTarget(facts.state.intent))) {
+    const noPeer = `${groups} cannot rejoin, because no other server of ${name} responds.`;
+    return finding(noPeer, 'Leave it running, and run:', STATUS);
+  }
+  return { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
+}
+
+/** The servers whose cluster cannot be the managed one, and whose identity no host has recorded. */
+function listRuledOutServers({ members, hosts }: Facts, responding: readonly HostFacts[]): readonly HostFacts[] {
+  // Every host counts, because a server whose demotion is pending has a record too.
+  const recorded = new Set(hosts.flatMap(({ current }) => current?.clusterId ?? []));
+  const unrecorded = members.foreignClusters.filter(({ identity }) => !recorded.has(identity));
+  return responding.filter(
+    ({ name }) => members.strayServers.includes(name) && unrecorded.some((cluster) => cluster.hosts.includes(name)),
+  );
+}
+
+function adviseStopping(servers: readonly HostFacts[]): Advice {
+  const text =
+    `No host has recorded the cluster on ${listOf(servers)}. ` +
+    'If the addresses in the inventory are right, stop k3s there, which takes its API down';
+  const stops = servers.map(stopServer);
+  // A host's record of the old identity outlives its datastore. Once such a server is stopped, nothing shows that its
+  // new datastore is another cluster's, and it would be started again to regain quorum. The datastore must therefore go.
+  const hasOldRecord = servers.some(({ current }) => current?.clusterId != null);
+  if (!hasOldRecord) return advise(`${text}:`, ...stops, STATUS);
+  const move = 'and then move server/db in its data directory aside';
+  return advise(`${text}, ${move}:`, ...stops, ...MANUAL.actions, STATUS);
 }

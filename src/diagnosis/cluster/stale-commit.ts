@@ -10,11 +10,15 @@ import type { ClusterDetector, Finding } from '../finding.js';
 
 const ROLL_BACK = { ...APPLY, allowRollback: true };
 
+type AppliedCommit = NonNullable<Intent['appliedCommit']>;
+
 export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
   const { intent, observed, desired } = state;
   if (!observed.isLive || members.identity === null || intent.allowRollback || !isStale(intent)) return [];
   const { cause, fix } =
-    intent.appliedCommit === undefined ? unreadRecord(desired.cluster.name) : describe(intent, intent.appliedCommit);
+    intent.appliedCommit === undefined
+      ? explainUnreadRecord(desired.cluster.name)
+      : explain(intent, intent.appliedCommit);
   return [{ cause, fix: withFallback(fix, ROLL_BACK), hosts: namesOf(hosts) }];
 };
 
@@ -22,23 +26,19 @@ export function isStale({ relation }: Pick<Intent, 'relation'>): boolean {
   return relation === 'behind' || relation === 'diverged' || relation === 'unknown';
 }
 
-function unreadRecord(cluster: string): Finding {
+function explainUnreadRecord(cluster: string): Finding {
   return {
     cause: `The last applied commit of ${cluster} could not be read from the ConfigMap kube-system/fleet-role.`,
     fix: advise(`Run this again. If the error persists, set ${optionValue('allow-rollback', true)} for one run.`),
   };
 }
 
-function describe({ relation }: Intent, applied: NonNullable<Intent['appliedCommit']>): Finding {
+function explain({ relation }: Intent, applied: AppliedCommit): Finding {
   const id = applied.commit.slice(0, 12);
   const noun =
     applied.relationToCompleted === undefined ? 'the last applied commit' : 'the commit of an unfinished apply';
-  if (applied.place.kind === 'missing') {
-    // git refuses to pull into a detached HEAD, a branch without an upstream, or one with commits of its own.
-    const [then, command] = applied.place.canPull ? ['', 'pull'] : [' before you run this again', 'fetch'];
-    const text = `If it was never pushed, push it from the clone that applied it. To get it${then}, run:`;
-    return { cause: `This clone lacks ${noun}, ${id}.`, fix: advise(text, git(command)) };
-  }
+  if (applied.place.kind === 'missing')
+    return { cause: `This clone lacks ${noun}, ${id}.`, fix: adviseFetching(applied.place.canPull) };
   if (applied.place.kind === 'shallow') {
     const cause = `This clone is shallow, so it cannot show whether this commit follows ${noun}, ${id}.`;
     const text = byFrontEnd({
@@ -52,14 +52,25 @@ function describe({ relation }: Intent, applied: NonNullable<Intent['appliedComm
     const cause = `This commit is older than ${last}, so applying it would undo later changes.`;
     return { cause, fix: adviseCatchingUp(applied, id) };
   }
-  const cause = `This commit is not known to descend from ${last}, so applying it could undo changes that its history lacks.`;
-  const override = `If that commit was squashed or replaced on purpose, set ${optionValue('allow-rollback', true)} for one apply.`;
+  const risk = 'applying it could undo changes that its history lacks';
+  const cause = `This commit is not known to descend from ${last}, so ${risk}.`;
+  const override =
+    'If that commit was squashed or replaced on purpose, ' +
+    `set ${optionValue('allow-rollback', true)} for one apply.`;
   if (applied.place.kind === 'no-checkout')
     return { cause, fix: advise(`Apply a descendant of that commit. ${override}`) };
   return { cause, fix: advise(`${override} Otherwise, add it to this branch:`, git('merge', '--no-edit', id)) };
 }
 
-function adviseCatchingUp({ place }: NonNullable<Intent['appliedCommit']>, id: string): Advice {
+/** git refuses to pull into a detached HEAD, a branch without an upstream, or one with commits of its own. */
+function adviseFetching(canPull: boolean): Advice {
+  const ifUnpushed = 'If it was never pushed, push it from the clone that applied it.';
+  if (canPull) return advise(`${ifUnpushed} To get it, run:`, git('pull'));
+  return advise(`${ifUnpushed} To get it before you run this again, run:`, git('fetch'));
+}
+
+/** The clone has the applied commit, and `place` says where. */
+function adviseCatchingUp({ place }: AppliedCommit, id: string): Advice {
   switch (place.kind) {
     case 'upstream':
       return advise('To catch up, run:', git('pull'));
@@ -72,7 +83,8 @@ function adviseCatchingUp({ place }: NonNullable<Intent['appliedCommit']>, id: s
       );
     default:
       return advise(
-        `Run this on the newest commit. To undo a change, revert it in a new commit, or set ${optionValue('allow-rollback', true)} for one apply.`,
+        'Run this on the newest commit. To undo a change, revert it in a new commit, ' +
+          `or set ${optionValue('allow-rollback', true)} for one apply.`,
       );
   }
 }

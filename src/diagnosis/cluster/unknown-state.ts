@@ -3,10 +3,10 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { SplitFlag } from '../../state/observation.js';
 import { namesOf } from '../../text/lists.js';
 import { readLog } from '../advice/host-commands.js';
-import { type ClusterDetector, finding, RETRY_LATER } from '../finding.js';
+import { type ClusterDetector, type Finding, finding, RETRY_LATER } from '../finding.js';
 import { describeRenamedServer } from '../host/name-conflict.js';
 
-// Conditions in which an observation of the cluster cannot be the basis of a write.
+// Conditions in which the cluster's state is not known well enough to change anything.
 
 const SPLIT_SERVERS: Readonly<Record<SplitFlag, string>> = {
   'disable-etcd': 'a control-plane-only server',
@@ -14,30 +14,34 @@ const SPLIT_SERVERS: Readonly<Record<SplitFlag, string>> = {
   'disable-agent': 'an agentless server',
 };
 
-/** The safety rules assume that every server has an etcd member, an API server and a Node. */
+/** Servers that lack a component. The safety rules assume that every server has an etcd member, an API server and a Node. */
 export const splitServers: ClusterDetector = ({ hosts }) =>
   hosts.flatMap((host) => {
     const flag = host.service('server')?.splitFlag;
     if (flag === undefined || (host.desiredRole !== 'server' && !host.isUp('server'))) return [];
-    const found =
-      host.service('server')?.regradeLevel === 'etcd-only'
-        ? finding(
-            `${host.name} was regraded to etcd-only by the collection's memory regrading. It keeps its etcd vote but has no API server, so its health cannot be checked.`,
-            'Run "fleet-regrade up" there (under Compose, in the regrade container), then run this again.',
-          )
-        : finding(
-            `${host.name} is ${SPLIT_SERVERS[flag]} (${flag}). fleet-role manages only clusters whose servers all run etcd, the control plane and a kubelet.`,
-            `Remove ${flag} there, or change roles without fleet-role.`,
-          );
-    return { ...found, hosts: [host.name] };
+    return { ...explainSplitServer(host, flag), hosts: [host.name] };
   });
+
+function explainSplitServer(host: HostFacts, flag: SplitFlag): Finding {
+  if (host.service('server')?.regradeLevel === 'etcd-only')
+    return finding(
+      `${host.name} was regraded to etcd-only by the collection's memory regrading. ` +
+        'It keeps its etcd vote but has no API server, so its health cannot be checked.',
+      'Run "fleet-regrade up" there (under Compose, in the regrade container), then run this again.',
+    );
+  return finding(
+    `${host.name} is ${SPLIT_SERVERS[flag]} (${flag}). ` +
+      'fleet-role manages only clusters whose servers all run etcd, the control plane and a kubelet.',
+    `Remove ${flag} there, or change roles without fleet-role.`,
+  );
+}
 
 /** A server whose kubectl is unusable may be healthy, so it must not count as a failed member. */
 export const kubectlFailed: ClusterDetector = ({ members, state, hosts }) => {
   // A server that is joining, or has lost its datastore, has no kubeconfig yet.
-  const matters = (host: HostFacts): boolean =>
+  const needsKubectl = (host: HostFacts): boolean =>
     members.identity === null || (host.member === 'voter' && host.hasEtcdDatastore && !host.needsRejoin);
-  return hosts.filter(matters).flatMap(({ name }) => {
+  return hosts.filter(needsKubectl).flatMap(({ name }) => {
     const error = state.observed.servers.get(name)?.kubectlError;
     if (error === undefined) return [];
     const cause = `The kubectl command could not be run on ${name} (${error}), so that server's health is unknown.`;
@@ -63,7 +67,7 @@ export const slowApi: ClusterDetector = ({ hosts, state }) => {
   return [{ cause: describeSlowApi(first.unknownReadiness ?? ''), fix, hosts: namesOf(slow) }];
 };
 
-/** Join URLs and membership changes are derived from the member list. */
+/** Join URLs and membership changes are derived from the member list, so neither can be planned without it. */
 export const membersUntrusted: ClusterDetector = (facts) => {
   const { members, state, hosts } = facts;
   if (members.untrustedReason === null) return [];
@@ -77,12 +81,13 @@ export const membersUntrusted: ClusterDetector = (facts) => {
   return [{ ...finding(cause, `${fix}, then run this again.`), hosts: namesOf(hosts) }];
 };
 
-/** Drains are derived from the Node list. */
+/** Drains are derived from the Node list, so none can be planned without it. */
 export const nodesUnknown: ClusterDetector = ({ members, state, hosts }) => {
   if (members.identity === null || members.nodes !== null) return [];
   const failed = [...state.observed.servers.values()].map(({ nodes }) => nodes).find((each) => each.kind === 'unknown');
   const cause = `No server of ${state.desired.cluster.name} returned the list of Nodes (${failed?.why}).`;
   const fix =
-    'If k3s has just started, wait a minute. Otherwise, check that "kubectl get nodes" works on a server. Then run this again.';
+    'If k3s has just started, wait a minute. ' +
+    'Otherwise, check that "kubectl get nodes" works on a server. Then run this again.';
   return [{ ...finding(cause, fix), hosts: namesOf(hosts) }];
 };

@@ -4,10 +4,11 @@ import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import { listNames } from '../../text/lists.js';
 import { deleteNode } from '../advice/host-commands.js';
-import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
-import { secondNodeOf } from '../host/name-conflict.js';
+import { findSecondNode } from '../advice/rename.js';
+import { type ClusterDetector, type ClusterFinding, type Finding, finding } from '../finding.js';
 
-// Members and Nodes that belong to no host of the inventory.
+// etcd members and Nodes that belong to no host of the inventory. One that only seems to, because a host's node name is
+// wrong, must not be reported: the fix would remove a working node.
 
 const MAX_NAMES = 20;
 
@@ -20,17 +21,21 @@ function hasWrongName({ ties, members }: Facts): boolean {
   return ties.conflicts.size > 0 || members.misnamedServers.length > 0;
 }
 
-/** Otherwise, a member or a Node that matches no host may still be one of them. */
+/** Whether every host with k3s has a trusted node name. If not, an unmatched member or Node may still be a host's. */
 export function knowsAllNodeNames(facts: Facts): boolean {
   if (hasWrongName(facts)) return false;
   return facts.hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
 }
 
-/** A machine that is gone cannot report its node name, and its inventory name and address need not show it. */
+/** The operator must supply the node name of a lost machine, because its inventory name and address need not show it. */
 export function removeUnlistedMember(): string {
-  return `To remove it, declare its host as an agent. If the machine is permanently lost, also set its ${NODE_NAME}, and apply with ${optionValue('force-unreachable', true)}.`;
+  return (
+    'To remove it, declare its host as an agent. If the machine is permanently lost, ' +
+    `also set its ${NODE_NAME}, and apply with ${optionValue('force-unreachable', true)}.`
+  );
 }
 
+/** The started etcd members that belong to no host. A member that has not started has an empty name. */
 export const ghostMembers: ClusterDetector = (facts) => {
   const { members } = facts;
   const ghosts = members.unmatched.filter(({ name }) => name !== '');
@@ -59,42 +64,54 @@ export const unlistedNodes: ClusterDetector = (facts) => {
   const names = [...(members.nodes?.keys() ?? [])].filter((name) => !listed.has(name));
   // Without the member list, any of them may have a member.
   if (names.length === 0 || members.untrustedReason !== null || !knowsAllNodeNames(facts)) return [];
-  const described = names.map((name) => describeSecondNode(facts, name) ?? describeFormerNode(facts, name));
-  const strangers = names.filter((_, index) => described[index] === null);
-  return [...described.flatMap((each) => each ?? []), ...describeStrangers(strangers)];
+  const findings: ClusterFinding[] = [];
+  const unexplained: string[] = [];
+  for (const name of names) {
+    const explained = explainSecondNode(facts, name) ?? explainFormerNode(facts, name);
+    if (explained === null) unexplained.push(name);
+    else if (explained !== 'reported-by-host') findings.push({ ...explained, hosts: [] });
+  }
+  if (unexplained.length > 0) findings.push({ ...describeUnknownNodes(unexplained), hosts: [] });
+  return findings;
 };
 
-/** Null unless the Node names the etcd member of another one. */
-function describeSecondNode({ members, hosts }: Facts, node: string): readonly ClusterFinding[] | null {
+/** Null if the explanation does not fit the Node. `reported-by-host` if it fits, but a host has an error for it. */
+type Explanation = Finding | 'reported-by-host' | null;
+
+/** A server that starts under a wrong name registers a second Node, which names the server's etcd member. */
+function explainSecondNode({ members, hosts }: Facts, node: string): Explanation {
   const member = members.memberBehind(node);
   if (member === undefined) return null;
-  const api = hosts.find(({ isApiReady }) => isApiReady);
-  // While the server still runs under that name, it has an error of its own, and would restore the label.
-  if (api === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return [];
+  const apiServer = hosts.find(({ isApiReady }) => isApiReady);
+  // While the server still runs under that name, it has an error of its own, and would restore the etcd label.
+  if (apiServer === undefined || members.nodes?.get(member.nodeName ?? '')?.ready !== true) return 'reported-by-host';
   const server = members.hostOf(member) ?? member.name;
-  const cause = `The Node ${node} is left from a start of ${server} under that name. Deleting it with its etcd label would remove ${server} from etcd.`;
-  return [{ ...finding(cause, 'To delete it safely, run:', deleteNode(api, node, true)), hosts: [] }];
+  const cause =
+    `The Node ${node} is left from a start of ${server} under that name. ` +
+    `Deleting it with its etcd label would remove ${server} from etcd.`;
+  return finding(cause, 'To delete it safely, run:', deleteNode(apiServer, node, true));
 }
 
-/** An agent or a SQLite server works under a new name. Null unless the Node seems to be the one that it had before. */
-function describeFormerNode(facts: Facts, name: string): readonly ClusterFinding[] | null {
+/** An agent or a SQLite server that was renamed leaves its old Node behind: not Ready, and at the same address. */
+function explainFormerNode(facts: Facts, name: string): Explanation {
   const { members, hosts, sqliteServer } = facts;
-  // That server has an error of its own.
-  if (sqliteServer?.node?.ready === false && secondNodeOf(facts, sqliteServer.host.nodeName) === name) return [];
+  if (sqliteServer?.node?.ready === false && findSecondNode(facts, sqliteServer.host.nodeName) === name)
+    return 'reported-by-host';
   const node = members.nodes?.get(name);
   if (node?.address === undefined || node.ready) return null;
   const [host, ...others] = hosts.filter((each) => each.node?.address === node.address);
-  const api = hosts.find(({ isApiReady }) => isApiReady);
-  if (!host?.node?.ready || host.isMember || others.length > 0 || api === undefined) return null;
-  const cause = `${host.name} runs as node ${host.host.nodeName}, at the address of the Node ${name}, which is not Ready.`;
-  const fix = `If it was renamed, the local volumes of ${name} stay unavailable until it has that name again. If you do not need them, run:`;
-  return [{ ...finding(cause, fix, deleteNode(api, name, node.member !== undefined)), hosts: [] }];
+  const apiServer = hosts.find(({ isApiReady }) => isApiReady);
+  if (!host?.node?.ready || host.isMember || others.length > 0 || apiServer === undefined) return null;
+  const cause =
+    `${host.name} runs as node ${host.host.nodeName}, ` + `at the address of the Node ${name}, which is not Ready.`;
+  const fix =
+    `If it was renamed, the local volumes of ${name} stay unavailable until it has that name again. ` +
+    'If you do not need them, run:';
+  return finding(cause, fix, deleteNode(apiServer, name, node.member !== undefined));
 }
 
-function describeStrangers(names: readonly string[]): readonly ClusterFinding[] {
-  if (names.length === 0) return [];
+function describeUnknownNodes(names: readonly string[]): Finding {
   const list = listNames(names, MAX_NAMES);
   const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${list}.`;
-  const fix = 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.';
-  return [{ ...finding(cause, fix), hosts: [] }];
+  return finding(cause, 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.');
 }

@@ -12,22 +12,25 @@ export function versionDifferences(
   facts: Facts,
   versions?: ReadonlyMap<string, string | null>,
 ): readonly ClusterFinding[] {
+  // An unfinished upgrade explains the differences, and has a report of its own.
   if (maintenanceOf(facts)?.target) return [];
   // A sleeping agent cannot be upgraded, and may never return.
   const hosts = facts.hosts.filter((host) => !isDeferred(facts, host));
   const differences = hosts.flatMap((host) => {
-    const [declared, running] = [host.host.k3sVersion, host.node?.version ?? versions?.get(host.name)];
+    const declared = host.host.k3sVersion;
+    const running = host.node?.version ?? versions?.get(host.name);
     if (!declared || !running || !versionsDiffer(declared.text, running)) return [];
     return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
   });
+  // Hosts with the same difference share one finding.
   return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
     const group = entries.map(({ host }) => host);
-    return { ...finding(`${cause} on ${listOf(group)}.`, fixOf(facts, group)), hosts: namesOf(group) };
+    return { ...finding(`${cause} on ${listOf(group)}.`, describeFix(facts, group)), hosts: namesOf(group) };
   });
 }
 
 /** An upgrade is advised only if its preflight checks would accept the declared version. */
-function fixOf(facts: Facts, hosts: readonly HostFacts[]): string {
+function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   const faults = hosts.flatMap((host) => upgradeFaultsOf(facts, host));
   if (faults.some(({ kind }) => kind === 'downgrade'))
     return 'k3s cannot be downgraded, so declare the version that runs.';

@@ -6,6 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { Unreachable } from '../../state/observation.js';
 import { sentence } from '../../text/sentences.js';
+import { declareRole, powerOff, reconnect } from '../advice/actions.js';
 import { startProject } from '../advice/host-commands.js';
 import { adviseIfLost } from '../advice/lost-host.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
@@ -19,74 +20,79 @@ export function describeUnreachable(name: string, { answersSsh, sshOutput, messa
   return `${name} does not answer SSH (${sshOutput}).`;
 }
 
-export const unreachable: HostDetector = (facts, subject) => {
-  const { observation, name, host, desiredRole, member } = subject;
+/** fleet-role could not observe the host. The fix depends on what the cluster still needs from it. */
+export const unreachable: HostDetector = (facts, host) => {
+  const { observation, name } = host;
   if (observation?.kind === 'reached') return null;
   const error = sentence(observation?.message ?? `${name} was not contacted`);
-  if (wasServer(subject) && isDeferred(facts, subject)) {
-    const text =
-      'If it never returns, remove it from the inventory. If it does, make it an agent before your playbook runs:';
-    const ifBack = advise(text, { kind: 'reconnect', host: name }, APPLY);
-    const fix = withFallback(ifBack, { kind: 'declare', host: name, role: 'nobody' }, APPLY);
-    const cause = subject.answersSsh
-      ? `${name} has left etcd. ${error}`
-      : `${name} has left etcd, and does not answer SSH.`;
-    return { cause, fix };
-  }
-  if (subject.entry.addressTakenBy !== undefined)
-    return { cause: `${name} cannot be contacted. ${error}`, fix: adviseIfLost(facts, subject) };
-  const reconnect = { kind: 'reconnect', host: name } as const;
-  const isDown = subject.node?.ready === false;
-  if (subject.answersSsh && isDown && awaitsPromotion(facts, subject))
-    return { cause: error, fix: advisePromotion(subject, 'is beyond repair', 'fix that') };
-  if (subject.answersSsh)
-    return finding(
-      error,
-      isDown ? 'Fix that, and run this again.' : `${name} is up, so fix that and run this again.`,
-      reconnect,
-    );
-  const [recovery] = facts.members.recoveries.pending;
-  if (recovery !== undefined && recovery.host !== name && desiredRole === 'server' && member !== 'voter')
-    return finding(error, `Keep ${name} powered off until the recovery has finished.`, {
-      kind: 'power-off',
-      host: name,
-    });
+  if (wasServer(host) && isDeferred(facts, host)) return explainFormerServer(host, error);
+  if (host.entry.addressTakenBy !== undefined)
+    return { cause: `${name} cannot be contacted. ${error}`, fix: adviseIfLost(facts, host) };
+  if (host.answersSsh) return { cause: error, fix: adviseFixingError(facts, host) };
+  if (isLeftOutOfRecovery(facts, host))
+    return finding(error, `Keep ${name} powered off until the recovery has finished.`, powerOff(host));
   // No connection was tried if the inventory's settings are unusable, and the error then says what to correct.
-  if (host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, subject) };
+  if (host.host.connectionProblem !== null) return { cause: error, fix: adviseIfLost(facts, host) };
   const cause = observation === null ? error : describeUnreachable(name, observation);
-  if (awaitsPromotion(facts, subject))
-    return { cause, fix: advisePromotion(subject, 'stays off', 'wake or reconnect it') };
-  // A Mac that does not answer is usually asleep, so waking it comes before the advice for a loss. The address is in
-  // doubt only if the cluster does not show the host as down too.
-  const ifLost = adviseIfLost(facts, subject);
-  const address = isDown ? '' : ', or correct its ansible_host or ansible_port';
-  const text = `Wake or reconnect ${name}${address}, then run this again. ${ifLost.text}`.trimEnd();
-  return { cause, fix: { ...ifLost, text } };
+  return { cause, fix: adviseWaking(facts, host) };
 };
 
-/** The host has no member to give up, so undoing the edit is all that its loss would need. */
+/** The host's member was removed without it. The cluster needs nothing from it, but it is still set up as a server. */
+function explainFormerServer(host: HostFacts, error: string): Finding {
+  const { name } = host;
+  const cause = host.answersSsh ? `${name} has left etcd. ${error}` : `${name} has left etcd, and does not answer SSH.`;
+  const text =
+    'If it never returns, remove it from the inventory. If it does, make it an agent before your playbook runs:';
+  return { cause, fix: withFallback(advise(text, reconnect(host), APPLY), declareRole(host, 'nobody'), APPLY) };
+}
+
+/** The machine is up, but fleet-role cannot use the connection, as with a changed host key. */
+function adviseFixingError(facts: Facts, host: HostFacts): Advice {
+  const isNodeDown = host.node?.ready === false;
+  if (!isNodeDown) return advise(`${host.name} is up, so fix that and run this again.`, reconnect(host));
+  if (awaitsPromotion(facts, host)) return advisePromotion(host, 'is beyond repair', 'fix that');
+  return advise('Fix that, and run this again.', reconnect(host));
+}
+
+/** An unfinished recovery has reset etcd on another host, and this server is not a voter of the new cluster. */
+function isLeftOutOfRecovery({ members }: Facts, { name, desiredRole, member }: HostFacts): boolean {
+  const [recovery] = members.recoveries.pending;
+  return recovery !== undefined && recovery.host !== name && desiredRole === 'server' && member !== 'voter';
+}
+
+/** A Mac that does not answer is usually asleep, so waking it comes before the advice for a loss. */
+function adviseWaking(facts: Facts, host: HostFacts): Advice {
+  if (awaitsPromotion(facts, host)) return advisePromotion(host, 'stays off', 'wake or reconnect it');
+  const ifLost = adviseIfLost(facts, host);
+  // The address is in doubt only if the cluster does not show the host as down too.
+  const address = host.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
+  const text = `Wake or reconnect ${host.name}${address}, then run this again. ${ifLost.text}`.trimEnd();
+  return { ...ifLost, text };
+}
+
+/** The edit makes the host a server, and it has not joined etcd yet. */
 function awaitsPromotion({ isAdopted, state }: Facts, { desiredRole, member, entry }: HostFacts): boolean {
   const isEdited = state.desired.base !== null && entry.before?.role !== 'server';
   return isAdopted && isEdited && desiredRole === 'server' && member === 'none';
 }
 
-function advisePromotion({ name, entry }: HostFacts, fate: string, repair: string): Advice {
-  const text = `The inventory makes ${name} a server. If it ${fate}, revert that edit. Otherwise, ${repair}, and run:`;
-  const revert = { kind: 'declare', host: name, role: entry.before?.role ?? 'nobody' } as const;
-  return withFallback(advise(text, { kind: 'reconnect', host: name }, APPLY), revert, APPLY);
+/** Such a host has no member to give up, so reverting the edit is all that its loss would need. */
+function advisePromotion(host: HostFacts, loss: string, repair: string): Advice {
+  const text =
+    `The inventory makes ${host.name} a server. If it ${loss}, revert that edit. ` + `Otherwise, ${repair}, and run:`;
+  const revert = declareRole(host, host.entry.before?.role ?? 'nobody');
+  return withFallback(advise(text, reconnect(host), APPLY), revert, APPLY);
 }
 
 export const engineDown: HostDetector = (_facts, { name, host, current }) => {
   if (current?.engine === undefined) return null;
   const { state, product, command } = current.engine;
-  const engine = `The Docker engine on ${name}${product === null || product === 'Docker Engine' ? '' : ` (${product})`}`;
-  const [cause, fix] =
-    state === 'hung'
-      ? [`${engine} is hung: it accepts connections, but does not reply.`, 'Restart Docker there, and with it k3s']
-      : [`${engine} is stopped.`, 'Start Docker there'];
-  return command === null
-    ? finding(cause, `${fix}, then run this again.`)
-    : finding(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
+  const productSuffix = product === null || product === 'Docker Engine' ? '' : ` (${product})`;
+  const fault = state === 'hung' ? 'is hung: it accepts connections, but does not reply' : 'is stopped';
+  const cause = `The Docker engine on ${name}${productSuffix} ${fault}.`;
+  const fix = state === 'hung' ? 'Restart Docker there, and with it k3s' : 'Start Docker there';
+  if (command === null) return finding(cause, `${fix}, then run this again.`);
+  return finding(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
 };
 
 export const takenDown: HostDetector = (_facts, host) => {
@@ -95,32 +101,33 @@ export const takenDown: HostDetector = (_facts, host) => {
   const cause = `${host.name} has no k3s container, as after "docker compose down".`;
   if (start.kind === 'declare')
     return finding(cause, "It has a server's datastore. Declare it as a server again, and run:", start, STATUS);
-  return start.kind === 'start'
-    ? finding(cause, 'To start it, run:', start)
-    : finding(cause, 'It is not safe to start. To create it stopped and get the next step, run:', start, STATUS);
+  if (start.kind === 'start') return finding(cause, 'To start it, run:', start);
+  return finding(cause, 'It is not safe to start. To create it stopped and get the next step, run:', start, STATUS);
 };
 
-function uninspected({ name, current }: HostFacts, why: string): Finding {
-  const obstacle = current?.obstacle === why ? null : current?.obstacle;
-  const fix = /permission denied|not permitted/i.test(why)
-    ? 'Give the SSH user access to it, or set ansible_become: true.'
-    : 'When that is fixed, run this again.';
-  return finding(sentence(`${name} could not be inspected: ${why}`), obstacle ?? fix);
+function explainFailedInspection({ name, current }: HostFacts, why: string): Finding {
+  const cause = sentence(`${name} could not be inspected: ${why}`);
+  // An obstacle includes its own fix.
+  if (current?.obstacle != null && current.obstacle !== why) return finding(cause, current.obstacle);
+  if (/permission denied|not permitted/i.test(why))
+    return finding(cause, 'Give the SSH user access to it, or set ansible_become: true.');
+  return finding(cause, 'When that is fixed, run this again.');
 }
 
 export const servicesUnknown: HostDetector = (_facts, host) =>
-  host.current?.services.kind === 'unknown' ? uninspected(host, host.current.services.why) : null;
+  host.current?.services.kind === 'unknown' ? explainFailedInspection(host, host.current.services.why) : null;
 
 /** No step touches the datastore of an agent that keeps running, so it may remain unknown there. */
 export const datastoreUnknown: HostDetector = (_facts, host) => {
   const { unknownState, desiredRole, runningRole } = host;
   if (unknownState === null || (desiredRole === 'agent' && runningRole === 'agent')) return null;
-  return uninspected(host, unknownState);
+  return explainFailedInspection(host, unknownState);
 };
 
+/** The host was inspected, but something keeps fleet-role from changing it, such as a read-only disk. */
 export const obstacle: HostDetector = (_facts, { name, current }) =>
   current?.obstacle == null ? null : finding(`${name} cannot be changed.`, current.obstacle);
 
-/** The obstacle, such as a read-only disk, is then probably why k3s is down, and it rules out every other repair. */
+/** On a voter that is down, the obstacle is probably the cause, and it rules out every other repair. */
 export const downWithObstacle: HostDetector = (facts, host) =>
   facts.isAdopted && isDeadVoter(facts, host) ? obstacle(facts, host) : null;

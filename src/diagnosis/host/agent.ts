@@ -9,7 +9,7 @@ import { finding, type HostDetector } from '../finding.js';
 // Conditions of an agent's configuration. A playbook leaves most of them, if it runs before an apply, after a recovery
 // or next to a second cluster.
 
-/** Each fix is an apply, which needs the cluster's API. */
+/** Whether an apply can correct the agent's configuration. That needs the host and the cluster's API. */
 function isRepairableAgent({ members }: Facts, { desiredRole, current }: HostFacts): boolean {
   return desiredRole === 'agent' && current !== null && members.identity !== null;
 }
@@ -26,10 +26,10 @@ export const serverLeftovers: HostDetector = (facts, host) => {
   return finding(cause, 'To remove that, run:', APPLY);
 };
 
-export const serverLabels: HostDetector = (_facts, host) =>
-  host.desiredRole === 'agent' && host.node?.hasServerMetadata
-    ? { cause: `The Node of ${host.name} still has server labels.`, fix: adviseLog(host) }
-    : null;
+export const serverLabels: HostDetector = (_facts, host) => {
+  if (host.desiredRole !== 'agent' || !host.node?.hasServerMetadata) return null;
+  return { cause: `The Node of ${host.name} still has server labels.`, fix: adviseLog(host) };
+};
 
 export const foreignCa: HostDetector = (facts, host) => {
   if (!isRepairableAgent(facts, host) || !host.isUp('agent') || !trustsForeignCa(facts, host)) return null;
@@ -43,12 +43,13 @@ export const foreignCa: HostDetector = (facts, host) => {
   return { cause, fix: withFallback({ ...fix, text }, { kind: 'manual' }) };
 };
 
+/** k3s registers a node only with the password of its first registration, and the host has another one. */
 export const otherNodePassword: HostDetector = (facts, host) => {
   const { name, node } = host;
-  if (host.hasOtherNodePassword)
-    return isFailedAgent(facts, host)
-      ? finding(`The cluster has the node password of an earlier ${name}.`, 'To reset it, run:', APPLY)
-      : null;
+  if (host.hasOtherNodePassword) {
+    if (!isFailedAgent(facts, host)) return null;
+    return finding(`The cluster has the node password of an earlier ${name}.`, 'To reset it, run:', APPLY);
+  }
   // The Node is Ready, so resetting its password would only make two machines compete for it.
   if (host.runningRole !== 'agent' || host.isSteady || !host.isPasswordRejected) return null;
   const at = node?.address === undefined ? '' : ` at ${node.address}`;
@@ -63,16 +64,18 @@ export const otherNodePassword: HostDetector = (facts, host) => {
 export const outdatedJoinUrl: HostDetector = (facts, host) => {
   const { name, current } = host;
   if (!isFailedAgent(facts, host)) return null;
-  return current?.hasStaleJoinUrl === true || current?.joinUrl !== facts.joinUrls.desiredFor(host)
-    ? finding(`${name} is not Ready, and its join URL is outdated.`, 'To correct it, run:', APPLY)
-    : null;
+  const isOutdated = current?.hasStaleJoinUrl === true || current?.joinUrl !== facts.joinUrls.desiredFor(host);
+  if (!isOutdated) return null;
+  return finding(`${name} is not Ready, and its join URL is outdated.`, 'To correct it, run:', APPLY);
 };
 
 /** k3s-ansible empties an agent's environment file if `token` is undefined, and the running agent does not notice. */
-export const noToken: HostDetector = (_facts, { name, runningRole, current }) =>
-  runningRole !== 'agent' || current === null || valueOr(current.token, true)
-    ? null
-    : finding(
-        `The agent ${name} has no join token, so it would fail at its next restart.`,
-        "Set K3S_TOKEN there to the value in server/token in a server's data directory.",
-      );
+export const noToken: HostDetector = (_facts, { name, runningRole, current }) => {
+  if (runningRole !== 'agent' || current === null) return null;
+  const mayHaveToken = valueOr(current.token, true);
+  if (mayHaveToken) return null;
+  return finding(
+    `The agent ${name} has no join token, so it would fail at its next restart.`,
+    "Set K3S_TOKEN there to the value in server/token in a server's data directory.",
+  );
+};

@@ -5,7 +5,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observation.js';
 import { readLog, stopService } from '../advice/host-commands.js';
-import { finding, type HostDetector } from '../finding.js';
+import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // Conditions in which a host cannot be matched with its Node and its etcd member.
 
@@ -16,35 +16,48 @@ function isRemovedServer({ members }: Facts, host: HostFacts): boolean {
   return wasMember && host.isUp('server') && members.areAllMatched;
 }
 
-export const unregistered: HostDetector = (facts, subject) => {
+/** A server registers its Node only once it has joined etcd, which a dead member or a second cluster prevents. */
+function isWaitingToJoin(host: HostFacts): boolean {
+  return host.runningRole === 'server' && host.unknownState === null && !host.hasServerData;
+}
+
+/** k3s runs on a host that has neither a Node nor an etcd member, and no known cause explains that. */
+export const unregistered: HostDetector = (facts, host) => {
   const { members } = facts;
-  const { host, current, name, node, isMember, desiredRole } = subject;
-  if (current === null || node !== null || isMember || members.nodes === null || desiredRole === 'nobody') return null;
-  if (!Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running')) return null;
-  // A server registers its Node only once it has joined, which a dead member or a second cluster prevents.
-  const isJoining = subject.runningRole === 'server' && subject.unknownState === null && !subject.hasServerData;
-  if (isJoining || isRemovedServer(facts, subject) || (subject.needsRejoin && members.servesForeignCluster(name)))
-    return null;
-  if (awaitsDownServer(facts, subject)) return null;
-  if (hasLostNode(facts, subject))
-    return finding(
-      `The Node of ${name} was deleted while the host was away.`,
-      'To restart its agent, which registers it again, run:',
-      APPLY,
-    );
-  const fallback = [stopService(subject, subject.runningRole ?? host.role), APPLY];
-  const names = [...members.nodes.keys()].slice(0, 20).join(', ');
-  const text = `The Nodes are ${names}. If k3s has just started, wait a minute for it to register. Otherwise check its log with ${quoteCommands(readLog(subject))}, or set github_runner_cluster_node_name for the host. If it is the right machine but has the wrong join URL, run ${quoteCommands(...fallback)}.`;
-  return {
-    cause: `k3s is running on ${name}, but the cluster has no Node ${host.nodeName === null ? 'for it' : `named ${host.nodeName}`}.`,
-    fix: { ...withFallback(adviseInWords(text, { kind: 'wait' }, readLog(subject)), ...fallback), described: fallback },
-  };
+  const { current, name } = host;
+  if (current === null || members.nodes === null || host.desiredRole === 'nobody') return null;
+  if (host.node !== null || host.isMember) return null;
+  const isRunning = Object.values(valueOr(current.services, {})).some(({ state }) => state === 'running');
+  if (!isRunning) return null;
+
+  const rejoinsFromOtherCluster = host.needsRejoin && members.servesForeignCluster(name);
+  if (isWaitingToJoin(host) || isRemovedServer(facts, host) || rejoinsFromOtherCluster) return null;
+  if (awaitsDownServer(facts, host)) return null;
+
+  if (!hasLostNode(facts, host)) return explainMissingNode(host, [...members.nodes.keys()]);
+  const cause = `The Node of ${name} was deleted while the host was away.`;
+  return finding(cause, 'To restart its agent, which registers it again, run:', APPLY);
 };
 
-export const nodeNameUnknown: HostDetector = (_facts, { name, host, isProvisioned }) =>
-  host.nodeName === null && isProvisioned
-    ? finding(
-        `The node name of ${name} cannot be determined from its k3s configuration.`,
-        'Set github_runner_cluster_node_name for it.',
-      )
-    : null;
+const MAX_LISTED_NODES = 20;
+
+function explainMissingNode(host: HostFacts, nodeNames: readonly string[]): Finding {
+  const { nodeName, role } = host.host;
+  const which = nodeName === null ? 'for it' : `named ${nodeName}`;
+  const cause = `k3s is running on ${host.name}, but the cluster has no Node ${which}.`;
+  const stopAndApply = [stopService(host, host.runningRole ?? role), APPLY];
+  const text =
+    `The Nodes are ${nodeNames.slice(0, MAX_LISTED_NODES).join(', ')}. ` +
+    'If k3s has just started, wait a minute for it to register. ' +
+    `Otherwise check its log with ${quoteCommands(readLog(host))}, ` +
+    'or set github_runner_cluster_node_name for the host. ' +
+    `If it is the right machine but has the wrong join URL, run ${quoteCommands(...stopAndApply)}.`;
+  const fix = withFallback(adviseInWords(text, { kind: 'wait' }, readLog(host)), ...stopAndApply);
+  return { cause, fix: { ...fix, described: stopAndApply } };
+}
+
+export const nodeNameUnknown: HostDetector = (_facts, { name, host, isProvisioned }) => {
+  if (host.nodeName !== null || !isProvisioned) return null;
+  const cause = `The node name of ${name} cannot be determined from its k3s configuration.`;
+  return finding(cause, 'Set github_runner_cluster_node_name for it.');
+};

@@ -6,22 +6,24 @@ import { finding, type HostDetector } from '../finding.js';
 
 const RESUME = 'Unless an apply is in progress, run:';
 
-export const roleFileDiffers: HostDetector = (_facts, { name, current, desiredRole }) =>
-  (current?.roleFile ?? desiredRole) === desiredRole
-    ? null
-    : finding(`The role file of ${name} would keep k3s from restarting.`, RESUME, APPLY);
+export const roleFileDiffers: HostDetector = (_facts, { name, current, desiredRole }) => {
+  if (current?.roleFile == null || current.roleFile === desiredRole) return null;
+  return finding(`The role file of ${name} would keep k3s from restarting.`, RESUME, APPLY);
+};
 
-export const removalRequested: HostDetector = (_facts, { name, isMember, node }) =>
-  isMember && node?.removalRequested
-    ? finding(`The removal of ${name} from etcd has been requested.`, RESUME, APPLY)
-    : null;
+export const removalRequested: HostDetector = (_facts, { name, isMember, node }) => {
+  if (!isMember || !node?.removalRequested) return null;
+  return finding(`The removal of ${name} from etcd has been requested.`, RESUME, APPLY);
+};
 
-/** The cordon of the node whose turn it is in an unfinished restart or upgrade is reported with that maintenance. */
 export const leftCordoned: HostDetector = (facts, { name, isCordonedByUs }) => {
   if (!isCordonedByUs) return null;
-  const { active, pending = [] } = maintenanceOf(facts) ?? {};
-  const turn = active?.host ?? pending.find((each) => facts.host(each)?.current != null);
-  return name === turn ? null : finding(`fleet-role has cordoned ${name}.`, RESUME, APPLY);
+  // An unfinished restart or upgrade has a report of its own, which covers the cordon of the node in progress.
+  const maintenance = maintenanceOf(facts);
+  const inProgress =
+    maintenance?.active?.host ?? maintenance?.pending.find((each) => facts.host(each)?.current != null);
+  if (name === inProgress) return null;
+  return finding(`fleet-role has cordoned ${name}.`, RESUME, APPLY);
 };
 
 export const readableSecret: HostDetector = (_facts, { name, current }) => {
@@ -31,7 +33,7 @@ export const readableSecret: HostDetector = (_facts, { name, current }) => {
   return finding(cause, 'To prevent that, run:', APPLY);
 };
 
-/** fleet-role creates only k3s containers, so the project's others are still missing after `compose down` and a rejoin. */
+/** fleet-role creates only k3s containers. After `compose down` and a rejoin, the project's others are still missing. */
 export const missingServices: HostDetector = (_facts, { name, host, current, runningRole, desiredRole }) => {
   const { names = [], command = '' } = current?.missingServices ?? {};
   if (names.length === 0 || runningRole !== desiredRole) return null;

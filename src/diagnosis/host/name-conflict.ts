@@ -1,58 +1,50 @@
 import { NODE_NAME } from '../../fleet/variables.js';
-import { advise, STATUS } from '../../operations/remedy.js';
+import { STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { MAX_NAME_LENGTH } from '../../state/node-names.js';
 import type { NameConflict } from '../../state/observation.js';
-import { recreateContainer, restartService, setHostname } from '../advice/host-commands.js';
+import { restartService } from '../advice/host-commands.js';
+import { adviseRename, adviseRenameInWords, describeRename, findSecondNode } from '../advice/rename.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
-// A host that reports the name of another node has either a wrong hostname or a wrong address. The fix for the first
-// would rename a healthy node in the second case, so a command is given only if the machine is known to be another one.
+// Conditions in which a host reports a node name that is not its own.
+//
+// For example, the machine at the address of n2 reports the node name n3. Either n2 has a wrong hostname, or the address
+// leads to n3. Renaming the machine fixes the first case, but would break a healthy node in the second. A command is
+// therefore printed only if it is certain which machine has answered. Otherwise, the fix describes both cases in words.
 
 const IF_EXCHANGED = 'If their addresses were exchanged, correct ansible_host for both, or your SSH configuration.';
 
-/** If the host is not the node that it says, a step would change the wrong machine. */
+/** The machine at the host's address may not be the host's node, so a step could change the wrong machine. */
 export const wrongMachine: HostDetector = (facts, host) => {
   if (host.current === null) return null;
   const conflict = facts.ties.conflicts.get(host.name);
-  const twin = facts.sameMachineAs(host.host);
-  if (twin !== undefined && conflict?.kind !== 'declared') {
-    const cause = `${host.name} and ${twin.name} are the same machine.`;
-    return { ...finding(cause, 'Correct the wrong ansible_host, or remove the duplicate host.'), others: [twin.name] };
+  const duplicate = facts.sameMachineAs(host.host);
+  if (duplicate !== undefined && conflict?.kind !== 'declared') {
+    const cause = `${host.name} and ${duplicate.name} are the same machine.`;
+    const fix = 'Correct the wrong ansible_host, or remove the duplicate host.';
+    return { ...finding(cause, fix), others: [duplicate.name] };
   }
   if (conflict === undefined) return null;
   const shortened = { ...conflict, reported: conflict.reported.slice(0, MAX_NAME_LENGTH) };
-  return { ...describe(facts, host, shortened), others: conflict.other === null ? [] : [conflict.other] };
+  return { ...explainConflict(facts, host, shortened), others: conflict.other === null ? [] : [conflict.other] };
 };
 
-function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
+function explainConflict(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
   const { name } = host;
   const { kind, reported, other, expected } = conflict;
-  const ifRight = `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
-  const rename = `${whereToName(host)} ${expected ?? 'a name of its own'}`;
-  const isSameServer =
-    facts.members.memberBehind(reported)?.nodeName === expected ||
-    (host.isOnSqlite && secondNodeOf(facts, expected) === reported);
-  const isMember = (node: string | null): boolean => facts.members.all.some(({ nodeName }) => nodeName === node);
+  const rename = describeRename(host, expected);
   switch (kind) {
-    case 'declared': {
-      const owner = other === null ? '' : `, which belongs to the host ${other}`;
-      const cause = `The inventory declares ${name} as node ${expected}, but the machine at its address reports the node name ${reported}${owner}.`;
-      if (isSameServer || isOtherMachine(facts, host, conflict)) return adviseRename(facts, host, cause, expected);
-      return facts.ties.conflicts.get(other ?? '')?.other === name
-        ? renameInWords(host, cause, `${IF_EXCHANGED} If the machine is ${name}, ${rename}.`)
-        : renameInWords(host, cause, `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`);
-    }
+    case 'declared':
+      return explainUndeclaredName(facts, host, conflict);
+    case 'renamed':
+      return explainChangedName(facts, host, conflict);
     case 'duplicate': {
       const cause = `${name} reports the node name ${reported}, which belongs to ${other}.`;
-      return isOtherMachine(facts, host, conflict)
-        ? adviseRename(facts, host, cause, expected)
-        : renameInWords(
-            host,
-            cause,
-            `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`,
-          );
+      if (isDistinctFromOwner(facts, host, conflict)) return adviseRename(facts, host, cause, expected);
+      const fix = `If both addresses lead to one machine, correct ansible_host. Otherwise, ${rename}.`;
+      return adviseRenameInWords(host, cause, fix);
     }
     case 'undecided':
       return finding(
@@ -60,129 +52,113 @@ function describe(facts: Facts, host: HostFacts, conflict: NameConflict): Findin
         'Check their ansible_host, and give the machine that is not that node a name of its own.',
       );
     case 'taken':
-      return renameInWords(
+      return adviseRenameInWords(
         host,
         `The machine at the address of ${name} reports the node name ${reported}, which seems to belong to ${other}.`,
-        `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${ifRight}`,
+        `${IF_EXCHANGED} If the machine is ${name}, ${rename}. ${describeDeclaring(host, reported)}`,
       );
-    case 'renamed': {
-      const found = adviseRenamed(facts, host, reported, expected);
-      // If the Node works although k3s does not run here, it is on another machine.
-      const isElsewhere = host.runningRole === null && facts.members.nodes?.get(expected ?? '')?.ready === true;
-      if (!isElsewhere && (isSameServer || !facts.members.nodes?.has(reported))) return found;
-      const fix = `Check its ansible_host. If that is right, ${rename}.`;
-      // An etcd member cannot be renamed, so declaring a name that no member has would not bring a server back.
-      const isFixed = host.hasServerData && isMember(expected) && !isMember(reported);
-      return renameInWords(host, found.cause, isFixed ? fix : `${fix} ${ifRight}`);
-    }
     case 'borrowed': {
       const cause = `${name} reports the node name ${reported}, but its k3s still runs under that of ${other}.`;
       return adviseRename(facts, host, cause, null);
     }
-    case 'unconfirmed':
-      return renameInWords(
-        host,
-        `${name} reports the node name ${reported}, ${isMember(reported) ? "which is an etcd member's, " : ''}but nothing else confirms that.`,
-        `${ifRight} Otherwise, ${rename}.`,
-      );
+    case 'unconfirmed': {
+      const ofMember = isMemberName(facts, reported) ? "which is an etcd member's, " : '';
+      const cause = `${name} reports the node name ${reported}, ${ofMember}but nothing else confirms that.`;
+      return adviseRenameInWords(host, cause, `${describeDeclaring(host, reported)} Otherwise, ${rename}.`);
+    }
   }
 }
 
-/** A host that serves the API has a member. Null unless it is certain which one, under its former name. */
-export function describeRenamedServer(facts: Facts): Finding | null {
-  const { misnamedServers, unmatched } = facts.members;
-  const [host, former] = [facts.host(misnamedServers[0]?.name ?? ''), unmatched[0]?.nodeName];
-  if (host === undefined || !former || misnamedServers.length > 1 || unmatched.length > 1) return null;
-  const { name, nodeName, sources } = host.host;
-  if (!sources.has(NODE_NAME)) return adviseRenamed(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), former);
-  const cause = `The inventory declares ${name} as node ${nodeName}, but its etcd member has the name ${former}, and cannot be renamed.`;
-  return finding(cause, `Set ${NODE_NAME}: ${former} for it, then run this again.`);
+/** The inventory declares one node name for the host, and the machine reports another. */
+function explainUndeclaredName(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
+  const { reported, other, expected } = conflict;
+  const owner = other === null ? '' : `, which belongs to the host ${other}`;
+  const cause =
+    `The inventory declares ${host.name} as node ${expected}, ` +
+    `but the machine at its address reports the node name ${reported}${owner}.`;
+  if (isExpectedServer(facts, host, conflict) || isDistinctFromOwner(facts, host, conflict))
+    return adviseRename(facts, host, cause, expected);
+  const rename = describeRename(host, expected);
+  const reportEachOthersNames = facts.ties.conflicts.get(other ?? '')?.other === host.name;
+  const fix = reportEachOthersNames
+    ? `${IF_EXCHANGED} If the machine is ${host.name}, ${rename}.`
+    : `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`;
+  return adviseRenameInWords(host, cause, fix);
 }
 
-/** For a fix without a command. Unless the hostname gives the node name, k3s has to restart for a new one. */
-function renameInWords(host: HostFacts, cause: string, fix: string): Finding {
-  const { runningRole, current } = host;
-  const described = runningRole === null || current?.isNamedByHostname ? [] : [restartService(host, runningRole)];
-  return { cause, fix: { ...advise(fix), described } };
+/** The cluster knows the host under one node name, and the machine reports another. */
+function explainChangedName(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
+  const { reported, expected } = conflict;
+  const { nodes } = facts.members;
+  const withCommands = adviseRenamed(facts, host, reported, expected);
+  // If the expected Node works although k3s does not run here, that Node is on another machine.
+  const runsElsewhere = host.runningRole === null && nodes?.get(expected ?? '')?.ready === true;
+  const mayBeOtherNode = nodes?.has(reported) === true && !isExpectedServer(facts, host, conflict);
+  if (!runsElsewhere && !mayBeOtherNode) return withCommands;
+
+  const check = `Check its ansible_host. If that is right, ${describeRename(host, expected)}.`;
+  // An etcd member cannot be renamed, so declaring a name that no member has would not bring a server back.
+  const mustKeepName = host.hasServerData && isMemberName(facts, expected) && !isMemberName(facts, reported);
+  const fix = mustKeepName ? check : `${check} ${describeDeclaring(host, reported)}`;
+  return adviseRenameInWords(host, withCommands.cause, fix);
 }
 
+/** For a host that is known to have changed its node name from `expected` to `reported`. */
 export function adviseRenamed(facts: Facts, host: HostFacts, reported: string, expected: string | null): Finding {
   const cause = `${host.name} reports the node name ${reported}, but the cluster has it as ${expected}.`;
   return adviseRename(facts, host, cause, expected);
 }
 
-/** The name's owner was observed too, and differs from this host in what it runs. */
-function isOtherMachine(facts: Facts, host: HostFacts, { other, reported }: NameConflict): boolean {
+function describeDeclaring({ name }: HostFacts, reported: string): string {
+  return `If ${name} really is node ${reported}, set ${NODE_NAME}: ${reported} for it.`;
+}
+
+function isMemberName({ members }: Facts, name: string | null): boolean {
+  return members.all.some(({ nodeName }) => nodeName === name);
+}
+
+/** Whether the reported Node is a second Node of the expected server. The right machine has then answered. */
+function isExpectedServer(facts: Facts, host: HostFacts, { reported, expected }: NameConflict): boolean {
+  if (facts.members.memberBehind(reported)?.nodeName === expected) return true;
+  return host.isOnSqlite && findSecondNode(facts, expected) === reported;
+}
+
+/** Whether the name's owner was observed too and runs something else than this host, so that they are two machines. */
+function isDistinctFromOwner(facts: Facts, host: HostFacts, { other, reported }: NameConflict): boolean {
   const owner = facts.host(other ?? '');
   const role = owner?.runningRole ?? host.runningRole;
   if (owner?.current?.nodeName !== reported || role === null) return false;
-  // If only this host's k3s works, the Node may be its own after all, at the other's address.
+  // If the Node is Ready and only this host's k3s works, this machine may be that Node, with the addresses exchanged.
   if (host.isSteady && !owner.isSteady && owner.node?.ready) return false;
-  const [theirs, own] = [owner, host].map((each) => each.service(role));
-  return theirs?.state !== own?.state || theirs?.instance !== own?.instance;
+  const ownerService = owner.service(role);
+  const hostService = host.service(role);
+  return ownerService?.state !== hostService?.state || ownerService?.instance !== hostService?.instance;
 }
 
-/** Continues with the name. */
-function whereToName(subject: HostFacts): string {
-  const { name, host, current, runsUnderSystemd } = subject;
-  if (current?.isNamedByHostname) return `set the hostname of ${name} to`;
-  if (runsUnderSystemd) return `set node-name in the k3s configuration of ${name} to`;
-  return `recreate the k3s container on ${name}, with ${nameVariable(subject)} in ${host.directory}/.env set to`;
-}
-
-function nameVariable({ host, runningRole }: HostFacts): string {
-  return (runningRole ?? host.role) === 'agent' ? 'K3S_AGENT_NODE_NAME' : 'K3S_NODE_NAME';
-}
-
-function adviseRename(facts: Facts, host: HostFacts, cause: string, expected: string | null): Finding {
-  const own = expected ?? freeName(facts, host);
-  const recreate = host.current?.isNamedByHostname ? null : recreateContainer(host);
-  if (recreate !== null) {
-    const edit = `set ${nameVariable(host)} to ${own ?? 'a name of its own'} in ${host.host.directory}/.env on ${host.name}`;
-    return finding(
-      cause,
-      `To correct the name, ${edit}, then recreate the container:`,
-      { kind: 'manual' },
-      recreate,
-      STATUS,
-    );
-  }
-  if (own === null || !host.current?.isNamedByHostname) {
-    const restart = host.runsUnderSystemd && host.runningRole !== null ? ', and restart k3s there' : '';
-    return renameInWords(
-      host,
-      cause,
-      `To correct the name, ${whereToName(host)} ${own ?? 'a name of its own'}${restart}.`,
-    );
-  }
-  // k3s reads the hostname when it starts. If the Node works, k3s still runs under the old one.
-  const restarts = host.isUp('agent') && !(host.isSteady && facts.members.nodes?.get(own)?.ready);
-  const restartsServer = secondNodeOf(facts, own) !== undefined && host.isApiReady;
-  const restart = restartsServer ? [restartService(host, 'server')] : [];
-  const text = `To ${expected === null ? 'give it a name of its own' : 'give it its name back'}, run:`;
-  return finding(cause, text, setHostname(host, own, restarts), ...restart, STATUS);
-}
-
-/** The Node under which the server with this node name runs, if that is not its own. */
-export function secondNodeOf({ members }: Facts, own: string | null): string | undefined {
-  const working = [...(members.nodes ?? [])].filter(([name, { ready }]) => ready && name !== own);
-  if (!members.isSqlite) return working.find(([node]) => members.memberBehind(node)?.nodeName === own)?.[0];
-  // No member links the two Nodes, but the cluster has only one server.
-  const address = members.nodes?.get(own ?? '')?.address;
-  return address && working.find(([, node]) => node.hasServerMetadata && node.address === address)?.[0];
+/**
+ * Explains a server that serves the API although no etcd member has its node name. It must have a member under a former
+ * name. Returns null unless there is exactly one such server and one unmatched member.
+ */
+export function describeRenamedServer(facts: Facts): Finding | null {
+  const { misnamedServers, unmatched } = facts.members;
+  if (misnamedServers.length > 1 || unmatched.length > 1) return null;
+  const host = facts.host(misnamedServers[0]?.name ?? '');
+  const memberName = unmatched[0]?.nodeName;
+  if (host === undefined || !memberName) return null;
+  const { name, nodeName, sources } = host.host;
+  const isNameDeclared = sources.has(NODE_NAME);
+  if (!isNameDeclared) return adviseRenamed(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), memberName);
+  const cause =
+    `The inventory declares ${name} as node ${nodeName}, ` +
+    `but its etcd member has the name ${memberName}, and cannot be renamed.`;
+  return finding(cause, `Set ${NODE_NAME}: ${memberName} for it, then run this again.`);
 }
 
 /** A server has got its name back, but has not been restarted since. */
 export const formerName: HostDetector = (facts, host) => {
-  const node = host.isApiReady && host.node?.ready === false ? secondNodeOf(facts, host.host.nodeName) : undefined;
+  if (!host.isApiReady || host.node?.ready !== false) return null;
+  const node = findSecondNode(facts, host.host.nodeName);
   if (node === undefined) return null;
   const cause = `k3s on ${host.name} still runs as node ${node}.`;
   return finding(cause, 'To give it its name back, run:', restartService(host, 'server'), STATUS);
 };
-
-/** The inventory name, if that is a valid hostname which nothing uses. */
-function freeName({ members, hosts }: Facts, { name }: HostFacts): string | null {
-  const own = name.toLowerCase();
-  const isUsed = members.nodes?.has(own) || hosts.some(({ current }) => current?.nodeName === own);
-  return /^[a-z][a-z0-9.-]{0,62}$/.test(own) && !isUsed ? own : null;
-}

@@ -7,8 +7,11 @@ import { type Finding, finding, type HostDetector, RETRY_LATER } from '../findin
 
 const mayRejoin = (host: HostFacts): boolean => host.isMember && !host.isHealthyVoter;
 
-/** Some errors of a server, such as a damaged database, cannot be fixed. The fallback gives it a new datastore. */
-function inLog(host: HostFacts, cause: string, text: string): Finding {
+/**
+ * A finding whose fix is to read the log. Some errors of a server, such as a damaged database, cannot be fixed, so the
+ * fallback is a rejoin, which gives it a new datastore.
+ */
+function referToLog(host: HostFacts, cause: string, text: string): Finding {
   const fix = advise(text, readLog(host));
   return { cause, fix: mayRejoin(host) ? withFallback(fix, rejoin(host.name)) : fix };
 }
@@ -33,7 +36,7 @@ export const crashLooping: HostDetector = (_facts, host) => {
   const ifDamaged = mayRejoin(host)
     ? `, or run ${quoteCommands(rejoin(name))} if it shows a damaged datastore. The log`
     : '';
-  return inLog(host, `k3s keeps exiting on ${name}.`, `Fix the error in its log${ifDamaged}:`);
+  return referToLog(host, `k3s keeps exiting on ${name}.`, `Fix the error in its log${ifDamaged}:`);
 };
 
 export const starting: HostDetector = (_facts, host) => {
@@ -41,26 +44,25 @@ export const starting: HostDetector = (_facts, host) => {
   if (host.service(role)?.state !== 'starting') return null;
   const cause = `k3s has not finished starting on ${name}.`;
   // An agent cannot register under a name that is in use. Only the node password would prove that, and it is unknown.
-  const mayBeTaken = role === 'agent' && host.node?.ready === true && host.node.acceptsPassword === undefined;
-  if (!mayBeTaken) return inLog(host, cause, 'If that persists, fix the error in its log:');
-  const text = `Its Node is Ready, so if that persists, check whether another machine runs as node ${nodeName}. If so, rename one of the two and restart k3s there. Otherwise, fix the error in the log:`;
+  const nameMayBeInUse = role === 'agent' && host.node?.ready === true && host.node.acceptsPassword === undefined;
+  if (!nameMayBeInUse) return referToLog(host, cause, 'If that persists, fix the error in its log:');
+  const text =
+    `Its Node is Ready, so if that persists, check whether another machine runs as node ${nodeName}. ` +
+    'If so, rename one of the two and restart k3s there. Otherwise, fix the error in the log:';
   return { cause, fix: withFallback(advise(text, readLog(host)), { kind: 'manual' }) };
 };
 
-export const learner: HostDetector = (_facts, host) =>
-  host.isLearner
-    ? finding(
-        `${host.name} is an etcd learner.`,
-        'If it does not become a voter within a few minutes, fix the error in its log:',
-        readLog(host),
-      )
-    : null;
+export const learner: HostDetector = (_facts, host) => {
+  if (!host.isLearner) return null;
+  const fix = 'If it does not become a voter within a few minutes, fix the error in its log:';
+  return finding(`${host.name} is an etcd learner.`, fix, readLog(host));
+};
 
 /** Unlike `learner` and `not-member`, this also holds if the membership is unknown. */
-export const notVoter: HostDetector = (_facts, host) =>
-  host.desiredRole === 'server' && host.member !== 'voter' && !host.isOnSqlite
-    ? { cause: `${host.name} is declared as a server, but is not an etcd voter.`, fix: adviseLog(host) }
-    : null;
+export const notVoter: HostDetector = (_facts, host) => {
+  if (host.desiredRole !== 'server' || host.member === 'voter' || host.isOnSqlite) return null;
+  return { cause: `${host.name} is declared as a server, but is not an etcd voter.`, fix: adviseLog(host) };
+};
 
 export const apiNotReady: HostDetector = ({ state }, host) => {
   const { name } = host;
@@ -70,10 +72,11 @@ export const apiNotReady: HostDetector = ({ state }, host) => {
   // If kubectl cannot run there, the server may be healthy, and a rejoin would be harmful.
   if (host.member !== 'voter' || state.observed.servers.get(name)?.kubectlError)
     return { cause: `The API server on ${name} is not ready.`, fix: adviseLog(host) };
-  return inLog(
+  return referToLog(
     host,
     `${name} is an etcd voter, but its API server is not ready.`,
-    `If k3s has just started, wait a minute. If its datastore is damaged, run ${quoteCommands(rejoin(name))}. Otherwise, fix the error in its log:`,
+    'If k3s has just started, wait a minute. ' +
+      `If its datastore is damaged, run ${quoteCommands(rejoin(name))}. Otherwise, fix the error in its log:`,
   );
 };
 

@@ -4,13 +4,30 @@ import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
-import type { ClusterRow } from '../conditions.js';
-import { allInCluster, type ClusterView, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
+import {
+  type ClusterRow,
+  type ClusterView,
+  detectAllInCluster,
+  detectFirstOnHost,
+  type HostRow,
+  type HostView,
+  listRows,
+} from '../conditions.js';
 import { reportOf } from '../finding.js';
 
-// The conditions that forbid every step on a host, or in a cluster, and the codes of their refusals.
+// The conditions that forbid every step on a host, or in a cluster, and the codes of their refusals. The rows are in
+// order of priority, and only the first that holds is reported.
 
-/** What a blocker puts in doubt. Some steps need only a part of these to be certain. */
+/**
+ * What a blocker puts in doubt. A caller names the concerns that its steps depend on.
+ *
+ * - `access`: whether fleet-role can inspect and change the host.
+ * - `installation`: whether k3s is installed.
+ * - `machine`: whether the host's address leads to the right machine.
+ * - `node`: which Node is the host's.
+ * - `files`: whether the host's datastore could be inspected.
+ * - `datastore`: whether an etcd member still has its data.
+ */
 export type HostConcern = 'access' | 'installation' | 'machine' | 'node' | 'files' | 'datastore';
 
 interface HostBlocker extends HostRow {
@@ -24,7 +41,7 @@ function mustBeReached(facts: Facts, host: HostFacts): boolean {
 }
 
 const HOST_BLOCKERS: HostView<HostBlocker> = {
-  'down-for-work': { code: 'taken-out', concern: 'access' },
+  'offline-for-maintenance': { code: 'taken-out', concern: 'access' },
   'loss-unconfirmed': { code: 'unreachable', concern: 'access' },
   unreachable: { code: 'unreachable', concern: 'access', applies: mustBeReached },
   'not-installed': {
@@ -77,21 +94,35 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
 
 /** Returns a function that gives a host's first blocker among those with these concerns, or null. */
 export function hostBlockerOf(...concerns: readonly HostConcern[]): (facts: Facts, host: HostFacts) => Refusal | null {
-  const rows = rowsOf(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
+  const rows = listRows(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
   return (facts, host) => {
-    const found = firstOnHost(rows, facts, host);
-    return found && reportOf(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
+    const found = detectFirstOnHost(rows, facts, host);
+    if (found === null) return null;
+    return reportOf(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
   };
 }
 
-/** What is in doubt. For `identity`, that is which cluster is the managed one, and for `lists`, its members or Nodes. */
+/**
+ * What a blocker of the cluster puts in doubt.
+ *
+ * - `layout`: whether every server runs etcd, an API server and a kubelet.
+ * - `kubectl`: whether kubectl works on the servers.
+ * - `identity`: which cluster is the managed one.
+ * - `readiness`: whether a server that has not answered is busy or has failed.
+ * - `commit`: whether this run's commit may be applied.
+ * - `lists`: the lists of etcd members and of Nodes.
+ */
 export type ClusterConcern = 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
 
 interface ClusterBlocker extends ClusterRow {
   readonly code: RefusalCode;
   readonly concern: ClusterConcern;
+  /** Set if the blocker also puts the findings on single hosts in doubt. The refusal passes it on to the report. */
   readonly situation?: Refusal['situation'];
-  /** When a run waits instead of giving up. The API may be briefly unavailable after any step. */
+  /**
+   * Set if a run waits for the blocker to clear instead of giving up. With `after-steps`, it waits only once it has taken
+   * a step, because the API may be briefly unavailable after any step.
+   */
   readonly mayClear?: 'always' | 'after-steps';
 }
 
@@ -111,6 +142,7 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'stale-commit': { code: 'rollback', concern: 'commit', situation: 'stale-commit' },
   'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: 'after-steps' },
   'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: 'after-steps' },
+  // These do not forbid every step.
   'taken-out': null,
   'node-pressure': null,
   'wrong-clock': null,
@@ -124,14 +156,16 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
 
 /** The refusals of the cluster's first blocker with this concern; empty if it has none. */
 export function clusterBlockersOf(facts: Facts, concern: ClusterConcern): readonly Refusal[] {
-  const rows = rowsOf(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
-  const found = allInCluster(rows, facts);
+  const rows = listRows(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
+  const found = detectAllInCluster(rows, facts);
   const hasStarted = facts.state.observed.done.length > 0;
+  const firstRow = found[0]?.row;
   return found
-    .filter(({ row }) => row === found[0]?.row)
-    .map(({ row, ...each }) => ({
-      ...reportOf(row.code, each),
-      ...(row.situation && { situation: row.situation }),
-      ...((row.mayClear === 'always' || (row.mayClear && hasStarted)) && { retryable: true }),
-    }));
+    .filter(({ row }) => row === firstRow)
+    .map(({ row, ...each }) => {
+      let refusal: Refusal = reportOf(row.code, each);
+      if (row.situation !== undefined) refusal = { ...refusal, situation: row.situation };
+      const mayClear = row.mayClear === 'always' || (row.mayClear === 'after-steps' && hasStarted);
+      return mayClear ? { ...refusal, retryable: true } : refusal;
+    });
 }

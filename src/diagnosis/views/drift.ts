@@ -6,14 +6,17 @@ import type { Facts } from '../../state/facts.js';
 import { takenOutHosts } from '../../state/taken-out.js';
 import { isObserved, membershipOf } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { lostVoters } from '../cluster/lost-voters.js';
+import { type LostVoters, lostVoters } from '../cluster/lost-voters.js';
 import { versionDifferences } from '../cluster/versions.js';
 import { finding, reportOf } from '../finding.js';
 import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situation.js';
 import { describeTakenOut } from '../taken-out.js';
 
-// Nobody watches a drift check, so its first line has to say how bad things are. The plan's steps, refusals and notes
-// have the causes and fixes. This view picks the worst of them.
+// Rates the result of a drift check. Nobody watches such a check, so its first line has to say how bad things are. The
+// plan's steps, refusals and notes have the causes and fixes, and this view picks the worst of them.
+//
+// For example, one of three servers is down and a rollout is pending. The severity is `degraded`, and the headline names
+// only the server.
 
 /** In ascending order. docs/github.md defines them. */
 const SEVERITIES = ['none', 'warning', 'pending', 'unknown', 'error', 'degraded', 'outage'] as const;
@@ -32,10 +35,12 @@ export interface DriftRating {
   readonly servers: readonly string[];
 }
 
+/** What the plan of a drift check has found. */
 interface Findings {
   readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];
   readonly notes: readonly Note[];
+  /** Set if one circumstance, such as an interrupted apply, explains several of the findings. */
   readonly situation?: Situation;
 }
 
@@ -44,64 +49,80 @@ export function withSituation(
   { refusals, notes }: Findings,
   situation: Situation,
 ): Pick<Findings, 'refusals' | 'notes'> {
-  // The same blocker has refused the drift check itself.
+  // A stale commit or a slow API has refused the drift check itself, so a refusal states the situation already.
   if (refusals.some((refusal) => refusal.situation !== undefined)) return { refusals, notes };
-  const isStaleCommit = situation.kind === 'stale-commit';
-  const reduce = <T extends Refusal | Note>(notice: T): T => {
-    const isOnInvolved = notice.hosts.some((name) => situation.hosts.includes(name));
-    if (!isStaleCommit)
-      return isOnInvolved || ROLLOUT_NOTES.includes(notice.code) ? asSymptom(notice, situation) : notice;
-    if (notice.code === 'base-unreadable') return asSymptom(notice, situation);
-    // The hosts were compared with the applied commit, so the fault is real. Only its fix has to wait.
-    const advice = adviceIn(notice);
-    return dependsOnCommit(advice) ? { ...notice, ...inline(causeOnly(advice, situation)) } : notice;
-  };
+  // The situation replaces the note about an unapplied commit, and takes over its code and its hosts.
   const unapplied = notes.find(isUnapplied);
-  const code = isStaleCommit ? 'rollback' : (unapplied?.code ?? 'pending-change');
-  const note = {
-    code,
+  const situationNote: Note = {
+    code: situation.kind === 'stale-commit' ? 'rollback' : (unapplied?.code ?? 'pending-change'),
     hosts: unapplied?.hosts ?? situation.hosts,
     ...inline(situation.advice),
     isSituation: true,
-  } as const;
+  };
+  const otherNotes = notes.filter((note) => note !== unapplied);
   return {
-    refusals: refusals.map(reduce),
-    notes: [note, ...notes.filter((each) => each !== unapplied).map(reduce)],
+    refusals: refusals.map((refusal) => deferToSituation(refusal, situation)),
+    notes: [situationNote, ...otherNotes.map((note) => deferToSituation(note, situation))],
   };
 }
 
-/** The apply of a change ends with its rollout. */
+/** An apply ends with its rollout, so an apply that has not finished also explains these notes. */
 const ROLLOUT_NOTES: readonly string[] = ['restart-pending', 'guards-not-in-force'];
 
+/** Removes the fix from a refusal or a note, if the situation's fix has to come first. */
+function deferToSituation<T extends Refusal | Note>(notice: T, situation: Situation): T {
+  if (situation.kind !== 'stale-commit') {
+    const isExplained =
+      notice.hosts.some((name) => situation.hosts.includes(name)) || ROLLOUT_NOTES.includes(notice.code);
+    return isExplained ? asSymptom(notice, situation) : notice;
+  }
+  if (notice.code === 'base-unreadable') return asSymptom(notice, situation);
+  // The hosts were compared with the applied commit, so the fault is real. Only its fix has to wait.
+  const advice = adviceIn(notice);
+  return dependsOnCommit(advice) ? { ...notice, ...inline(causeOnly(advice, situation)) } : notice;
+}
+
+/** First rules out the cases in which nothing can be compared, and then goes from the worst severity to the mildest. */
 export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   const { steps, refusals, notes, situation } = findings;
-  const { desired, intent } = facts.state;
-  const rating = (severity: Severity, headline: string | null = null): DriftRating => ({
-    severity,
-    headline,
-    servers: [],
-  });
+  const { cluster } = facts.state.desired;
   const differs = steps.length + refusals.length > 0;
-  if (!desired.cluster.valid) return rating('unknown');
-  if (desired.cluster.isEnabled !== true) return rating(differs ? 'error' : 'none');
-  const lost = lostVoters(facts);
+  if (!cluster.valid) return rating('unknown');
+  if (cluster.isEnabled !== true) return rating(differs ? 'error' : 'none');
+  const failedVoters = lostVoters(facts);
   // A stale commit or a slow API hides any drift, but not a server that is down.
-  if (refusals.some((refusal) => refusal.situation !== undefined) && !lost?.down) return rating('unknown');
-  if (facts.members.identity === null && differs) return rateWithoutApi(facts, findings);
-  if (lost !== null && differs) {
-    const severity = !lost.hasQuorum ? 'outage' : lost.down > 0 ? 'degraded' : 'error';
-    return { severity, headline: lost.text, servers: lost.names };
-  }
+  const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
+  if (isCheckRefused && !failedVoters?.down) return rating('unknown');
+
+  if (differs && facts.members.identity === null) return rateWithoutApi(facts, findings);
+  if (differs && failedVoters !== null) return rateFailedVoters(failedVoters);
   if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');
   if (situation?.kind === 'interrupted') return rating('pending');
-  const pending = notes.filter(({ code }) => !(code === 'guards-not-in-force' && intent.skipGuards));
-  const headlines = [...Map.groupBy(pending, ({ code }) => PENDING[code])].flatMap(([text, group]) =>
-    text === undefined ? [] : `${text} on ${[...new Set(group.flatMap(({ hosts }) => hosts))].join(', ')}.`,
-  );
-  headlines.unshift(...takenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`));
-  if (headlines.length > 0) return rating('pending', headlines.join(' '));
+  const pendingWork = describePendingWork(facts, notes);
+  if (pendingWork.length > 0) return rating('pending', pendingWork.join(' '));
   return rating(facts.hosts.some((host) => isDeferred(facts, host)) ? 'warning' : 'none');
+}
+
+function rating(severity: Severity, headline: string | null = null, servers: readonly string[] = []): DriftRating {
+  return { severity, headline, servers };
+}
+
+function rateFailedVoters({ hasQuorum, down, text, names }: LostVoters): DriftRating {
+  if (!hasQuorum) return rating('outage', text, names);
+  return rating(down > 0 ? 'degraded' : 'error', text, names);
+}
+
+/** One sentence for each node that is taken out, and one for each other kind of pending work. */
+function describePendingWork(facts: Facts, notes: readonly Note[]): readonly string[] {
+  const sentences = takenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`);
+  const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
+  for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
+    if (work === undefined) continue;
+    const names = new Set(group.flatMap(({ hosts }) => hosts));
+    sentences.push(`${work} on ${[...names].join(', ')}.`);
+  }
+  return sentences;
 }
 
 /** Work that the operator may have postponed on purpose. */
@@ -119,35 +140,35 @@ function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRatin
   const has = (wanted: Refusal['code']): boolean => refusals.some(({ code }) => code === wanted);
   if (has('no-majority') || has('certificate-expired') || steps.some((step) => 'restoresApi' in step)) {
     const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
-    return { severity: 'outage', headline: `The Kubernetes API is down${cause}.`, servers };
+    return rating('outage', `The Kubernetes API is down${cause}.`, servers);
   }
+  const unobserved = expected.filter((host) => !isObserved(host));
+  if (unobserved.length === 0) return rating(has('kubectl-failed') ? 'unknown' : 'error');
   // The fault may be in the runner's own network or key.
-  const unseen = expected.filter((host) => !isObserved(host));
-  if (unseen.length === 0)
-    return { severity: has('kubectl-failed') ? 'unknown' : 'error', headline: null, servers: [] };
-  const headline = `fleet-role could not check for drift: it cannot inspect ${listOf(unseen)}.`;
-  return { severity: 'unknown', headline, servers: [] };
+  return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${listOf(unobserved)}.`);
 }
 
 export function isUnapplied({ code }: Note): boolean {
   return code === 'not-applied';
 }
 
-/** `latest` is the cluster under `commit`, which changes the `changed` hosts since the last applied commit. */
+/**
+ * The notes on a commit that may not have been applied yet. `latest` is the cluster as `commit` declares it, and
+ * `changed` has the hosts that differ from the last applied commit.
+ */
 export function driftNotes(latest: Facts, commit: string, changed: readonly string[]): readonly Note[] {
   const { valid, problems } = latest.state.desired.cluster;
-  const subject = `The inventory at ${commit.slice(0, 12)}`;
+  const inventory = `The inventory at ${commit.slice(0, 12)}`;
   if (!valid) {
-    const found = finding(`${subject} cannot be applied.`, problems[0]?.message ?? '');
-    return [reportOf('not-applied', { ...found, hosts: [] })];
+    const invalid = finding(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
+    return [reportOf('not-applied', { ...invalid, hosts: [] })];
   }
-  const found = finding(
-    `${subject} changes ${changed.toSorted().join(', ')}.`,
+  const versionNotes = versionDifferences(latest).map((each): Note => reportOf('version-differs', each));
+  if (changed.length === 0) return versionNotes;
+  const unapplied = finding(
+    `${inventory} changes ${changed.toSorted().join(', ')}.`,
     'Your playbook must wait for its apply. Unless that is about to start, run:',
     APPLY,
   );
-  return [
-    ...(changed.length === 0 ? [] : [reportOf('not-applied' as const, { ...found, hosts: changed })]),
-    ...versionDifferences(latest).map((each) => reportOf('version-differs' as const, each)),
-  ];
+  return [reportOf('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
 }

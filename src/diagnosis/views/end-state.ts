@@ -5,19 +5,27 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDriftCheck } from '../../state/run.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
-import type { ClusterRow, ClusterView } from '../conditions.js';
-import { allInCluster, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
+import {
+  type ClusterRow,
+  type ClusterView,
+  detectAllInCluster,
+  detectFirstOnHost,
+  type HostRow,
+  type HostView,
+  listRows,
+} from '../conditions.js';
 import { adviceOf, type Finding, reportOf } from '../finding.js';
 import { rootCauseOf } from './status.js';
 
 // The conditions that a successful run must not leave behind. A plan applies this check to the predicted state, and a
 // run to the observed one. It does not depend on the planner, so a host that has no step cannot pass unnoticed.
 
-const UNHEALTHY = ({ member }: HostFacts): RefusalCode => (member === 'voter' ? 'unhealthy-voter' : 'not-ready');
+const unhealthyCode = ({ member }: HostFacts): RefusalCode => (member === 'voter' ? 'unhealthy-voter' : 'not-ready');
 
-interface EndRow extends HostRow {
-  readonly code: RefusalCode | typeof UNHEALTHY;
-  /** k3s may get past the condition by itself. */
+interface EndStateRow extends HostRow {
+  /** The code of the refusal, or a function that chooses it for the host. */
+  readonly code: RefusalCode | typeof unhealthyCode;
+  /** k3s may get past the condition by itself, so a run that has taken a step waits for that. */
   readonly mayClear?: true;
   /** The condition does not fail a run whose change leaves the host alone. */
   readonly isMinor?: (host: HostFacts) => boolean;
@@ -26,18 +34,18 @@ interface EndRow extends HostRow {
 const hasLeft = ({ desiredRole, isMember, runningRole, node }: HostFacts): boolean =>
   desiredRole === 'nobody' && !isMember && runningRole === null && node === null;
 
-const HOST_END_STATE: HostView<EndRow> = {
-  'down-for-work': { code: 'taken-out' },
+const HOST_END_STATE: HostView<EndStateRow> = {
+  'offline-for-maintenance': { code: 'taken-out' },
   'left-inventory': { code: 'pending-change' },
   'still-member': { code: 'pending-change' },
   unreachable: { code: 'unreachable' },
   'services-unknown': { code: 'unreachable' },
   // An added agent awaits the playbook.
   'not-installed': { code: 'not-provisioned', isMinor: ({ desiredRole, node }) => desiredRole === 'agent' && !node },
-  'runs-other-role': { code: UNHEALTHY },
-  stopped: { code: UNHEALTHY },
-  'crash-looping': { code: UNHEALTHY, mayClear: true },
-  starting: { code: UNHEALTHY, mayClear: true },
+  'runs-other-role': { code: unhealthyCode },
+  stopped: { code: unhealthyCode },
+  'crash-looping': { code: unhealthyCode, mayClear: true },
+  starting: { code: unhealthyCode, mayClear: true },
   'not-voter': { code: 'pending-change', mayClear: true },
   'api-not-ready': { code: 'unhealthy-voter', mayClear: true },
   'foreign-ca': { code: 'not-ready' },
@@ -93,17 +101,17 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   'pending-rollout': null,
 };
 
-const HOST_ROWS = rowsOf(HOST_END_STATE);
+const HOST_ROWS = listRows(HOST_END_STATE);
 
 /** A condition that keeps a host from its end state. */
-export type UnmetEndState = Finding & { readonly row: EndRow };
+export type UnmetEndState = Finding & { readonly row: EndStateRow };
 
 /** Null if the host is observed to work in its declared role, or to have left. */
 export function unmetEndState(facts: Facts, host: HostFacts): UnmetEndState | null {
-  return hasLeft(host) ? null : firstOnHost(HOST_ROWS, facts, host);
+  return hasLeft(host) ? null : detectFirstOnHost(HOST_ROWS, facts, host);
 }
 
-/** Whether the run may succeed regardless. A drift check tolerates only a sleeping agent. */
+/** Whether the run may succeed regardless. A drift check tolerates only an agent that is left to a later run. */
 export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndState): boolean {
   if (isDriftCheck(facts.state.intent)) return isDeferred(facts, host);
   return isDeferred(facts, host) || (row.isMinor?.(host) === true && !host.isAffected);
@@ -113,9 +121,10 @@ export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndStat
 export function refuseUnmet(facts: Facts, host: HostFacts, unmet: UnmetEndState): Refusal {
   const { code, mayClear } = unmet.row;
   const problem = inline(rootCauseOf(facts, host)?.advice ?? adviceOf(unmet));
+  const refusal: Refusal = { code: typeof code === 'string' ? code : code(host), hosts: [host.name], ...problem };
   // A run that has changed nothing has no reason to expect an improvement.
-  const waits = mayClear && facts.state.observed.done.length > 0 && ({ retryable: true } as const);
-  return { code: typeof code === 'string' ? code : code(host), hosts: [host.name], ...problem, ...waits };
+  const hasTakenStep = facts.state.observed.done.length > 0;
+  return mayClear && hasTakenStep ? { ...refusal, retryable: true } : refusal;
 }
 
 /**
@@ -136,5 +145,5 @@ export function checkHosts(facts: Facts, hosts: readonly HostFacts[]): readonly 
 }
 
 function checkCluster(facts: Facts): readonly Refusal[] {
-  return allInCluster(rowsOf(CLUSTER_END_STATE), facts).map(({ row, ...found }) => reportOf(row.code, found));
+  return detectAllInCluster(listRows(CLUSTER_END_STATE), facts).map(({ row, ...found }) => reportOf(row.code, found));
 }

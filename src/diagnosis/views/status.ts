@@ -6,14 +6,23 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { knowsAllNodeNames } from '../cluster/unlisted.js';
-import type { ClusterRow, ClusterView } from '../conditions.js';
-import { allInCluster, firstOnHost, type HostRow, type HostView, rowsOf } from '../conditions.js';
+import {
+  type ClusterRow,
+  type ClusterView,
+  detectAllInCluster,
+  detectFirstOnHost,
+  type HostRow,
+  type HostView,
+  listRows,
+} from '../conditions.js';
 import { adviceOf } from '../finding.js';
 
 // What a status reports, with root causes first. The order is the order in which the fixes are safe: for example, a
 // server without its datastore must rejoin and must not be started. Refusals therefore take their advice from here too.
 
 /**
+ * How far a host gets before the problem shows.
+ *
  * - `access`: the state of k3s cannot be judged.
  * - `health`: k3s does not work in the declared role.
  * - `leftover`: k3s works, but something would go wrong later.
@@ -32,26 +41,31 @@ type HostStatusRow = StatusRow &
     readonly isMinor?: HostRow['applies'];
   };
 
-const error = (stage: Stage, code: StatusRow['code'], applies?: HostRow['applies']): HostStatusRow => ({
-  stage,
-  code,
-  severity: 'error',
-  ...(applies && { applies }),
-});
-const warning = (code: StatusRow['code']): HostStatusRow => ({ stage: 'leftover', code, severity: 'warning' });
+function error(stage: Stage, code: StatusRow['code'], applies?: HostRow['applies']): HostStatusRow {
+  const row: HostStatusRow = { stage, code, severity: 'error' };
+  return applies === undefined ? row : { ...row, applies };
+}
+
+function warning(code: StatusRow['code']): HostStatusRow {
+  return { stage: 'leftover', code, severity: 'warning' };
+}
 
 /** A former server that can be fenced leaves etcd before k3s is installed there again. */
 const leavesFirst = (host: HostFacts): boolean =>
   host.isMember && host.desiredRole !== 'server' && host.current?.obstacle === null;
 
-/** As after the restore of a disk image from before a promotion. An apply refuses such a host, whichever role it runs. */
+/**
+ * A voter has no datastore, as after the restore of a disk image from before its promotion. An apply refuses such a host
+ * whichever role it runs, so the lost datastore is reported instead of the wrong role.
+ */
 const hasLostDatastore = (host: HostFacts): boolean =>
   host.desiredRole === 'server' && host.member === 'voter' && !host.hasEtcdDatastore;
 
+/** If kubectl cannot run on a server, its health is unknown, and the cluster has the condition `kubectl-failed`. */
 const hasKubectl = ({ state }: Facts, { name }: HostFacts): boolean => !state.observed.servers.get(name)?.kubectlError;
 
 const HOST_PROBLEMS: HostView<HostStatusRow> = {
-  'down-for-work': { ...error('access', 'taken-out'), isMinor: isDeferred },
+  'offline-for-maintenance': { ...error('access', 'taken-out'), isMinor: isDeferred },
   'loss-unconfirmed': error('access', 'unreachable'),
   unreachable: {
     ...error('access', 'unreachable'),
@@ -100,9 +114,9 @@ export type Diagnosis = StatusRow & { readonly hosts: readonly string[]; readonl
 
 /** Returns a function that gives a host's first problem among those of these stages, or null. */
 export function hostProblemOf(...stages: readonly Stage[]): (facts: Facts, host: HostFacts) => Diagnosis | null {
-  const rows = rowsOf(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
+  const rows = listRows(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
   return (facts, host) => {
-    const found = firstOnHost(rows, facts, host);
+    const found = detectFirstOnHost(rows, facts, host);
     if (found === null) return null;
     const severity = found.row.isMinor?.(facts, host) ? 'warning' : found.row.severity;
     return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: adviceOf(found) };
@@ -118,6 +132,8 @@ export function repairOf(facts: Facts, host: HostFacts): Advice {
 }
 
 /**
+ * Where a status reports a problem of the cluster.
+ *
  * - `outage`: it explains why servers do not work, and replaces the general advice on that.
  * - `adoption`: a status decides between it and the advice to adopt the cluster.
  * - `always`: it stands by itself.
@@ -146,6 +162,10 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
 };
 
 export function clusterProblemsOf(facts: Facts, stage: ClusterStage): readonly Diagnosis[] {
-  const rows = rowsOf(CLUSTER_PROBLEMS).filter(([, row]) => row.stage === stage);
-  return allInCluster(rows, facts).map((found) => ({ ...found.row, hosts: found.hosts, advice: adviceOf(found) }));
+  const rows = listRows(CLUSTER_PROBLEMS).filter(([, row]) => row.stage === stage);
+  return detectAllInCluster(rows, facts).map((found) => ({
+    ...found.row,
+    hosts: found.hosts,
+    advice: adviceOf(found),
+  }));
 }

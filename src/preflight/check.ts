@@ -54,13 +54,13 @@ export interface CheckResult {
   readonly evidence: string;
   /** What the operator can do, in whole sentences; null for a pass. */
   readonly fix: string | null;
-  /** The commands that `fix` quotes. */
+  /** Set if `fix` quotes commands. They become the remedy of the refusal. */
   readonly actions?: readonly RemedyAction[];
-  /** `fix` says how to override the check, because that costs data. */
+  /** Set if `fix` says how to override the check, because that loses data. The refusal then omits its usual hint. */
   readonly namesOverride?: true;
-  /** Why the Kubernetes API gave no evidence. One failed query can leave many checks without any. */
+  /** Why the Kubernetes API gave no evidence. One failed query can affect many checks, so reports give it only once. */
   readonly apiError?: string;
-  /** It concerns volumes that an earlier role change left behind, which a status reports by itself. */
+  /** Set if it concerns volumes that an earlier role change left behind. A status warns of those itself, only once. */
   readonly isAboutLeftovers?: true;
   /** For a pass: slow work that precedes the first step, as a sentence. */
   readonly notice?: string;
@@ -90,7 +90,7 @@ export function isBlocked({ results }: Preflight): boolean {
   return results.some(({ effect }) => effect === 'blocks');
 }
 
-/** Creates the results of one check. */
+/** Returns a function that creates the results of this check. */
 export function resultsOf(
   code: CheckCode,
 ): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {

@@ -5,6 +5,9 @@ import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from
 import { type CheckResult, resultsOf } from './check.js';
 import type { Scope } from './scope.js';
 
+// Checks of the cluster as a whole: the membership rules, etcd's alarms, and upgrades by another controller.
+
+/** The refusals that come from the safety rules for joining and leaving etcd. */
 const MEMBERSHIP_RULES: readonly RefusalCode[] = [
   'no-quorum',
   'unhealthy-voter',
@@ -16,39 +19,35 @@ const MEMBERSHIP_RULES: readonly RefusalCode[] = [
   'taken-out',
 ];
 
+/** The refusals that clear once another server is repaired. */
 const AWAITS_OTHER_SERVER: readonly RefusalCode[] = ['unhealthy-voter', 'no-quorum'];
 
 /** The plan is simulated to its end, so its refusals include those that an apply would meet only half way. */
 export function checkMembership(scope: Scope): readonly CheckResult[] {
   const result = resultsOf('membership');
   const { hosts, isAdopted } = scope.facts;
-  const isStarted = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
-  const moving = hosts.filter((host) => host.changesMembership);
-  const refusals = scope.refusals.filter(
-    ({ code, hosts: names }) =>
-      moving.some((host) => names.includes(host.name)) && (isStarted || MEMBERSHIP_RULES.includes(code)),
-  );
+  const changesMembers = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
+  const movingHosts = hosts.filter((host) => host.changesMembership);
+  // Once the plan adds or removes a member, any refusal of a moving host would leave the change half done.
+  const refusals = scope.refusals
+    .filter((refusal) => movingHosts.some(({ name }) => refusal.hosts.includes(name)))
+    .filter(({ code }) => changesMembers || MEMBERSHIP_RULES.includes(code));
+  if (refusals.length === 0)
+    return changesMembers ? [result('pass', [], 'The quorum and fencing rules allow every step of the plan.')] : [];
+
   // Two broken servers would each block the other's join, so the first half of a rejoin is allowed by itself.
-  const rejoined = hosts.find((host) => host.needsRejoin && scope.has(host, 'confirm-removed', 'stop-service'));
-  if (
-    rejoined !== undefined &&
-    refusals.length > 0 &&
-    refusals.every(({ code }) => AWAITS_OTHER_SERVER.includes(code))
-  ) {
-    const evidence = `${rejoined.name} is fenced and leaves etcd, but cannot join again yet.`;
+  const rejoining = hosts.find((host) => host.needsRejoin && scope.has(host, 'confirm-removed', 'stop-service'));
+  if (rejoining !== undefined && refusals.every(({ code }) => AWAITS_OTHER_SERVER.includes(code))) {
+    const evidence = `${rejoining.name} is fenced and leaves etcd, but cannot join again yet.`;
     return refusals.map(({ hosts, message }) => result('warning', hosts, evidence, message));
   }
-  if (isAdopted && refusals.length > 0) {
-    return refusals.map(({ code, hosts, message }) =>
-      result('failure', hosts, `The etcd membership change cannot be completed (${code}).`, message),
-    );
-  }
-  return isStarted && refusals.length === 0
-    ? [result('pass', [], 'The quorum and fencing rules allow every step of the plan.')]
-    : [];
+  if (!isAdopted) return [];
+  return refusals.map(({ code, hosts, message }) =>
+    result('failure', hosts, `The etcd membership change cannot be completed (${code}).`, message),
+  );
 }
 
-/** The repair stops servers, and only a status says what that costs in quorum and jobs. */
+/** The repair stops servers, and only a status warns of the effect on quorum and jobs. */
 const SEE_STATUS = 'Run "fleet-role status" for the repair.';
 
 const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence: string, fix: string]>> = {
@@ -65,6 +64,7 @@ export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): 
   const result = resultsOf('etcd-alarms');
   if (facts.members.isSqlite) return [];
   const responses = servers.map(({ name }) => measured(probes, name, ({ etcd }) => etcd));
+  // The most informative of the responses decides.
   const health = (['healthy', 'CORRUPT', 'NOSPACE', 'unhealthy'] as const).find((each) =>
     responses.some((response) => valueOr(response, null) === each),
   );

@@ -8,41 +8,42 @@ import { option } from '../options.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { abbreviate } from '../state/workloads.js';
+import { namesOf } from '../text/lists.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
-/** Checks the `command` of a restart or an upgrade against what is known about the provisioning tools. */
+// A restart or an upgrade can run the operator's own command on each node, usually an Ansible playbook. These checks
+// compare that command with what is known about the provisioning tools. For example, k3s-ansible with `--limit` leaves
+// k3s unable to start if the inventory has no `token`. A harmful playbook is only a warning if an option such as
+// `--tags` may skip its tasks.
+
 export function checkCommand({ changing }: Scope, { ansibleRun, mode }: MaintenanceRequest): readonly CheckResult[] {
   if (ansibleRun === null) return [];
   const hosts = changing.map(({ host }) => host);
   const { upgrades } = COMMANDS[mode];
-  return [
-    ...checkHarmfulRuns(ansibleRun, hosts, upgrades),
-    ...(upgrades ? [] : checkKeepsVersion(ansibleRun, changing)),
-    ...(ansibleRun.maySetToken ? [] : checkMissingToken(ansibleRun, hosts)),
-    ...checkInlineToken(ansibleRun, hosts, upgrades),
-  ];
+  const results = [...checkHarmfulRuns(ansibleRun, hosts, upgrades)];
+  if (!upgrades) results.push(...checkKeepsVersion(ansibleRun, changing));
+  if (!ansibleRun.maySetToken) results.push(...checkMissingToken(ansibleRun, hosts));
+  return [...results, ...checkInlineToken(ansibleRun, hosts, upgrades)];
 }
-
-const namesOf = (hosts: readonly Host[]): readonly string[] => hosts.map(({ name }) => name);
 
 function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[], upgrades: boolean): readonly CheckResult[] {
-  return Object.values(TOOLS).flatMap((tool) =>
-    tool.harmfulRuns
-      .filter(({ matches }) => matches?.(command, tool === toolOf(hosts[0])))
-      .map(({ run, effect }) =>
-        resultsOf('command')(
-          command.selectsTasks ? 'warning' : 'failure',
-          namesOf(hosts),
-          `The command runs the ${tool.title} ${run}, which ${effect}.`,
-          upgrades ? `Use the command in ${tool.guide}.` : `To change a setting, see ${ONE_AT_A_TIME}.`,
-        ),
-      ),
-  );
+  const status = command.selectsTasks ? 'warning' : 'failure';
+  return Object.values(TOOLS).flatMap((tool) => {
+    const isClustersTool = tool === toolOf(hosts[0]);
+    const fix = upgrades ? `Use the command in ${tool.guide}.` : `To change a setting, see ${ONE_AT_A_TIME}.`;
+    const harmful = tool.harmfulRuns.filter(({ matches }) => matches?.(command, isClustersTool));
+    return harmful.map(({ run, effect }) =>
+      resultsOf('command')(status, namesOf(hosts), `The command runs the ${tool.title} ${run}, which ${effect}.`, fix),
+    );
+  });
 }
 
-/** Under systemd, a tool's main playbook installs the declared release. A restart would notice only after the first server. */
+/**
+ * Under systemd, a tool's main playbook installs the declared release, which would turn a restart into an upgrade. Without
+ * this check, the restart would notice that only after the first server.
+ */
 function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): readonly CheckResult[] {
   const installs = (host: Host): boolean =>
     writesToken(command, host) ||
@@ -53,7 +54,9 @@ function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): re
     .filter(({ host, node }) => isOlderThan(node?.version ?? '', host.k3sVersion?.text ?? ''))
     .map(({ name }) => name);
   if (names.length === 0) return [];
-  const evidence = `The inventory declares a newer k3s for ${abbreviate(names)}, which the playbook would install without the checks of an upgrade.`;
+  const evidence =
+    `The inventory declares a newer k3s for ${abbreviate(names)}, ` +
+    'which the playbook would install without the checks of an upgrade.';
   const status = command.selectsTasks ? 'warning' : 'failure';
   return [resultsOf('version-skew')(status, names, evidence, 'Run "fleet-role upgrade" first.')];
 }
@@ -62,17 +65,25 @@ function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonl
   const result = resultsOf('token');
   const affected = (kind: Host['token']['kind']): readonly string[] =>
     namesOf(hosts.filter((host) => host.token.kind === kind && !host.bootstrap && writesToken(command, host)));
-  const [missing, locked] = [affected('missing'), affected('locked')];
-  const evidence = (names: readonly string[], where: string): string =>
-    `No variable named token was found for ${abbreviate(names)}${where}. Without it, k3s-ansible with --limit leaves k3s stopped or unable to restart.`;
-  const unlock = `Set the ${option('vault-password')} to check the encrypted files too.`;
-  return [
-    ...(missing.length === 0 ? [] : [result('failure', missing, evidence(missing, ''), SET_TOKEN)]),
-    ...(locked.length === 0 ? [] : [result('warning', locked, evidence(locked, ' in the readable files'), unlock)]),
-  ];
+  const describe = (names: readonly string[], where: string): string =>
+    `No variable named token was found for ${abbreviate(names)}${where}. ` +
+    'Without it, k3s-ansible with --limit leaves k3s stopped or unable to restart.';
+  const results: CheckResult[] = [];
+  const missing = affected('missing');
+  if (missing.length > 0) results.push(result('failure', missing, describe(missing, ''), SET_TOKEN));
+  // The token of these hosts may be in an encrypted file that could not be read.
+  const locked = affected('locked');
+  if (locked.length > 0) {
+    const fix = `Set the ${option('vault-password')} to check the encrypted files too.`;
+    results.push(result('warning', locked, describe(locked, ' in the readable files'), fix));
+  }
+  return results;
 }
 
-/** Fails where the ciphertext is certain to be written, and warns where it may be. */
+/**
+ * With some inline encrypted tokens, the playbook writes the ciphertext to the host as the token. This fails where that is
+ * certain, and warns where it may happen.
+ */
 function checkInlineToken(command: AnsibleRun, hosts: readonly Host[], upgrades: boolean): readonly CheckResult[] {
   const faults = hosts.flatMap((host) => {
     const { token } = host;

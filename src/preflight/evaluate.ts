@@ -5,19 +5,24 @@ import type { Scope } from './scope.js';
 export function evaluate(scope: Scope, results: readonly CheckResult[]): readonly CheckOutcome[] {
   return results
     .toSorted((a, b) => CHECK_CODES.indexOf(a.code) - CHECK_CODES.indexOf(b.code))
-    .map((result) => ({ ...result, effect: effectOf(scope, result) }));
+    .map((result) => ({ ...result, effect: decideEffect(scope, result) }));
 }
 
-function effectOf(scope: Scope, { code, status, hosts }: CheckResult): CheckOutcome['effect'] {
+function decideEffect(scope: Scope, result: CheckResult): CheckOutcome['effect'] {
+  const { code, status } = result;
   const { level } = CHECKS[code];
   if (level === 'advisory' || status === 'pass' || status === 'warning') return 'none';
   if (level === 'mandatory') return 'blocks';
   if (scope.facts.state.intent.ignorePreflight?.includes(code)) return 'ignored';
+  return concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
+}
+
+/** A result concerns the changing hosts that it names. If it names none of them, it concerns them all. */
+function concernsOnlyRepairs(scope: Scope, { status, hosts }: CheckResult): boolean {
+  if (scope.changing.length === 0) return false;
   const named = scope.changing.filter(({ name }) => hosts.includes(name));
+  const concerned = named.length > 0 ? named : scope.changing;
   // A rejoin repairs a damaged cluster, so only a proven fault of the host itself stops it.
   const isOwnFault = status === 'failure' && named.length > 0;
-  const isWaived = (named.length > 0 ? named : scope.changing).every(
-    (host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault),
-  );
-  return isWaived && scope.changing.length > 0 ? 'waived' : 'blocks';
+  return concerned.every((host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault));
 }

@@ -8,6 +8,8 @@ import { type HostProbes, measured } from '../state/preflight-evidence.js';
 import { type CheckCode, type CheckResult, resultsOf } from './check.js';
 import { canProbe, type Scope } from './scope.js';
 
+// Checks of what the probes measure on a host: its disk space, k3s version and clock, and its new configuration.
+
 const MIB = 2 ** 20;
 /** etcd keeps five write-ahead log files of 64 MB, and preallocates another. */
 const WAL_BYTES = 512 * MIB;
@@ -20,42 +22,59 @@ export function formatBytes(bytes: number): string {
   return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
 }
 
-/** A host without a running container cannot be measured, and has no running node to lose either. */
+/**
+ * The result for a failed measurement. It blocks the plan, unless no k3s container runs on the host: such a host cannot be
+ * measured, and has no running node to lose either.
+ */
 function notMeasured(code: CheckCode, host: HostFacts, what: string, why: string): CheckResult {
-  const [status, cause] = canProbe(host)
-    ? (['unknown', why] as const)
-    : (['warning', 'no k3s container runs'] as const);
-  const evidence = `The ${what} of ${host.name} could not be read: ${cause}.`;
-  return resultsOf(code)(status, [host.name], evidence, `Check the ${what} on the host.`);
+  const result = resultsOf(code);
+  const lead = `The ${what} of ${host.name} could not be read`;
+  const fix = `Check the ${what} on the host.`;
+  if (canProbe(host)) return result('unknown', [host.name], `${lead}: ${why}.`, fix);
+  return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
 
 export function checkDiskSpace(scope: Scope, probes: HostProbes): readonly CheckResult[] {
-  const result = resultsOf('disk-space');
-  const sizes = scope.servers.map(({ name }) => probes.get(name));
-  const datastore = Math.max(0, ...sizes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0)));
-  const hosts = scope.facts.hosts.filter(
-    (host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'),
-  );
-  return hosts
+  const serverProbes = scope.servers.map(({ name }) => probes.get(name));
+  const sizes = serverProbes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0));
+  const datastoreBytes = Math.max(0, ...sizes);
+  return scope.facts.hosts
+    .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'))
     .filter((host) => !scope.isStoppedForChange(host))
-    .map((host) => {
-      const disk = measured(probes, host.name, (evidence) => evidence.disk);
-      if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
-      const { path, freeBytes } = disk.value;
-      const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
-      // k3s defragments etcd at every start, which copies the database.
-      const [needed, purpose] = startsEtcd
-        ? [WAL_BYTES + 2 * datastore, 'a new etcd member']
-        : scope.has(host, 'snapshot')
-          ? [MINIMUM_BYTES + datastore, 'the etcd snapshot']
-          : [MINIMUM_BYTES, 'its new role'];
-      const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${purpose} needs ${formatBytes(needed)}.`;
-      const fix = 'Free some space there, or enlarge the file system.';
-      if (freeBytes < needed) return result('failure', [host.name], evidence, fix);
-      return startsEtcd && freeBytes < RECOMMENDED_BYTES
-        ? result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix)
-        : result('pass', [host.name], evidence);
-    });
+    .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
+}
+
+function checkHostDisk(scope: Scope, probes: HostProbes, host: HostFacts, datastoreBytes: number): CheckResult {
+  const result = resultsOf('disk-space');
+  const disk = measured(probes, host.name, (evidence) => evidence.disk);
+  if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
+  const { path, freeBytes } = disk.value;
+  const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
+  const { bytes, purpose } = estimateSpace(startsEtcd, scope.has(host, 'snapshot'), datastoreBytes);
+  const need = `${purpose} needs ${formatBytes(bytes)}`;
+  const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
+  const fix = 'Free some space there, or enlarge the file system.';
+  if (freeBytes < bytes) return result('failure', [host.name], evidence, fix);
+  if (startsEtcd && freeBytes < RECOMMENDED_BYTES)
+    return result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix);
+  return result('pass', [host.name], evidence);
+}
+
+function estimateSpace(
+  startsEtcd: boolean,
+  savesSnapshot: boolean,
+  datastoreBytes: number,
+): { readonly bytes: number; readonly purpose: string } {
+  // k3s defragments etcd at every start, which copies the database.
+  if (startsEtcd) return { bytes: WAL_BYTES + 2 * datastoreBytes, purpose: 'a new etcd member' };
+  if (savesSnapshot) return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
+  return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
+}
+
+/** The servers to compare a host with. A leaving one, whose clock may be why it leaves, counts only if all leave. */
+function listReferenceServers({ servers }: Scope): readonly HostFacts[] {
+  const staying = servers.filter(({ desiredRole }) => desiredRole === 'server');
+  return staying.length > 0 ? staying : servers;
 }
 
 /**
@@ -74,75 +93,77 @@ export function checkVersionSkew(
       const installed = measured(probes, name, ({ version }) => version);
       if (installed.kind === 'unknown') return notMeasured('version-skew', host, 'k3s version', installed.why);
       const fix = `Install the same k3s version on ${name} and the servers.`;
-      return compareWithServers(scope, probes, { name, subject: name, installed: installed.value, maxLag: 0, fix });
+      return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
     });
 }
 
+/** A k3s binary or image that a host will start. */
 interface Installation {
+  /** The host's inventory name. */
   readonly name: string;
   /** What has the version, as the start of a sentence. */
-  readonly subject: string;
+  readonly label: string;
   readonly installed: string;
   /** How many minor versions it may be behind the servers. */
   readonly maxLag: number;
   readonly fix: string;
 }
 
+/** Passes only for the servers' exact version. Another one is a warning if its minor version is allowed. */
 export function compareWithServers(scope: Scope, probes: HostProbes, installation: Installation): CheckResult {
-  const { name, subject, installed, maxLag, fix } = installation;
+  const { name, label, installed, maxLag, fix } = installation;
   const result = resultsOf('version-skew');
-  const versionOf = (peer: HostFacts): string | null =>
-    peer.node?.version ??
-    valueOr(
-      measured(probes, peer.name, ({ version }) => version),
-      null,
-    );
-  // A server that leaves matters only if every server is replaced.
-  const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-  const versions = [...new Set((staying.length > 0 ? staying : scope.servers).map(versionOf))];
+  const versionOf = (server: HostFacts): string | null => {
+    const probed = measured(probes, server.name, ({ version }) => version);
+    return server.node?.version ?? valueOr(probed, null);
+  };
+  const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
   if (versions.length === 0 || !versions.every((version) => version !== null))
     return result('unknown', [name], "A server's k3s version is unknown.", 'Check that every server has a Node.');
-  const evidence = `${subject} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
+  const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
   if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-  return result(lags.some((lag) => lag >= 0 && lag <= maxLag) ? 'warning' : 'failure', [name], evidence, fix);
+  const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
+  return result(isAllowed ? 'warning' : 'failure', [name], evidence, fix);
 }
 
 /** etcd warns about a peer beyond one second. Service account tokens have one minute of leeway. */
 const SKEW_SECONDS = { warning: 1, failure: 60 };
 
 export function checkClockSkew(scope: Scope, probes: HostProbes): readonly CheckResult[] {
-  const result = resultsOf('clock-skew');
-  const offsetOf = ({ name }: HostFacts) => measured(probes, name, ({ clockOffset }) => clockOffset);
-  // A server may be leaving because its own clock is wrong.
-  const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
   return scope.joining
     .filter((host) => !scope.isStoppedForChange(host))
-    .map((host) => {
-      const own = offsetOf(host);
-      if (own.kind === 'unknown') return notMeasured('clock-skew', host, 'clock', own.why);
-      let worst = { seconds: 0, peer: '' };
-      for (const peer of staying.length > 0 ? staying : scope.servers) {
-        const other = offsetOf(peer);
-        if (other.kind === 'unknown')
-          return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
-        // Only the gap between the two ranges is proven, so a slow connection never looks like skew.
-        const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
-        if (seconds > worst.seconds) worst = { seconds, peer: peer.name };
-      }
-      if (worst.seconds <= SKEW_SECONDS.warning)
-        return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
-      const suspects = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
-      const [wrong] = suspects.flatMap((each) => wrongClock(scope.facts, each) ?? []);
-      return result(
-        worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning',
-        [host.name],
-        wrong?.cause ??
-          `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`,
-        wrong?.fix.text ?? 'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
-      );
-    });
+    .map((host) => checkHostClock(scope, probes, host));
+}
+
+function checkHostClock(scope: Scope, probes: HostProbes, host: HostFacts): CheckResult {
+  const result = resultsOf('clock-skew');
+  const own = measured(probes, host.name, ({ clockOffset }) => clockOffset);
+  if (own.kind === 'unknown') return notMeasured('clock-skew', host, 'clock', own.why);
+  let worst = { seconds: 0, peer: '' };
+  for (const peer of listReferenceServers(scope)) {
+    const other = measured(probes, peer.name, ({ clockOffset }) => clockOffset);
+    if (other.kind === 'unknown') return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
+    // Each offset is a range. Only the gap between two ranges is proven, so a slow connection never looks like skew.
+    const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
+    if (seconds > worst.seconds) worst = { seconds, peer: peer.name };
+  }
+  if (worst.seconds <= SKEW_SECONDS.warning)
+    return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
+
+  const status = worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning';
+  // If the other machines show which of the two clocks is wrong, the result names that one.
+  const pair = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
+  const [wrong] = pair.flatMap((each) => wrongClock(scope.facts, each) ?? []);
+  if (wrong !== undefined) return result(status, [host.name], wrong.cause, wrong.fix.text);
+  const evidence = `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`;
+  return result(
+    status,
+    [host.name],
+    evidence,
+    'Synchronize both with NTP, for example with "timedatectl set-ntp true".',
+  );
 }
 
 /** The problems of each host's new configuration, by inventory name. */
@@ -156,6 +177,7 @@ export function checkConfiguration(scope: Scope, configs: ConfigEvidence): reado
       const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
       return result('unknown', [name], evidence, 'Fix that, then run this again.');
     }
+    // A command that most running agents have is not specific to the template's host, so it is no problem.
     const found = problems.value.filter(({ command }) => command === undefined || !common.has(command));
     if (found.length === 0) return result('pass', [name], `The new configuration of ${name} can be derived.`);
     return found.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));

@@ -2,22 +2,21 @@ import { minorReleaseOf } from '../fleet/k3s-version.js';
 import { KNOWN_ISSUES_GUIDE } from '../fleet/known-issues.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { known, valueOr } from '../state/observation.js';
-import { type HostProbes, measured } from '../state/preflight-evidence.js';
+import type { HostProbes } from '../state/preflight-evidence.js';
 import { upgradeIssuesOf } from '../state/upgrade-faults.js';
 import { abbreviate } from '../state/workloads.js';
-import { namesOf } from '../text/lists.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
 const result = resultsOf('known-issues');
 
-/** The faults that an upgrade's target would bring. Servers and agents have different ways around them. */
+/** The known faults that an upgrade's target would bring. */
 export function checkKnownIssues(scope: Scope): readonly CheckResult[] {
-  return [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()]
-    .flatMap((hosts) => mergeByEvidence(hosts.flatMap((host) => checkHost(scope, host))))
-    .map((each) => ({ ...each, evidence: `On ${abbreviate(each.hosts)}, ${each.evidence}` }));
+  // Servers and agents have different ways around a fault, so their results are merged separately.
+  const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
+  const merged = byRole.flatMap((hosts) => mergeByEvidence(hosts.flatMap((host) => checkHost(scope, host))));
+  return merged.map((each) => ({ ...each, evidence: `On ${abbreviate(each.hosts)}, ${each.evidence}` }));
 }
 
 function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
@@ -29,6 +28,7 @@ function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
 /** From this minor release, the kubelet refuses to start on cgroup v1 unless it is told to. */
 const CGROUP_V2_SINCE = 35;
 
+/** The hosts that this upgrade takes to a release that needs cgroup v2. */
 export function hostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFacts[] {
   if (!COMMANDS[facts.state.intent.mode].upgrades) return [];
   const needsV2 = (version: string | null | undefined): boolean =>
@@ -37,27 +37,22 @@ export function hostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFa
 }
 
 export function checkCgroups(scope: Scope, probes: HostProbes): readonly CheckResult[] {
-  const usesV1 = ({ name }: HostFacts): boolean | null =>
-    valueOr(
-      measured(probes, name, ({ usesCgroupV1 }) => known(usesCgroupV1 === true)),
-      null,
-    );
-  const { true: old = [], null: unread = [] } = Object.groupBy(hostsLosingCgroupV1(scope), (host) => `${usesV1(host)}`);
+  const onV1: string[] = [];
+  const unprobed: string[] = [];
+  for (const { name } of hostsLosingCgroupV1(scope)) {
+    const probe = probes.get(name);
+    if (probe?.kind !== 'known') unprobed.push(name);
+    else if (probe.value.usesCgroupV1 === true) onV1.push(name);
+  }
   const rule = `From v1.${CGROUP_V2_SINCE}, the kubelet does not start on cgroup v1`;
-  const fix = `Boot with systemd.unified_cgroup_hierarchy=1, or see ${KNOWN_ISSUES_GUIDE}.`;
-  return [
-    ...(old.length === 0
-      ? []
-      : [result('failure', namesOf(old), `${rule}, which is in use on ${abbreviate(namesOf(old))}.`, fix)]),
-    ...(unread.length === 0
-      ? []
-      : [
-          result(
-            'unknown',
-            namesOf(unread),
-            `${rule}, and ${abbreviate(namesOf(unread))} could not be probed.`,
-            'Run this again.',
-          ),
-        ]),
-  ];
+  const results: CheckResult[] = [];
+  if (onV1.length > 0) {
+    const fix = `Boot with systemd.unified_cgroup_hierarchy=1, or see ${KNOWN_ISSUES_GUIDE}.`;
+    results.push(result('failure', onV1, `${rule}, which is in use on ${abbreviate(onV1)}.`, fix));
+  }
+  if (unprobed.length > 0)
+    results.push(
+      result('unknown', unprobed, `${rule}, and ${abbreviate(unprobed)} could not be probed.`, 'Run this again.'),
+    );
+  return results;
 }

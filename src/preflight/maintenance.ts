@@ -16,26 +16,27 @@ export function checkMaintenance(scope: Scope): readonly CheckResult[] {
   if (takenOut !== undefined) return [...checkApiOutage(scope, 'downtime'), ...checkHeadscale(takenOut)];
   const request = scope.facts.state.intent.maintenance;
   if (request === undefined || scope.changing.length === 0) return [];
-  return [
-    ...(COMMANDS[request.mode].upgrades
-      ? [...mergeByEvidence(scope.changing.flatMap((host) => checkPath(scope, host))), ...checkKnownIssues(scope)]
-      : []),
-    ...checkApiOutage(scope, 'restart'),
-    ...checkCommand(scope, request),
-  ];
+  const upgradeResults = COMMANDS[request.mode].upgrades ? checkUpgrade(scope) : [];
+  return [...upgradeResults, ...checkApiOutage(scope, 'restart'), ...checkCommand(scope, request)];
 }
 
-function checkPath({ servers, facts }: Scope, subject: HostFacts): readonly CheckResult[] {
-  const { name, host, node, isMember } = subject;
+function checkUpgrade(scope: Scope): readonly CheckResult[] {
+  const paths = mergeByEvidence(scope.changing.flatMap((host) => checkPath(scope, host)));
+  return [...paths, ...checkKnownIssues(scope)];
+}
+
+function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
+  const { name, host, node, isMember } = upgraded;
   const result = resultsOf('upgrade-path');
-  const [from, to] = [node?.version ?? '', host.k3sVersion?.text ?? ''];
+  const from = node?.version ?? '';
+  const to = host.k3sVersion?.text ?? '';
   if (parseK3sVersion(from) === null)
     return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
   // A server that is upgraded by itself must not get two steps ahead of the others.
-  const ofPeers = (isMember ? servers : []).flatMap((peer) =>
+  const peerFaults = (isMember ? servers : []).flatMap((peer) =>
     checkUpgradePath(peer.node?.version ?? '', to, true, observedExposures(facts)),
   );
-  const faults = [...upgradeFaultsOf(facts, subject), ...ofPeers.filter(({ kind }) => kind !== 'downgrade')];
+  const faults = [...upgradeFaultsOf(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
   if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
   const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
   return faults.map(({ message }) => result('failure', [name], message, fix));
@@ -54,10 +55,12 @@ function checkApiOutage(
   return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
 }
 
+/** Headscale coordinates the mesh network. Unless the inventory names its host, it runs on the bootstrap server. */
 function checkHeadscale({ name, host, current }: HostFacts): readonly CheckResult[] {
   const { headscale, bootstrap } = host;
   const isDeclared = headscale?.host === null ? bootstrap : headscale?.host === name;
   if (!isDeclared && !current?.hostsHeadscale) return [];
-  const evidence = `${name} runs Headscale. While it is off, no machine can join the mesh, including a workflow's runner.`;
+  const effect = "no machine can join the mesh, including a workflow's runner";
+  const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
   return [resultsOf('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
 }

@@ -1,8 +1,11 @@
 import type { CheckResult } from './check.js';
 
-/** One result for all hosts that have the same finding. */
+/** Combines the results that have the same evidence into one, which names all of their hosts. */
 export function mergeByEvidence(results: readonly CheckResult[]): readonly CheckResult[] {
-  return [...Map.groupBy(results, ({ evidence }) => evidence).values()].flatMap((group) =>
-    group.slice(0, 1).map((first) => ({ ...first, hosts: [...new Set(group.flatMap(({ hosts }) => hosts))] })),
-  );
+  const merged: CheckResult[] = [];
+  for (const group of Map.groupBy(results, ({ evidence }) => evidence).values()) {
+    const [first] = group;
+    if (first !== undefined) merged.push({ ...first, hosts: [...new Set(group.flatMap(({ hosts }) => hosts))] });
+  }
+  return merged;
 }

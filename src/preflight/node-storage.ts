@@ -5,14 +5,17 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isWithin, RETIRED_STORAGE, STORAGE, type StorageCopy, type StorageEvidence } from '../state/node-storage.js';
 import { type Known, valueOr } from '../state/observation.js';
 import { matchesNode } from '../state/scheduling.js';
-import { abbreviate, keyOf, type Workloads } from '../state/workloads.js';
+import { abbreviate, keyOf, type Pod, type Workloads } from '../state/workloads.js';
 import { type CheckResult, resultsOf } from './check.js';
 import { formatBytes } from './hosts.js';
 import { isRunning, type Scope } from './scope.js';
 
-// Under Compose, a role change replaces the node's container. The local-path volumes are copied, and a mount that both
-// services have stays. These checks name all other data that Kubernetes expects to find on the node afterwards.
-// A restart also replaces the container if its image or settings have changed, which deletes what is in no mount.
+// Under Compose, a role change replaces the node's container. fleet-role copies the local-path volumes, and a mount that
+// both services have stays. These checks name all other data that Kubernetes expects to find on the node afterwards. A
+// restart also replaces the container if its image or settings have changed, which deletes whatever is in no mount.
+//
+// For example, a PersistentVolume has the hostPath /data, which only the agent's container has. The Node keeps its name
+// after a promotion, so the pod would start there again with an empty directory. The check `local-volumes` fails.
 
 /** Left free for the start of the new role. */
 const RESERVE_BYTES = 512 * 2 ** 20;
@@ -21,20 +24,34 @@ const EVICTION_THRESHOLD = 0.05;
 /** From this size, the operator should know about the time and the space that the copy takes. */
 const LARGE_BYTES = 2 ** 30;
 
-/** Pods mount these to reach the node itself, and each container has or recreates its own. */
-const SYSTEM_PATH =
-  /^\/(?:(?:var|var\/lib)?\/?$|(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log)|var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server)))(?:\/|$))/;
+// Pods mount the following paths to reach the node itself. Each container has or recreates its own, so none is lost.
+
+/** The directories /, /var and /var/lib, but not what is in them. */
+const SYSTEM_PARENT = /^\/(?:var|var\/lib)?\/?$/;
+/** These directories, and everything in them. */
+const SYSTEM_TREES = [
+  /^\/(?:proc|sys|dev|run|tmp|etc|boot|usr|s?bin|lib(?:64)?|opt\/cni|var\/(?:run|log))(?:\/|$)/,
+  /^\/var\/lib\/(?:kubelet|cni|calico|containerd|docker|rancher\/k3s\/(?:agent|data|server))(?:\/|$)/,
+];
+
+function isSystemPath(path: string): boolean {
+  return SYSTEM_PARENT.test(path) || SYSTEM_TREES.some((tree) => tree.test(path));
+}
 
 export interface ContainerChange {
   readonly host: HostFacts;
+  /** The role of the new container. */
   readonly role: Role;
+  /** The container that has the node's data has that role too. */
   readonly isRestart: boolean;
 }
 
 /** A path on the node that a PersistentVolume or a pod names. */
 interface PathUse {
   readonly path: string;
+  /** What uses the path, such as `pod default/web`. */
   readonly name: string;
+  /** The path is that of a PersistentVolume with a claim, so its loss fails the check. */
   readonly isClaimed: boolean;
   /** A claim shows that the data is on this node. Otherwise only the files do, so an empty directory is no loss. */
   readonly isCertain: boolean;
@@ -48,38 +65,42 @@ export function containerChanges(scope: Scope): readonly ContainerChange[] {
     const start = scope
       .stepsOf(host)
       .findLast((step) => step.action === 'start-service' || step.action === 'restart-service');
-    const holder = host.current?.storage?.holder ?? null;
-    if (start === undefined || holder === null) return [];
-    const isRestart = holder === start.role;
+    const roleWithData = host.current?.storage?.holder ?? null;
+    if (start === undefined || roleWithData === null) return [];
+    const isRestart = roleWithData === start.role;
     // A node that is down has to start in any case, and may have no container to look into.
-    return isRestart && !isRunning(host, holder) ? [] : { host, role: start.role, isRestart };
+    if (isRestart && !isRunning(host, roleWithData)) return [];
+    return { host, role: start.role, isRestart };
   });
 }
 
+/** The paths on the host's node in which a PersistentVolume or a pod may keep data. */
 export function pathUses(workloads: Workloads, { host }: HostFacts): readonly PathUse[] {
   const node = host.nodeName ?? host.name;
   const pods = valueOr(workloads.pods, []).filter((pod) => pod.node === node);
-  const claimsOf = (field: 'claims' | 'ephemeralClaims'): readonly string[] =>
-    pods.flatMap((pod) => pod[field].map((name) => keyOf({ ...pod, name })));
-  const [used, ephemeral] = [claimsOf('claims'), claimsOf('ephemeralClaims')];
-  const volumes = valueOr(workloads.volumes, []).flatMap(({ name, path, claim, nodeAffinity }) => {
-    const key = claim === null ? '' : keyOf(claim);
-    const nodes = nodeAffinity && valueOr(workloads.nodes, []).filter((each) => matchesNode(nodeAffinity, each));
-    if (path === '' || ephemeral.includes(key) || nodes?.every((each) => each.name !== node)) return [];
-    const isCertain = claim !== null && (nodes?.length === 1 || used.includes(key));
-    return {
-      path,
-      name: `volume ${name}${claim === null ? '' : `, claim ${key}`}`,
-      isClaimed: claim !== null,
-      isCertain,
-    };
-  });
   const hostPaths = pods.flatMap((pod) =>
     pod.hostPaths
-      .filter((path) => !SYSTEM_PATH.test(path))
+      .filter((path) => !isSystemPath(path))
       .map((path) => ({ path, name: `pod ${keyOf(pod)}`, isClaimed: false, isCertain: false })),
   );
-  return [...volumes, ...hostPaths];
+  return [...listVolumePaths(workloads, node, pods), ...hostPaths];
+}
+
+/** `pods` are those on `node`. */
+function listVolumePaths(workloads: Workloads, node: string, pods: readonly Pod[]): readonly PathUse[] {
+  const usedClaims = pods.flatMap((pod) => pod.claims.map((name) => keyOf({ ...pod, name })));
+  const ephemeralClaims = pods.flatMap((pod) => pod.ephemeralClaims.map((name) => keyOf({ ...pod, name })));
+  return valueOr(workloads.volumes, []).flatMap(({ name, path, claim, nodeAffinity }) => {
+    // This is null for a volume without node affinity, which may have data on any node.
+    const nodes = nodeAffinity && valueOr(workloads.nodes, []).filter((each) => matchesNode(nodeAffinity, each));
+    const mayBeHere = !nodes || nodes.some((each) => each.name === node);
+    if (path === '' || !mayBeHere) return [];
+    if (claim === null) return { path, name: `volume ${name}`, isClaimed: false, isCertain: false };
+    const key = keyOf(claim);
+    if (ephemeralClaims.includes(key)) return [];
+    const isCertain = nodes?.length === 1 || usedClaims.includes(key);
+    return { path, name: `volume ${name}, claim ${key}`, isClaimed: true, isCertain };
+  });
 }
 
 export function checkNodeStorage(
@@ -100,15 +121,13 @@ export function checkNodeStorage(
   if (unread !== undefined) return [{ ...unchecked(unread.why), apiError: unread.why }];
   const uses = pathUses(workloads, change.host);
   const { copy } = evidence.value;
-  return [
-    ...(copy === null ? [] : [checkSpace(change, copy)]),
-    ...checkLosses(change, uses, evidence.value),
-    ...checkLeftovers(change, uses, evidence.value),
-  ];
+  const space = copy === null ? [] : [checkSpace(change, copy)];
+  return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
 }
 
-const abandon = (): string => `To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`;
+const describeOverride = (): string => `To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`;
 
+/** Whether the copy of the local-path volumes fits. The cases are in order of severity. */
 function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy | 'unmeasured'): CheckResult {
   const result = resultsOf('disk-space');
   if (copy === 'unmeasured')
@@ -120,7 +139,9 @@ function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy
     );
   const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
   const needed = bytes + RESERVE_BYTES;
-  const evidence = `${name} has ${formatBytes(freeBytes)} free, and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
+  const evidence =
+    `${name} has ${formatBytes(freeBytes)} free, ` +
+    `and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
   const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
   const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
   if (freeBytes < needed) return result('failure', [name], evidence, fix);
@@ -132,11 +153,13 @@ function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy
   return result(
     'warning',
     [name],
-    `${name} is down while ${formatBytes(bytes)} of local-path volumes are copied. The originals stay in ${RETIRED_STORAGE}.`,
+    `${name} is down while ${formatBytes(bytes)} of local-path volumes are copied. ` +
+      `The originals stay in ${RETIRED_STORAGE}.`,
     `To reclaim that space afterwards, run "${reclaimCommand}" there.`,
   );
 }
 
+/** Reports what the new container will not have. Only the loss of a claimed volume is a failure. */
 function checkLosses(
   { host: { name }, role, isRestart }: ContainerChange,
   uses: readonly PathUse[],
@@ -145,9 +168,11 @@ function checkLosses(
   const lost = uses.filter((use) =>
     lostPaths.some(({ path, isEmpty }) => path === use.path && (use.isCertain || !isEmpty)),
   );
-  const named = (isClaimed: boolean): readonly string[] =>
-    lost.filter((use) => use.isClaimed === isClaimed).map(describeUse);
-  // The collection's playbook overwrites the Compose file, so a mount that was added by hand would not last there.
+  const lostVolumes = lost.filter((use) => use.isClaimed).map(describeUse);
+  const lostFiles = lost.filter((use) => !use.isClaimed).map(describeUse);
+
+  // The collection's playbook overwrites the Compose file, so a mount that was added by hand would not last. A mount is
+  // therefore advised only if the lost path is in the directory of the local-path volumes itself.
   const needsMount = lost.some(({ path }) => isWithin(path, STORAGE));
   const move = needsMount
     ? 'Move the data to a mount that both Compose services have at that path, and recreate the container.'
@@ -156,21 +181,28 @@ function checkLosses(
   const loss = isRestart
     ? `A restart can recreate the ${role} container on ${name}, which deletes`
     : `The ${role} container on ${name} will not have`;
-  const findings = [
-    ['failure', 'these volumes', named(true), `${move}${release} ${abandon()}`],
-    ['warning', 'these files', named(false), move],
-    ['warning', 'these imported images', lostImages, 'Import them again afterwards, or push them to a registry.'],
-  ] as const;
-  return findings.flatMap(([status, what, items, fix]) => {
-    const evidence = `${loss} ${what}: ${abbreviate(items)}.`;
-    const result = resultsOf('local-volumes')(status, [name], evidence, fix);
-    if (items.length === 0) return [];
-    return status === 'failure' ? { ...result, namesOverride: true as const } : result;
-  });
+
+  const result = resultsOf('local-volumes');
+  const results: CheckResult[] = [];
+  if (lostVolumes.length > 0) {
+    const evidence = `${loss} these volumes: ${abbreviate(lostVolumes)}.`;
+    const fix = `${move}${release} ${describeOverride()}`;
+    results.push({ ...result('failure', [name], evidence, fix), namesOverride: true });
+  }
+  if (lostFiles.length > 0)
+    results.push(result('warning', [name], `${loss} these files: ${abbreviate(lostFiles)}.`, move));
+  if (lostImages.length > 0) {
+    const evidence = `${loss} these imported images: ${abbreviate(lostImages)}.`;
+    results.push(result('warning', [name], evidence, 'Import them again afterwards, or push them to a registry.'));
+  }
+  return results;
 }
 
-/** The change sets aside what the new role's mount has. After a move by an earlier release, that can be a claim's only data. */
-function checkLeftovers(
+/**
+ * The new role's mount may have data from when the host last had that role, and the change sets that data aside. An
+ * earlier release of fleet-role may have changed the role without copying the volumes, so it can be a claim's only data.
+ */
+function checkOlderData(
   { host: { name } }: ContainerChange,
   uses: readonly PathUse[],
   { leftovers }: StorageEvidence,
@@ -181,11 +213,14 @@ function checkLeftovers(
       (use) => use.isClaimed && names.some((each) => isWithin(use.path, `${STORAGE}/${each}`)),
     );
     if (isDuplicate || claimed.length === 0) {
-      const evidence = `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} and not served: ${abbreviate(names)}.`;
+      const evidence =
+        `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} ` + `and not served: ${abbreviate(names)}.`;
       return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
     }
-    const evidence = `An earlier role change on ${name} left the only data of these volumes in ${source}, where this one would set it aside: ${abbreviate(claimed.map(describeUse))}.`;
-    const fix = `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${abandon()}`;
+    const evidence =
+      `An earlier role change on ${name} left the only data of these volumes in ${source}, ` +
+      `where this one would set it aside: ${abbreviate(claimed.map(describeUse))}.`;
+    const fix = `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${describeOverride()}`;
     return {
       ...result('failure', [name], evidence, fix),
       actions: [STATUS],

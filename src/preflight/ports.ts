@@ -13,43 +13,57 @@ import {
 import { type CheckResult, resultsOf } from './check.js';
 import { canProbe, isRunning, type Scope } from './scope.js';
 
+// The check `ports`. A server that cannot reach its peers fails only after it has been added to etcd, so the connections
+// are tested first. `routesOf` lists them, the probes try each one from its host, and `checkPorts` judges the outcomes.
+//
+// For example, before n4 is promoted, n1 connects to port 2380 on n4. Nothing listens there yet, so "refused" proves that
+// the path is open. A timeout shows a firewall, and a successful connection shows that another process has the port.
+
 const result = resultsOf('ports');
 const ETCD_PORTS = [2379, 2380];
 
-/** A connection that the new role of `subject` needs. */
+/** A connection that a host's new role needs. */
 export interface Route {
-  readonly subject: string;
+  /** The host whose new role needs it. This and `from` are inventory names. */
+  readonly neededBy: string;
   readonly from: string;
   /** The destination's inventory name, or a description. */
   readonly to: string;
   readonly endpoint: Endpoint;
-  /** Whether something must listen there now; null if it does not matter. */
+  /** True if something must listen there now, false if nothing may, and null if it does not matter. */
   readonly listens: boolean | null;
 }
 
-/** The connections to test, in both directions between each new server and every other server. */
+/** The connections to test: to each new join URL, and in both directions between each new server and every other. */
 export function routesOf(scope: Scope, cluster: ClusterEvidence): readonly Route[] {
   const { joining, servers, changing } = scope;
   if (cluster.apiPort.kind === 'unknown') return [];
   const apiPort = cluster.apiPort.value;
-  const between = (subject: HostFacts, from: HostFacts, to: HostFacts): readonly Route[] => {
-    const host = addressOf(scope, cluster, to);
+  const between = (newServer: HostFacts, from: HostFacts, to: HostFacts): readonly Route[] => {
+    const host = findEtcdAddress(scope, cluster, to);
     if (host === null || from === to || !isConnected(scope, from) || !isConnected(scope, to)) return [];
-    const ends = { subject: subject.name, from: from.name, to: to.name };
-    const listens = to.isHealthyVoter ? true : to.isUp('server') && !to.isOnSqlite ? null : false;
+    const ends = { neededBy: newServer.name, from: from.name, to: to.name };
+    const listens = expectsEtcdListener(to);
     return [
       // `bind-address` can move the API to another address, and an agent's embedded registry uses this port too.
       { ...ends, endpoint: { host, port: apiPort }, listens: null },
       ...ETCD_PORTS.map((port) => ({ ...ends, endpoint: { host, port }, listens })),
     ];
   };
-  return [
-    ...changing.filter((host) => isConnected(scope, host)).flatMap((host) => joinRoute(scope, host)),
-    ...joining.flatMap((host) => [
-      ...[...servers, ...joining].flatMap((peer) => between(host, host, peer)),
-      ...servers.flatMap((peer) => between(host, peer, host)),
-    ]),
-  ];
+  const joinRoutes = changing.filter((host) => isConnected(scope, host)).flatMap((host) => joinRoute(scope, host));
+  const peerRoutes = joining.flatMap((host) => {
+    const outgoing = [...servers, ...joining].flatMap((peer) => between(host, host, peer));
+    const incoming = servers.flatMap((peer) => between(host, peer, host));
+    return [...outgoing, ...incoming];
+  });
+  return [...joinRoutes, ...peerRoutes];
+}
+
+function expectsEtcdListener(host: HostFacts): Route['listens'] {
+  if (host.isHealthyVoter) return true;
+  // A server that is joining or failing may or may not have started etcd.
+  if (host.isUp('server') && !host.isOnSqlite) return null;
+  return false;
 }
 
 function joinRoute(scope: Scope, host: HostFacts): readonly Route[] {
@@ -59,10 +73,10 @@ function joinRoute(scope: Scope, host: HostFacts): readonly Route[] {
   // The URL may lead to a server that an earlier step starts.
   const earlier = scope.steps.slice(0, scope.steps.indexOf(prepare));
   const listens = earlier.some(({ action }) => action === 'await-voter') ? null : true;
-  return [{ subject: host.name, from: host.name, to: 'its join URL', endpoint, listens }];
+  return [{ neededBy: host.name, from: host.name, to: 'its join URL', endpoint, listens }];
 }
 
-/** k3s or its entrypoint starts the mesh, so a host on which k3s is down may not be on the cluster's network yet. */
+/** Whether the host is on the cluster's network now. k3s or its entrypoint starts a mesh, so that needs a running k3s. */
 function isConnected({ facts }: Scope, host: HostFacts): boolean {
   const addresses = facts.members.all.flatMap((member) => member.addresses);
   const isDirect = addresses.length > 0 && !addresses.some(isMeshAddress);
@@ -70,7 +84,7 @@ function isConnected({ facts }: Scope, host: HostFacts): boolean {
 }
 
 /** The address on which the host's etcd member listens, or will. The inventory's address may be for SSH only. */
-function addressOf({ facts }: Scope, { addresses }: ClusterEvidence, host: HostFacts): string | null {
+function findEtcdAddress({ facts }: Scope, { addresses }: ClusterEvidence, host: HostFacts): string | null {
   const peerAddress = host.isHealthyVoter ? facts.members.memberOf(host.host)?.addresses[0] : undefined;
   const nodeAddress = valueOr(addresses, null)?.get(host.host.nodeName ?? '');
   // A Node that is not Ready may have the address of a machine that was replaced.
@@ -79,7 +93,7 @@ function addressOf({ facts }: Scope, { addresses }: ClusterEvidence, host: HostF
 }
 
 export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostProbes): readonly CheckResult[] {
-  const routes = Map.groupBy(routesOf(scope, cluster), ({ subject }) => subject);
+  const routes = Map.groupBy(routesOf(scope, cluster), ({ neededBy }) => neededBy);
   const missing = [cluster.addresses, cluster.apiPort].find((each) => each.kind === 'unknown');
   return scope.changing.flatMap((host) => {
     const { name } = host;
@@ -92,9 +106,11 @@ export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostP
     const own = routes.get(name) ?? [];
     const problems = checkRoutes(name, own, probes);
     if (problems.length > 0) return problems;
-    if (joins && !own.some(({ to }) => to === name)) {
+    const wasIncomingTested = own.some(({ to }) => to === name);
+    if (joins && !wasIncomingTested) {
       if (scope.isStoppedForChange(host)) return [];
-      const evidence = `Connections to ${own.length === 0 ? 'and from ' : ''}${name} were not tested, because it is not a running node.`;
+      const direction = own.length === 0 ? 'to and from' : 'to';
+      const evidence = `Connections ${direction} ${name} were not tested, because it is not a running node.`;
       const fix = 'Make sure that the API port and TCP ports 2379 and 2380 are open between all servers.';
       return result('warning', [name], evidence, fix);
     }
@@ -119,12 +135,13 @@ const FAULTS: Readonly<Record<PortState, { readonly cause: string; readonly fix:
 };
 
 /** Returns one result for each kind of fault. */
-function checkRoutes(subject: string, routes: readonly Route[], probes: HostProbes): readonly CheckResult[] {
+function checkRoutes(hostName: string, routes: readonly Route[], probes: HostProbes): readonly CheckResult[] {
   const faults = routes.flatMap(({ from, to, endpoint, listens }) => {
     const address = formatEndpoint(endpoint);
     const state = measured(probes, from, ({ ports }) => ports.get(address) ?? unknown('the port was not probed'));
     const value = valueOr(state, null);
-    if ((value === 'open' && listens !== false) || (value === 'refused' && listens !== true)) return [];
+    const isAsExpected = (value === 'open' && listens !== false) || (value === 'refused' && listens !== true);
+    if (isAsExpected) return [];
     return { state, value, text: `from ${from} to ${to} (${address})` };
   });
   return [...Map.groupBy(faults, ({ value }) => value).values()].flatMap((group) => {
@@ -132,9 +149,9 @@ function checkRoutes(subject: string, routes: readonly Route[], probes: HostProb
     if (first === undefined) return [];
     if (first.state.kind === 'unknown') {
       const evidence = `The connection ${first.text} could not be tested: ${first.state.why}.`;
-      return result('unknown', [subject], evidence, 'Install bash on the host, or BusyBox wget in the k3s container.');
+      return result('unknown', [hostName], evidence, 'Install bash on the host, or BusyBox wget in the k3s container.');
     }
     const { cause, fix } = FAULTS[first.state.value];
-    return result('failure', [subject], `${cause}: ${group.map(({ text }) => text).join(', ')}.`, fix);
+    return result('failure', [hostName], `${cause}: ${group.map(({ text }) => text).join(', ')}.`, fix);
   });
 }

@@ -2,92 +2,136 @@ import { bareOption, optionValue } from '../../options.js';
 import { budgetsOf } from '../../state/scheduling.js';
 import { abbreviate, type DisruptionBudget, isReplica, isTerminating, keyOf, type Pod } from '../../state/workloads.js';
 import { listNames } from '../../text/lists.js';
-import { type Finding, fail, isSibling, type Subject, unread, warn } from './subject.js';
+import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
+import { type Disruption, haveSameController } from './subject.js';
 
-export function checkBudgets(subject: Subject): readonly Finding[] {
-  const { workloads, node, pods, isRemoved } = subject;
-  const { budgets } = workloads;
-  if (workloads.pods.kind === 'unknown') return unread('pods', workloads.pods, { isRequired: false });
-  if (budgets.kind === 'unknown') return unread('PodDisruptionBudgets', budgets, { isRequired: false });
-  const never: { readonly pod: string; readonly cause: string }[] = [];
-  const blocked: string[] = [];
-  const usedUp = new Map<string, readonly Pod[]>();
-  for (const pod of pods) {
-    const [budget, ...others] = budgetsOf(pod, budgets.value);
-    if (budget === undefined) continue;
-    const names = [budget, ...others].map(keyOf).join(' and ');
-    // The Eviction API rejects a pod with several budgets, whatever they allow.
-    const cause = others.length > 0 ? 'overlap' : permanentBlock(pod, budget, subject);
-    const dead = cause === null ? deadReplicasBlocking(pod, budget, subject) : [];
-    if (cause !== null) never.push({ pod: keyOf(pod), cause: `${names} ${cause}` });
-    else if (dead.length > 0) usedUp.set(`${keyOf(pod)} (${names})`, dead);
-    else if (budget.disruptionsAllowed === 0) blocked.push(`${keyOf(pod)} (${names} allows no disruption)`);
-  }
-  const deadNodes = [...new Set([...usedUp.values()].flat().map((pod) => pod.node))];
-  const undrained = isRemoved
-    ? 'ends the pods regardless'
-    : 'leaves the pods in place, and interrupts runner jobs under Compose';
+// Predicts whether PodDisruptionBudgets will let a drain finish. A budget that allows no disruption now may allow one
+// in a minute, so that is only a warning. The check fails only if no wait could help.
+//
+// For example, a Deployment has two replicas and `minAvailable: 2`. No replica can ever be evicted, so the check fails
+// before the node is cordoned. `budget.slack` is the number of pods that a budget lets be down at once, here zero.
+
+/** The pods whose eviction a budget blocks, by the kind of block. */
+interface BlockedPods {
+  /** No wait would let these pods leave. */
+  readonly permanently: { readonly pod: string; readonly cause: string }[];
+  /** For each pod, as it is printed: the replicas on dead nodes that have used up its budget. */
+  readonly byDeadReplicas: Map<string, readonly Pod[]>;
+  /** The budget allows no disruption now, but may later. */
+  readonly forNow: string[];
+}
+
+export function checkBudgets(disruption: Disruption): readonly NodeResult[] {
+  const { pods, budgets } = disruption.workloads;
+  if (pods.kind === 'unknown') return reportUnread('pods', pods, { isRequired: false });
+  if (budgets.kind === 'unknown') return reportUnread('PodDisruptionBudgets', budgets, { isRequired: false });
+  const blocked = findBlockedPods(disruption, budgets.value);
   return [
-    ...fail(
-      `PodDisruptionBudgets can never allow the eviction of these pods from ${node}`,
-      [...Map.groupBy(never, ({ cause }) => cause)].map(
-        ([cause, own]) => `${abbreviate(own.map(({ pod }) => pod))} (${cause})`,
-      ),
-      `Relax the budget until all of them can be down at once, or add replicas on other nodes if it sets minAvailable. Or set ${optionValue('drain', 'none')}, which ${undrained}.`,
-    ),
-    ...fail(
-      `Replicas on ${listNames(deadNodes)}, which ${deadNodes.length === 1 ? 'is' : 'are'} down, use up the PodDisruptionBudgets of these pods on ${node}`,
-      [...usedUp.keys()],
-      `Bring ${listNames(deadNodes)} back, choose a node without such a replica, or relax the budget until the change is done.`,
-    ),
-    ...warn(
-      `PodDisruptionBudgets block the eviction of these pods from ${node}`,
-      blocked,
-      `Add a replica or relax the budget, unless its operator releases it after a cordon. Otherwise the drain fails after ${bareOption('step-timeout')}.`,
+    ...reportPermanentBlocks(disruption, blocked),
+    ...reportDeadReplicas(disruption, blocked),
+    ...warnIfAny(
+      `PodDisruptionBudgets block the eviction of these pods from ${disruption.node}`,
+      blocked.forNow,
+      'Add a replica or relax the budget, unless its operator releases it after a cordon. ' +
+        `Otherwise the drain fails after ${bareOption('step-timeout')}.`,
     ),
   ];
 }
 
-/** Why no wait would let the pod leave, as the rest of a sentence about the budget; null if one may. */
-function permanentBlock(pod: Pod, budget: DisruptionBudget, subject: Subject): string | null {
-  const { workloads, active, pods, elsewhere } = subject;
-  const isCovered = (each: Pod): boolean => budgetsOf(each, [budget]).length > 0;
-  // Kubernetes evicts an unready pod without using up the budget.
-  const leaving = pods.filter((each) => isCovered(each) && each.ready);
-  if (!pod.ready || leaving.length <= budget.disruptionsAllowed || workloads.nodes.kind === 'unknown') return null;
-  if (elsewhere.nodes.length === 0 && leaving.length > budget.slack) return 'needs it, and there is no other node';
-  // An operator may fail over after the cordon, and then relax its budget or move the label that the budget selects.
-  const siblings = active.filter((each) => isSibling(each, pod));
-  if (budget.hasOwner || !isReplica(pod) || !siblings.every((each) => isCovered(each) || each.phase === 'Pending'))
-    return null;
-  if (budget.slack <= 0) return 'requires every replica';
-  // Once the stuck replicas have used up the budget, no further pod can leave.
-  const stuck = stuckReplicas(pod, budget, subject);
-  const [first] = stuck;
-  if (first === undefined || stuck.filter((each) => each !== pod).length < budget.slack) return null;
-  const count = `${stuck.length} ${stuck.length === 1 ? 'fits' : 'fit'}`;
-  return `lets ${budget.slack} be down, but ${count} no other node: ${elsewhere.explain(first)}`;
+function findBlockedPods(disruption: Disruption, budgets: readonly DisruptionBudget[]): BlockedPods {
+  const blocked: BlockedPods = { permanently: [], byDeadReplicas: new Map(), forNow: [] };
+  for (const pod of disruption.evictedPods) {
+    const [budget, ...others] = budgetsOf(pod, budgets);
+    if (budget === undefined) continue;
+    const names = [budget, ...others].map(keyOf).join(' and ');
+    // The Eviction API rejects a pod with several budgets, whatever they allow.
+    const cause = others.length > 0 ? 'overlap' : explainPermanentBlock(pod, budget, disruption);
+    if (cause !== null) {
+      blocked.permanently.push({ pod: keyOf(pod), cause: `${names} ${cause}` });
+      continue;
+    }
+    const dead = listBlockingDeadReplicas(pod, budget, disruption);
+    if (dead.length > 0) blocked.byDeadReplicas.set(`${keyOf(pod)} (${names})`, dead);
+    else if (budget.disruptionsAllowed === 0) blocked.forNow.push(`${keyOf(pod)} (${names} allows no disruption)`);
+  }
+  return blocked;
 }
 
-/** Each replica without another node stays down until the uncordon, and so does one that an earlier drain left Pending. */
-function stuckReplicas(pod: Pod, budget: DisruptionBudget, { node, active, pods, elsewhere }: Subject): readonly Pod[] {
-  const leaving = pods.filter((each) => budgetsOf(each, [budget]).length > 0 && each.ready);
-  const siblings = active.filter((each) => isSibling(each, pod) && (each.node === '' || each.node === node));
-  return [...new Set([...leaving, ...siblings])].filter((each) => !elsewhere.admits(each));
+function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }: BlockedPods): readonly NodeResult[] {
+  const byCause = [...Map.groupBy(permanently, ({ cause }) => cause)];
+  const effectOfNoDrain = isRemoved
+    ? 'ends the pods regardless'
+    : 'leaves the pods in place, and interrupts runner jobs under Compose';
+  return failIfAny(
+    `PodDisruptionBudgets can never allow the eviction of these pods from ${node}`,
+    byCause.map(([cause, group]) => `${abbreviate(group.map(({ pod }) => pod))} (${cause})`),
+    'Relax the budget until all of them can be down at once, or add replicas on other nodes if it sets minAvailable. ' +
+      `Or set ${optionValue('drain', 'none')}, which ${effectOfNoDrain}.`,
+  );
+}
+
+function reportDeadReplicas({ node }: Disruption, { byDeadReplicas }: BlockedPods): readonly NodeResult[] {
+  const deadNodes = [...new Set([...byDeadReplicas.values()].flat().map((pod) => pod.node))];
+  const names = listNames(deadNodes);
+  const are = deadNodes.length === 1 ? 'is' : 'are';
+  return failIfAny(
+    `Replicas on ${names}, which ${are} down, use up the PodDisruptionBudgets of these pods on ${node}`,
+    [...byDeadReplicas.keys()],
+    `Bring ${names} back, choose a node without such a replica, or relax the budget until the change is done.`,
+  );
+}
+
+/** Why no wait would let the pod leave, as the rest of a sentence about the budget; null if a wait may. */
+function explainPermanentBlock(pod: Pod, budget: DisruptionBudget, disruption: Disruption): string | null {
+  const { workloads, clusterPods, otherNodes } = disruption;
+  // Kubernetes evicts a pod that is not ready without using up the budget.
+  if (!pod.ready || workloads.nodes.kind === 'unknown') return null;
+  const leaving = listReadyLeavingPods(budget, disruption);
+  if (leaving.length <= budget.disruptionsAllowed) return null;
+  if (otherNodes.nodes.length === 0 && leaving.length > budget.slack) return 'needs it, and there is no other node';
+
+  // A Kubernetes operator may fail over after the cordon, and then relax its budget or move the label that the budget
+  // selects. A block is therefore certain only for a budget without an owner that covers all replicas of a workload.
+  const replicas = clusterPods.filter((each) => haveSameController(each, pod));
+  const coversAllReplicas = replicas.every((each) => covers(budget, each) || each.phase === 'Pending');
+  if (budget.hasOwner || !isReplica(pod) || !coversAllReplicas) return null;
+  if (budget.slack <= 0) return 'requires every replica';
+
+  // Once the replicas that fit no other node have used up the budget, no further pod can leave.
+  const stuck = listStuckReplicas(pod, budget, disruption);
+  const [first] = stuck;
+  if (first === undefined || stuck.filter((each) => each !== pod).length < budget.slack) return null;
+  const fit = stuck.length === 1 ? 'fits' : 'fit';
+  return `lets ${budget.slack} be down, but ${stuck.length} ${fit} no other node: ${otherNodes.explain(first)}`;
+}
+
+/** The replicas that fit no other node, and so stay down until the uncordon. Those that are Pending already count too. */
+function listStuckReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disruption): readonly Pod[] {
+  const { node, clusterPods, otherNodes } = disruption;
+  const isHereOrUnscheduled = (each: Pod): boolean => each.node === node || each.node === '';
+  const replicas = clusterPods.filter((each) => haveSameController(each, pod) && isHereOrUnscheduled(each));
+  const candidates = new Set([...listReadyLeavingPods(budget, disruption), ...replicas]);
+  return [...candidates].filter((each) => !otherNodes.admits(each));
 }
 
 /**
  * The replicas on dead nodes, if they leave the budget no room for this pod. Kubernetes replaces a StatefulSet's pod only
  * once its Node is deleted. It replaces a Deployment's after some minutes, but that helps only if another node admits it.
  */
-function deadReplicasBlocking(pod: Pod, budget: DisruptionBudget, subject: Subject): readonly Pod[] {
-  const { active, elsewhere, deadNodes = [] } = subject;
+function listBlockingDeadReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disruption): readonly Pod[] {
+  const { clusterPods, otherNodes, deadNodes = [] } = disruption;
   if (!pod.ready || budget.hasOwner || deadNodes.length === 0) return [];
   const staysDown = (each: Pod): boolean =>
-    each.controller?.kind === 'StatefulSet' || (isReplica(each) && !isTerminating(each) && !elsewhere.admits(each));
-  const dead = active.filter(
-    (each) => deadNodes.includes(each.node) && budgetsOf(each, [budget]).length > 0 && staysDown(each),
-  );
-  const stuck = stuckReplicas(pod, budget, subject).filter((each) => each !== pod);
+    each.controller?.kind === 'StatefulSet' || (isReplica(each) && !isTerminating(each) && !otherNodes.admits(each));
+  const dead = clusterPods.filter((each) => deadNodes.includes(each.node) && covers(budget, each) && staysDown(each));
+  const stuck = listStuckReplicas(pod, budget, disruption).filter((each) => each !== pod);
   return dead.length + stuck.length >= budget.slack ? dead : [];
+}
+
+function listReadyLeavingPods(budget: DisruptionBudget, { evictedPods }: Disruption): readonly Pod[] {
+  return evictedPods.filter((pod) => covers(budget, pod) && pod.ready);
+}
+
+function covers(budget: DisruptionBudget, pod: Pod): boolean {
+  return budgetsOf(pod, [budget]).length > 0;
 }

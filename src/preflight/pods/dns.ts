@@ -1,36 +1,39 @@
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import { isDnsPod, readyDnsPods, scaleDnsArguments } from '../../state/dns.js';
 import { keyOf } from '../../state/workloads.js';
-import { type Finding, type Subject, warn } from './subject.js';
+import { type NodeResult, warnIfAny } from './results.js';
+import type { Disruption } from './subject.js';
 
-const SCALE = `Run a second DNS pod first: "kubectl ${scaleDnsArguments(2).join(' ')}".`;
+// k3s runs a single CoreDNS pod by default. A drain normally starts its replacement first, so that DNS stays available.
+// These checks warn where that cannot work.
+
+const ADD_REPLICA = `Run a second DNS pod first: "kubectl ${scaleDnsArguments(2).join(' ')}".`;
 const EFFECT = 'jobs on other nodes cannot resolve names';
 
-/** Warns where no drain can keep cluster DNS available. `bringsRelease`: this server is the first to be upgraded. */
-export function checkDns(subject: Subject, bringsRelease: boolean): readonly Finding[] {
-  const { node, active, elsewhere, keptDns, podsSurvive } = subject;
-  if (elsewhere.nodes.length === 0) return [];
-  const [kept] = keptDns;
+/** `isFirstUpgraded` is true for the first server of an upgrade, which applies the new release's CoreDNS manifest. */
+export function checkDns(disruption: Disruption, isFirstUpgraded: boolean): readonly NodeResult[] {
+  const { node, clusterPods, otherNodes, keptDnsPods, podsSurvive } = disruption;
+  if (otherNodes.nodes.length === 0) return [];
+
+  const [kept] = keptDnsPods;
   if (kept !== undefined && !podsSurvive) {
-    const fits = elsewhere.admits(kept);
-    return warn(
-      `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`,
-      [fits ? keyOf(kept) : `${keyOf(kept)} (${elsewhere.explain(kept)})`],
-      fits ? SCALE : 'Let another node run it, or choose a time without jobs.',
-    );
+    const summary = `Cluster DNS stays on ${node}, so ${EFFECT} while that node is down`;
+    if (otherNodes.admits(kept)) return warnIfAny(summary, [keyOf(kept)], ADD_REPLICA);
+    const pod = `${keyOf(kept)} (${otherNodes.explain(kept)})`;
+    return warnIfAny(summary, [pod], 'Let another node run it, or choose a time without jobs.');
   }
-  const pods = active.filter(isDnsPod);
-  return warn(
-    `If the new release changes CoreDNS, ${EFFECT} while k3s replaces the only DNS pod`,
-    bringsRelease && pods.length === 1 ? pods.map(keyOf) : [],
-    SCALE,
-  );
+
+  const dnsPods = clusterPods.filter(isDnsPod);
+  if (!isFirstUpgraded || dnsPods.length !== 1) return [];
+  const summary = `If the new release changes CoreDNS, ${EFFECT} while k3s replaces the only DNS pod`;
+  return warnIfAny(summary, dnsPods.map(keyOf), ADD_REPLICA);
 }
 
-/** A restart may be the cure, so this does not block. */
-export function checkDnsIsUp({ workloads: { pods, nodes } }: Subject): readonly Finding[] {
-  if (pods.kind === 'unknown' || nodes.kind === 'unknown' || readyDnsPods(pods.value, nodes.value).length > 0)
-    return [];
+/** If DNS is down already, the planned restart may be what repairs it, so this only warns. */
+export function checkDnsIsUp({ workloads }: Disruption): readonly NodeResult[] {
+  const { pods, nodes } = workloads;
+  if (pods.kind === 'unknown' || nodes.kind === 'unknown') return [];
+  if (readyDnsPods(pods.value, nodes.value).length > 0) return [];
   const evidence = 'Cluster DNS is down already, so no job can resolve a name.';
   return [{ status: 'warning', evidence, fix: `${quoteCommands(STATUS)} shows why.` }];
 }

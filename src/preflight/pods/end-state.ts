@@ -3,10 +3,12 @@ import { valueOr } from '../../state/observation.js';
 import { Placement, placementObstacle, settled, tolerates } from '../../state/scheduling.js';
 import { lastingPods, nameOf, replaceablePods } from '../../state/stranded.js';
 import type { Placeable, Pod, SchedulingNode, Workloads } from '../../state/workloads.js';
-import { isEmptied, type Subject } from './subject.js';
+import { type Disruption, isEmptied } from './subject.js';
 
-// Where the pods go once the whole plan has run. For example, a database has its local-path volume on an agent, and the
-// servers are tainted. The agent's drain leaves the pod Pending for a minute, but its promotion does so for good.
+// Simulates where the pods go once the whole plan has run, to find those that are left without a node.
+//
+// For example, a database has its local-path volume on an agent, and the servers are tainted. The agent's drain leaves
+// the pod Pending for a minute, but its promotion does so for good.
 
 /** A pod or scale set that has no node in the end state. */
 export interface Displaced {
@@ -14,82 +16,126 @@ export interface Displaced {
   /** The disrupted node that it loses. */
   readonly node: string;
   /**
-   * - `stranded`: no node will admit it.
-   * - `abandoned`: likewise, but its node is already down, or `local-volumes` decides about its data.
+   * - `unschedulable`: no node will admit it.
+   * - `abandoned`: likewise, but its node is already down, or the check `local-volumes` decides about its data.
    * - `unreplaceable`: it keeps running, but no node would admit a replacement.
    * - `waiting`: only a node that is now out of service, or has not joined yet, may admit it.
    */
-  readonly fate: 'stranded' | 'abandoned' | 'unreplaceable' | 'waiting';
+  readonly fate: 'unschedulable' | 'abandoned' | 'unreplaceable' | 'waiting';
   /** Its name and the cause. */
   readonly text: string;
 }
 
-export function displacedBy(
+export function findDisplaced(
   workloads: Workloads,
-  subjects: readonly Subject[],
+  disruptions: readonly Disruption[],
   changes: readonly NodeChange[],
 ): readonly Displaced[] {
-  const [nodes, volumes] = [valueOr(workloads.nodes, []), valueOr(workloads.volumes, [])];
-  const byNode = new Map(subjects.map((subject) => [subject.node, subject]));
-  const disrupted = nodes.filter(({ name }) => byNode.has(name));
-  const joining = joiningNodes(nodes, disrupted, changes);
-  const final = applyChanges([...nodes, ...joining], changes).filter(({ name }) => !byNode.get(name)?.isRemoved);
-  const isAvailable = ({ name, ready, unschedulable }: SchedulingNode): boolean =>
-    (ready && !unschedulable) || byNode.has(name);
-
-  const isShutOut = (pod: Pod): boolean =>
-    byNode.has(pod.node) && !final.some((node) => node.name === pod.node && !placementObstacle(pod, settled(node)));
-  const lasting = lastingPods(workloads);
-  const before = new Placement(disrupted.map(settled), lasting, volumes);
-  const after = new Placement(
-    final.toSorted((a, b) => Number(isAvailable(b)) - Number(isAvailable(a))).map(settled),
-    lasting.filter((pod) => !isShutOut(pod)),
-    volumes,
-  );
-
-  const judge = (placeable: Placeable, node: string | undefined, pod?: Pod): readonly Displaced[] => {
-    // Without a disrupted node that could run it today, the plan takes nothing from it.
-    const subject = byNode.get(node ?? '');
-    if (subject === undefined) return [];
-    const outcome = (fate: Displaced['fate'], cause: string): readonly Displaced[] => [
-      { placeable, node: subject.node, fate, text: `${nameOf(placeable)} (${cause})` },
-    ];
-    const target = after.nodeFor(placeable);
-    if (target !== undefined) {
-      if (pod !== undefined && lasting.includes(pod)) after.assign(pod, target);
-      return final.some((each) => each.name === target && isAvailable(each)) ? [] : outcome('waiting', target);
-    }
-    const isDown = nodes.some(({ name, ready }) => name === node && !ready);
-    if (subject.isRemoved)
-      return outcome(isDown || after.lacksVolumeOf(placeable) ? 'abandoned' : 'stranded', after.explain(placeable));
-    return outcome(pod && keepsRunning(pod, subject, final) ? 'unreplaceable' : 'stranded', after.explain(placeable));
-  };
-  return [
-    ...replaceablePods(workloads)
-      .filter((pod) => pod.node === '' || isShutOut(pod))
-      .flatMap((pod) => judge(pod, pod.node || before.nodeFor(pod), pod)),
-    ...valueOr(workloads.scaleSets, []).flatMap((set) => judge(set, before.nodeFor(set))),
-  ];
+  const endState = new EndState(workloads, disruptions, changes);
+  // The pods are placed one by one, so each takes room from the later ones and from the scale sets.
+  const pods = replaceablePods(workloads).flatMap((pod) => endState.placePod(pod) ?? []);
+  const scaleSets = valueOr(workloads.scaleSets, []).flatMap((set) => endState.placeScaleSet(set) ?? []);
+  return [...pods, ...scaleSets];
 }
 
-/** Of a node's taints and labels, only a NoExecute taint ends a pod that is already there. */
-function keepsRunning(pod: Pod, subject: Subject, final: readonly SchedulingNode[]): boolean {
-  const node = final.find(({ name }) => name === pod.node);
-  if (node === undefined || (isEmptied(subject) && !subject.keptDns.includes(pod))) return false;
-  return settled(node).taints.every((taint) => taint.effect !== 'NoExecute' || tolerates(pod.tolerations, taint));
+/** The cluster after the plan. Its `place…` methods return null for whatever has a node there. */
+class EndState {
+  /** By node name. */
+  readonly #disruptions: ReadonlyMap<string, Disruption>;
+  readonly #currentNodes: readonly SchedulingNode[];
+  readonly #finalNodes: readonly SchedulingNode[];
+  /** The pods that occupy a node for good, unlike those of jobs. */
+  readonly #lastingPods: readonly Pod[];
+  /** Only the disrupted nodes, before the plan. If none of them admits a pod, the plan takes nothing from that pod. */
+  readonly #before: Placement;
+  readonly #after: Placement;
+
+  constructor(workloads: Workloads, disruptions: readonly Disruption[], changes: readonly NodeChange[]) {
+    const nodes = valueOr(workloads.nodes, []);
+    const volumes = valueOr(workloads.volumes, []);
+    this.#disruptions = new Map(disruptions.map((disruption) => [disruption.node, disruption]));
+    this.#currentNodes = nodes;
+    this.#lastingPods = lastingPods(workloads);
+
+    const disrupted = nodes.filter(({ name }) => this.#disruptions.has(name));
+    this.#before = new Placement(disrupted.map(settled), this.#lastingPods, volumes);
+
+    const changed = applyChanges([...nodes, ...guessJoiningNodes(nodes, disrupted, changes)], changes);
+    this.#finalNodes = changed.filter(({ name }) => !this.#disruptions.get(name)?.isRemoved);
+    // A placement picks the first node that fits, so the nodes that are in service come first.
+    const preferred = this.#finalNodes.toSorted((a, b) => Number(this.#isInService(b)) - Number(this.#isInService(a)));
+    const stayingPods = this.#lastingPods.filter((pod) => !this.#losesNode(pod));
+    this.#after = new Placement(preferred.map(settled), stayingPods, volumes);
+  }
+
+  placePod(pod: Pod): Displaced | null {
+    const isScheduled = pod.node !== '';
+    if (isScheduled && !this.#losesNode(pod)) return null;
+    return this.#place(pod, isScheduled ? pod.node : this.#before.nodeFor(pod), pod);
+  }
+
+  placeScaleSet(scaleSet: Placeable): Displaced | null {
+    return this.#place(scaleSet, this.#before.nodeFor(scaleSet), null);
+  }
+
+  /** `lostNode` runs it now, or could run it. `pod` is the same object as `placeable`, or null for a scale set. */
+  #place(placeable: Placeable, lostNode: string | undefined, pod: Pod | null): Displaced | null {
+    const disruption = this.#disruptions.get(lostNode ?? '');
+    if (disruption === undefined) return null;
+    const displaced = (fate: Displaced['fate'], cause: string): Displaced => {
+      return { placeable, node: disruption.node, fate, text: `${nameOf(placeable)} (${cause})` };
+    };
+
+    const target = this.#after.nodeFor(placeable);
+    if (target === undefined)
+      return displaced(this.#judgeFate(placeable, disruption, pod), this.#after.explain(placeable));
+    if (pod !== null && this.#lastingPods.includes(pod)) this.#after.assign(pod, target);
+    const isTargetInService = this.#finalNodes.some((node) => node.name === target && this.#isInService(node));
+    return isTargetInService ? null : displaced('waiting', target);
+  }
+
+  /** What becomes of a pod or a scale set that no node admits. */
+  #judgeFate(placeable: Placeable, disruption: Disruption, pod: Pod | null): Displaced['fate'] {
+    if (!disruption.isRemoved)
+      return pod !== null && this.#keepsRunning(pod, disruption) ? 'unreplaceable' : 'unschedulable';
+    const isNodeDown = this.#currentNodes.some(({ name, ready }) => name === disruption.node && !ready);
+    return isNodeDown || this.#after.lacksVolumeOf(placeable) ? 'abandoned' : 'unschedulable';
+  }
+
+  /** The plan returns every disrupted node to service, so such a node counts whatever its state is now. */
+  #isInService({ name, ready, unschedulable }: SchedulingNode): boolean {
+    return (ready && !unschedulable) || this.#disruptions.has(name);
+  }
+
+  /** Whether the plan removes the pod's node, or leaves it in a state in which it would not admit the pod. */
+  #losesNode(pod: Pod): boolean {
+    if (!this.#disruptions.has(pod.node)) return false;
+    return !this.#finalNodes.some((node) => node.name === pod.node && !placementObstacle(pod, settled(node)));
+  }
+
+  /** Of a node's taints and labels, only a NoExecute taint ends a pod that is already there. */
+  #keepsRunning(pod: Pod, disruption: Disruption): boolean {
+    const node = this.#finalNodes.find(({ name }) => name === pod.node);
+    const isEvicted = isEmptied(disruption) && !disruption.keptDnsPods.includes(pod);
+    if (node === undefined || isEvicted) return false;
+    return settled(node).taints.every((taint) => taint.effect !== 'NoExecute' || tolerates(pod.tolerations, taint));
+  }
 }
 
-/** A host without a Node has no known labels or size. It may resemble any of the nodes that it could be replacing. */
-function joiningNodes(
+/**
+ * A host that has no Node yet has no known labels or size. It may resemble any of the nodes that it could be replacing,
+ * so it gets one stand-in for each disrupted node.
+ */
+function guessJoiningNodes(
   nodes: readonly SchedulingNode[],
   disrupted: readonly SchedulingNode[],
   changes: readonly NodeChange[],
 ): readonly SchedulingNode[] {
   const names = new Set(changes.map(({ node }) => node).filter((name) => nodes.every((node) => node.name !== name)));
   return [...names].flatMap((name) =>
-    disrupted.map((like) => {
-      const labels = { ...like.labels, 'kubernetes.io/hostname': name };
-      return { ...like, name, labels, taints: [], ready: false };
+    disrupted.map((model) => {
+      const labels = { ...model.labels, 'kubernetes.io/hostname': name };
+      return { ...model, name, labels, taints: [], ready: false };
     }),
   );
 }

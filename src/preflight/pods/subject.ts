@@ -1,9 +1,8 @@
 import { isReleased, readyDnsPods } from '../../state/dns.js';
 import { applyChanges, type NodeChange } from '../../state/node-changes.js';
-import { type Unknown, valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/observation.js';
 import { Placement } from '../../state/scheduling.js';
 import {
-  abbreviate,
   type DisruptedNode,
   isEvictable,
   isFinished,
@@ -14,73 +13,59 @@ import {
   type Pod,
   type Workloads,
 } from '../../state/workloads.js';
-import type { CheckResult } from '../check.js';
 
-export type Finding = Omit<CheckResult, 'code' | 'hosts'>;
-
-/** One disrupted node, as the checks see it. */
-export interface Subject extends DisruptedNode {
+/** A node that the plan disrupts, with its pods and the nodes that they could move to. Each pod check examines one. */
+export interface Disruption extends DisruptedNode {
   readonly workloads: Workloads;
   /** The names of all Nodes that the plan deletes. */
-  readonly removed: readonly string[];
-  /** The unfinished pods of the cluster. */
-  readonly active: readonly Pod[];
-  /** The node's runner and workflow pods, and the other pods that its drain evicts. */
-  readonly runners: readonly Pod[];
-  readonly pods: readonly Pod[];
+  readonly removedNodes: readonly string[];
+  /** The unfinished pods of the whole cluster. */
+  readonly clusterPods: readonly Pod[];
+  /** The node's runner and workflow pods. */
+  readonly runnerPods: readonly Pod[];
+  /** The node's other pods that a drain evicts. */
+  readonly evictedPods: readonly Pod[];
   /** The other nodes that remain, with the taints and labels that they have when this one is drained. */
-  readonly elsewhere: Placement;
-  /** The cluster's ready DNS pods, if all are on this node and stay there. */
-  readonly keptDns: readonly Pod[];
+  readonly otherNodes: Placement;
+  /** The cluster's ready DNS pods, if all are on this node and stay there. Otherwise empty. */
+  readonly keptDnsPods: readonly Pod[];
 }
 
-export function subjectsOf(
+export function buildDisruptions(
   workloads: Workloads,
   targets: readonly DisruptedNode[],
   changes: readonly NodeChange[],
-): readonly Subject[] {
-  const selected = new Set(workloads.runners.kind === 'known' ? workloads.runners.value : []);
-  const isRunner = (pod: Pod): boolean => selected.has(keyOf(pod)) || isWorkflowPod(pod);
-  const active = valueOr(workloads.pods, []).filter((pod) => !isFinished(pod));
+): readonly Disruption[] {
+  const selectedRunners = new Set(workloads.runners.kind === 'known' ? workloads.runners.value : []);
+  const isRunner = (pod: Pod): boolean => selectedRunners.has(keyOf(pod)) || isWorkflowPod(pod);
+  const clusterPods = valueOr(workloads.pods, []).filter((pod) => !isFinished(pod));
   const nodes = valueOr(workloads.nodes, []);
-  const dns = readyDnsPods(active, nodes);
-  const removed = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
+  const dnsPods = readyDnsPods(clusterPods, nodes);
+  const removedNodes = targets.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
+
   return targets.map((target) => {
-    const others = applyChanges(nodes, changes.slice(0, target.earlierChanges ?? 0)).filter(
-      ({ name }) => name !== target.node && !removed.includes(name),
-    );
-    const elsewhere = new Placement(others, active, valueOr(workloads.volumes, []));
-    const moves = (pod: Pod): boolean => isEmptied(target) && !target.keepsDns && elsewhere.admits(pod);
-    const keptDns = dns.every((pod) => pod.node === target.node && !moves(pod)) ? dns : [];
-    const local = active.filter((pod) => pod.node === target.node && isEvictable(pod) && !isTerminating(pod));
-    const isAwaited = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
-    const pods = local.filter((pod) => !isAwaited(pod) && !isReleased(pod) && !keptDns.includes(pod));
-    return { ...target, workloads, removed, active, runners: local.filter(isRunner), pods, elsewhere, keptDns };
+    const nodesAtDrain = applyChanges(nodes, changes.slice(0, target.earlierChanges ?? 0));
+    const remaining = nodesAtDrain.filter(({ name }) => name !== target.node && !removedNodes.includes(name));
+    const otherNodes = new Placement(remaining, clusterPods, valueOr(workloads.volumes, []));
+
+    const isDnsPodMoved = (pod: Pod): boolean => isEmptied(target) && !target.keepsDns && otherNodes.admits(pod);
+    const keptDnsPods = dnsPods.every((pod) => pod.node === target.node && !isDnsPodMoved(pod)) ? dnsPods : [];
+
+    const ownPods = clusterPods.filter((pod) => pod.node === target.node && isEvictable(pod) && !isTerminating(pod));
+    // A drain lets runner pods and k3s's Helm jobs finish instead of evicting them.
+    const isLeftToFinish = (pod: Pod): boolean => isRunner(pod) || (target.isDrained && isRunningHelm(pod));
+    const evictedPods = ownPods.filter((pod) => !isLeftToFinish(pod) && !isReleased(pod) && !keptDnsPods.includes(pod));
+    const runnerPods = ownPods.filter(isRunner);
+    return { ...target, workloads, removedNodes, clusterPods, runnerPods, evictedPods, otherNodes, keptDnsPods };
   });
 }
 
+/** Whether the node's drain evicts its pods. Some drains only wait for runner jobs. */
 export function isEmptied({ isDrained, keepsPods }: DisruptedNode): boolean {
   return isDrained && !keepsPods;
 }
 
-/** A warning that lists `items`, unless there are none. */
-export function warn(summary: string, items: readonly string[], fix: string): readonly Finding[] {
-  return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${abbreviate(items)}.`, fix }];
-}
-
-export function fail(...finding: Parameters<typeof warn>): readonly Finding[] {
-  return warn(...finding).map((each) => ({ ...each, status: 'failure' }));
-}
-
-/** Missing evidence is only a warning where it could not have stopped the plan. */
-export function unread(what: string, { why }: Unknown, { isRequired = true } = {}): readonly Finding[] {
-  const fix = 'Check that the Kubernetes API responds, then retry.';
-  return [
-    { status: isRequired ? 'unknown' : 'warning', evidence: `Could not list ${what}: ${why}.`, fix, apiError: why },
-  ];
-}
-
-export function isSibling(one: Pod, other: Pod): boolean {
+export function haveSameController(one: Pod, other: Pod): boolean {
   return (
     one.namespace === other.namespace &&
     one.controller?.kind === other.controller?.kind &&

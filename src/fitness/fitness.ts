@@ -1,6 +1,10 @@
 import type { Cluster } from '../fleet/fleet.js';
 import { histogramQuantiles, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
 
+// Judges whether a host is fast and large enough for etcd. A server is judged by etcd's own metrics, and an agent by a
+// short test of its disk. For example, a server whose WAL fsync takes 30 ms is unfit, and an agent that writes in 1 ms is
+// suggested in its place.
+
 /** Whether a host is fit to run etcd, and why. */
 export interface Fitness {
   /** The inventory name. */
@@ -14,7 +18,7 @@ export interface Fitness {
   readonly metrics: readonly string[];
   /** The tail latency of small synchronous writes in milliseconds; null if unknown. */
   readonly disk: number | null;
-  /** Set if only its disk makes a server unfit: its latency at the percentile at which agents are measured. */
+  /** Set if only its disk makes a server unfit: its latency at the percentile of agents, for `suggestSwap`. */
   readonly comparableDisk?: number | undefined;
 }
 
@@ -32,60 +36,81 @@ const SERVER_MEMORY = 1_600_000;
 /** Disk I/O is unusually high during start-up, so earlier metrics are not representative. */
 const WARM_UP_SECONDS = 120;
 
+/** What decides a verdict. Times are in milliseconds, and null means that the value is unknown. */
+interface Measurements {
+  /** The seconds since k3s started. */
+  readonly age: number | null;
+  readonly disk: number | null;
+  readonly commit: number | null;
+  /** To the nearest other server. A slow link shows at both ends, so a server is at fault only if all links are slow. */
+  readonly roundTrip: number | null;
+}
+
 /** Assesses a host from its metrics. An agent's disk latency is known only if it was measured. */
 export function assessFitness(host: string, isServer: boolean, text: Metrics): Fitness {
-  const [now, started] = [metricValue(text, 'now '), metricValue(text, 'process_start_time_seconds ')];
-  const age = now === null || started === null ? null : now - started;
-  const isWarmedUp = age !== null && age >= WARM_UP_SECONDS;
-  const p99s = (name: string): readonly number[] =>
-    isServer && isWarmedUp ? histogramQuantiles(text, name, 0.99) : [];
-  const disk = isServer ? (p99s(WAL_FSYNC)[0] ?? null) : writeLatencyP90(text);
-  const [commit = null] = p99s('etcd_disk_backend_commit_duration_seconds');
-  // A slow link shows at both ends. A server is at fault only if all of its links are slow.
-  const trips = p99s('etcd_network_peer_round_trip_time_seconds');
-  const nearest = trips.length === 0 ? null : Math.min(...trips);
-  const roundTripLimit = (metricValue(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
-  const [memory, available] = [metricValue(text, 'MemTotal:'), metricValue(text, 'MemAvailable:')];
-
-  const checkLatency = (what: string, value: number | null, limit: number): readonly string[] =>
-    value === null || value < limit ? [] : [`${what} is ${time(value)} (must be below ${time(limit)})`];
+  const measured = readMeasurements(isServer, text);
+  const { disk } = measured;
   const diskFaults = [
     ...checkLatency('disk write latency', disk, DISK_LIMIT),
-    ...checkLatency('etcd commit latency', commit, COMMIT_LIMIT),
+    ...checkLatency('etcd commit latency', measured.commit, COMMIT_LIMIT),
   ];
-  const faults = [
-    ...diskFaults,
-    ...checkLatency('the round-trip time to the nearest server', nearest, roundTripLimit),
-    ...(memory === null || memory >= SERVER_MEMORY
-      ? []
-      : [`total memory is ${size(memory)} (a server needs ${size(SERVER_MEMORY)})`]),
+  const roundTripLimit = (metricValue(text, 'election-timeout:') ?? ELECTION_TIMEOUT) / ROUND_TRIPS;
+  const otherFaults = [
+    ...checkLatency('the round-trip time to the nearest server', measured.roundTrip, roundTripLimit),
+    ...checkMemory(metricValue(text, 'MemTotal:')),
   ];
-  const gaps =
-    disk !== null ? [] : [isServer ? missingMetricsReason(age, isWarmedUp) : 'disk latency was not measured'];
-  const changes = metricValue(text, 'etcd_server_leader_changes_seen_total ');
-  const [used, quota] = [
-    metricValue(text, 'etcd_mvcc_db_total_size_in_bytes '),
-    metricValue(text, 'etcd_server_quota_backend_bytes '),
-  ];
-  const format = (label: string, value: number | null, show = time): readonly string[] =>
-    value === null ? [] : [`${label} ${show(value)}`];
-  const hasOnlySlowDisk = isServer && faults.length > 0 && faults.length === diskFaults.length;
-  return {
-    host,
-    isServer,
-    disk,
-    ...(hasOnlySlowDisk && { comparableDisk: histogramQuantiles(text, WAL_FSYNC, 0.9)[0] }),
-    verdict: faults.length > 0 ? 'unfit' : gaps.length > 0 ? 'unknown' : 'fit',
-    reasons: faults.length > 0 ? faults : gaps,
-    metrics: [
-      ...format('disk write', disk),
-      ...format('etcd commit', commit),
-      ...format('round trip', nearest),
-      ...format('memory available', available, size),
-      ...(used === null ? [] : [`database ${size(used / 1024)}${quota ? ` of at most ${size(quota / 1024)}` : ''}`]),
-      ...(changes === null ? [] : [`leader changes ${changes}`]),
-    ],
-  };
+  const faults = [...diskFaults, ...otherFaults];
+  const metrics = formatMetrics(measured, text);
+
+  const hasOnlySlowDisk = isServer && diskFaults.length > 0 && otherFaults.length === 0;
+  if (hasOnlySlowDisk) {
+    const [comparableDisk] = histogramQuantiles(text, WAL_FSYNC, 0.9);
+    return { host, isServer, disk, comparableDisk, verdict: 'unfit', reasons: faults, metrics };
+  }
+  if (faults.length > 0) return { host, isServer, disk, verdict: 'unfit', reasons: faults, metrics };
+  if (disk !== null) return { host, isServer, disk, verdict: 'fit', reasons: [], metrics };
+  const reason = isServer ? explainMissingMetrics(measured.age) : 'disk latency was not measured';
+  return { host, isServer, disk, verdict: 'unknown', reasons: [reason], metrics };
+}
+
+function readMeasurements(isServer: boolean, text: Metrics): Measurements {
+  const now = metricValue(text, 'now ');
+  const started = metricValue(text, 'process_start_time_seconds ');
+  const age = now === null || started === null ? null : now - started;
+  if (!isServer) return { age, disk: writeLatencyP90(text), commit: null, roundTrip: null };
+  if (age === null || age < WARM_UP_SECONDS) return { age, disk: null, commit: null, roundTrip: null };
+  const [disk = null] = histogramQuantiles(text, WAL_FSYNC, 0.99);
+  const [commit = null] = histogramQuantiles(text, 'etcd_disk_backend_commit_duration_seconds', 0.99);
+  const roundTrips = histogramQuantiles(text, 'etcd_network_peer_round_trip_time_seconds', 0.99);
+  return { age, disk, commit, roundTrip: roundTrips.length === 0 ? null : Math.min(...roundTrips) };
+}
+
+function checkLatency(what: string, value: number | null, limit: number): readonly string[] {
+  if (value === null || value < limit) return [];
+  return [`${what} is ${formatTime(value)} (must be below ${formatTime(limit)})`];
+}
+
+function checkMemory(kibibytes: number | null): readonly string[] {
+  if (kibibytes === null || kibibytes >= SERVER_MEMORY) return [];
+  return [`total memory is ${formatSize(kibibytes)} (a server needs ${formatSize(SERVER_MEMORY)})`];
+}
+
+function formatMetrics({ disk, commit, roundTrip }: Measurements, text: Metrics): readonly string[] {
+  const availableMemory = metricValue(text, 'MemAvailable:');
+  const databaseBytes = metricValue(text, 'etcd_mvcc_db_total_size_in_bytes ');
+  const quotaBytes = metricValue(text, 'etcd_server_quota_backend_bytes ');
+  const leaderChanges = metricValue(text, 'etcd_server_leader_changes_seen_total ');
+  const lines: string[] = [];
+  if (disk !== null) lines.push(`disk write ${formatTime(disk)}`);
+  if (commit !== null) lines.push(`etcd commit ${formatTime(commit)}`);
+  if (roundTrip !== null) lines.push(`round trip ${formatTime(roundTrip)}`);
+  if (availableMemory !== null) lines.push(`memory available ${formatSize(availableMemory)}`);
+  if (databaseBytes !== null) {
+    const quota = quotaBytes ? ` of at most ${formatSize(quotaBytes / 1024)}` : '';
+    lines.push(`database ${formatSize(databaseBytes / 1024)}${quota}`);
+  }
+  if (leaderChanges !== null) lines.push(`leader changes ${leaderChanges}`);
+  return lines;
 }
 
 /** The result for a host that returned no usable metrics. */
@@ -93,18 +118,19 @@ export function unknownFitness(host: string, isServer: boolean, why: string): Fi
   return { host, isServer, verdict: 'unknown', reasons: [why], metrics: [], disk: null };
 }
 
-function missingMetricsReason(age: number | null, isWarmedUp: boolean): string {
+function explainMissingMetrics(age: number | null): string {
   if (age === null) return 'etcd returned no metrics (http://127.0.0.1:2381/metrics)';
-  return isWarmedUp ? 'etcd has too few write samples' : `k3s started only ${Math.max(0, Math.round(age))} seconds ago`;
+  if (age >= WARM_UP_SECONDS) return 'etcd has too few write samples';
+  return `k3s started only ${Math.max(0, Math.round(age))} seconds ago`;
 }
 
 /** Formats a duration, such as `0.4 ms`. */
-function time(milliseconds: number): string {
+function formatTime(milliseconds: number): string {
   return `${Number(milliseconds.toPrecision(milliseconds < 1000 ? 2 : 3))} ms`;
 }
 
 /** Formats a size, such as `1.6 GiB`. */
-function size(kibibytes: number): string {
+function formatSize(kibibytes: number): string {
   const mebibytes = kibibytes / 1024;
   return mebibytes < 1000 ? `${Math.ceil(mebibytes)} MiB` : `${(mebibytes / 1024).toFixed(1)} GiB`;
 }
@@ -120,20 +146,21 @@ export interface SuggestedSwap {
  * are marked eligible, only those are candidates.
  */
 export function suggestSwap({ hosts }: Cluster, all: readonly Fitness[]): SuggestedSwap | null {
-  const marked = (mark: 'pinned' | 'eligible') => new Set(hosts.filter((host) => host[mark]).map(({ name }) => name));
-  const [pinned, eligible] = [marked('pinned'), marked('eligible')];
-  const sorted = all.toSorted((a, b) => (a.disk ?? 0) - (b.disk ?? 0));
-  const leaves = sorted.findLast((each) => each.isServer && each.verdict === 'unfit' && !pinned.has(each.host));
-  const isCandidate = ({ host, isServer }: Fitness): boolean =>
-    !isServer && (eligible.size === 0 || eligible.has(host));
-  const joins = sorted.find((each) => each.verdict === 'fit' && isCandidate(each)) ?? null;
+  const pinned = new Set(hosts.filter((host) => host.pinned).map(({ name }) => name));
+  const eligible = new Set(hosts.filter((host) => host.eligible).map(({ name }) => name));
+  const fastestFirst = all.toSorted((a, b) => (a.disk ?? 0) - (b.disk ?? 0));
+  const leaves = fastestFirst.findLast((each) => each.isServer && each.verdict === 'unfit' && !pinned.has(each.host));
   if (leaves === undefined) return null;
-  return { leaves, joins: joins !== null && isImprovement(leaves, joins) ? joins : null };
+  const isCandidate = ({ host, isServer, verdict }: Fitness): boolean =>
+    !isServer && verdict === 'fit' && (eligible.size === 0 || eligible.has(host));
+  const joins = fastestFirst.find(isCandidate);
+  return { leaves, joins: joins !== undefined && isImprovement(leaves, joins) ? joins : null };
 }
 
 /**
  * A server is judged by the 99th percentile since k3s started, and an agent by the 90th of one second, so the same disk
- * can be unfit in one role and fit in the other. etcd's buckets start at 1 ms and double, so a smaller gap shows nothing.
+ * can be unfit in one role and fit in the other. The agent must therefore be more than twice as fast at the same
+ * percentile. etcd's buckets start at 1 ms and double, so a smaller gap shows nothing.
  */
 function isImprovement({ comparableDisk }: Fitness, { disk }: Fitness): boolean {
   return comparableDisk === undefined || (disk !== null && 2 * Math.max(1, disk) < comparableDisk);

@@ -1,6 +1,6 @@
 import type { Fitness } from './fitness.js';
 
-/** The status that the role controller of the exadev.github_runner collection publishes, under its own keys. */
+/** What the role controller of the exadev.github_runner collection publishes about one node, under its own keys. */
 interface Published {
   readonly role?: unknown;
   readonly verdict?: unknown;
@@ -22,19 +22,21 @@ export function readPublished(text: string, now: number): ReadonlyMap<string, Om
   } catch {
     return null;
   }
-  if (!status?.hosts || !(now - Date.parse(String(status.last_run)) < MAX_AGE_MS)) return null;
-  return new Map(
-    Object.entries(status.hosts).map(([node, { role, verdict, reasons, figures = {} }]) => {
-      const disk = figures.wal_fsync_p99_ms ?? figures.fdatasync_p99_ms;
-      const known = Object.entries(figures).filter(([, value]) => value !== null && value !== undefined);
-      const fitness: Omit<Fitness, 'host'> = {
-        isServer: role === 'voter',
-        verdict: verdict === 'fit' || verdict === 'unfit' ? verdict : 'unknown',
-        reasons: Array.isArray(reasons) ? reasons.map(String) : [],
-        metrics: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
-        disk: typeof disk === 'number' ? disk : null,
-      };
-      return [node, fitness];
-    }),
-  );
+  if (!status?.hosts) return null;
+  // A missing or invalid time gives NaN, which is not recent either.
+  const isRecent = now - Date.parse(String(status.last_run)) < MAX_AGE_MS;
+  if (!isRecent) return null;
+  return new Map(Object.entries(status.hosts).map(([node, published]) => [node, toFitness(published)]));
+}
+
+function toFitness({ role, verdict, reasons, figures = {} }: Published): Omit<Fitness, 'host'> {
+  const disk = figures.wal_fsync_p99_ms ?? figures.fdatasync_p99_ms;
+  const known = Object.entries(figures).filter(([, value]) => value !== null && value !== undefined);
+  return {
+    isServer: role === 'voter',
+    verdict: verdict === 'fit' || verdict === 'unfit' ? verdict : 'unknown',
+    reasons: Array.isArray(reasons) ? reasons.map(String) : [],
+    metrics: known.map(([name, value]) => `${name.replaceAll('_', ' ')} ${value}`),
+    disk: typeof disk === 'number' ? disk : null,
+  };
 }

@@ -2,8 +2,8 @@ import type { Cluster } from '../fleet/fleet.js';
 import { histogramQuantiles, type Metrics, metricValue, writeLatencyP90 } from './metrics.js';
 
 // Judges whether a host is fast and large enough for etcd. A server is judged by etcd's own metrics, and an agent by a
-// short test of its disk. For example, a server whose WAL fsync takes 30 ms is unfit, and an agent that writes in 1 ms is
-// suggested in its place.
+// short test of its disk. For example, a server whose WAL fsync takes 30 ms is unfit, and an agent that writes in 1 ms
+// is suggested in its place.
 
 /** Whether a host is fit to run etcd, and why. */
 export interface Fitness {
@@ -42,7 +42,9 @@ interface Measurements {
   readonly age: number | null;
   readonly disk: number | null;
   readonly commit: number | null;
-  /** To the nearest other server. A slow link shows at both ends, so a server is at fault only if all links are slow. */
+  /**
+   * To the nearest other server. A slow link shows at both ends, so a server is at fault only if all links are slow.
+   */
   readonly roundTrip: number | null;
 }
 

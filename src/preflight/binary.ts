@@ -10,7 +10,9 @@ import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 import { MAX_KUBELET_SKEW, type Start } from './starts.js';
 
-/** Checks the binary that each systemd unit will start: the installed one in a restart, and the target in an upgrade. */
+/**
+ * Checks the binary that each systemd unit will start: the installed one in a restart, and the target in an upgrade.
+ */
 export function checkBinaries(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   return mergeByEvidence(
     starts.flatMap(({ host, version, evidence }) => {

@@ -55,7 +55,8 @@ const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence
   CORRUPT: ['etcd has a CORRUPT alarm.', SEE_STATUS],
   unhealthy: [
     'etcd fails its health check, because of an alarm or because it has no leader.',
-    'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',
+    'Check the k3s logs. ' +
+      'To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',
   ],
 };
 

@@ -41,8 +41,8 @@ function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[], upgrades:
 }
 
 /**
- * Under systemd, a tool's main playbook installs the declared release, which would turn a restart into an upgrade. Without
- * this check, the restart would notice that only after the first server.
+ * Under systemd, a tool's main playbook installs the declared release, which would turn a restart into an upgrade.
+ * Without this check, the restart would notice that only after the first server.
  */
 function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): readonly CheckResult[] {
   const installs = (host: Host): boolean =>
@@ -81,7 +81,7 @@ function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonl
 }
 
 /**
- * With some inline encrypted tokens, the playbook writes the ciphertext to the host as the token. This fails where that is
+ * If the token is an inline `!vault` value, k3s-ansible writes its ciphertext to a server. This fails where that is
  * certain, and warns where it may happen.
  */
 function checkInlineToken(command: AnsibleRun, hosts: readonly Host[], upgrades: boolean): readonly CheckResult[] {

@@ -23,8 +23,8 @@ export function formatBytes(bytes: number): string {
 }
 
 /**
- * The result for a failed measurement. It blocks the plan, unless no k3s container runs on the host: such a host cannot be
- * measured, and has no running node to lose either.
+ * The result for a failed measurement. It blocks the plan, unless no k3s container runs on the host: such a host cannot
+ * be measured, and has no running node to lose either.
  */
 function notMeasured(code: CheckCode, host: HostFacts, what: string, why: string): CheckResult {
   const result = resultsOf(code);
@@ -78,8 +78,8 @@ function listReferenceServers({ servers }: Scope): readonly HostFacts[] {
 }
 
 /**
- * Each server brings its own etcd and applies its own packaged manifests, so all must run one minor version. This checks
- * the binary that is installed on `hosts`.
+ * Each server brings its own etcd and applies its own packaged manifests, so all must run one minor version. This
+ * checks the binary that is installed on `hosts`.
  */
 export function checkVersionSkew(
   scope: Scope,

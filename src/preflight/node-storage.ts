@@ -10,9 +10,10 @@ import { type CheckResult, resultsOf } from './check.js';
 import { formatBytes } from './hosts.js';
 import { isRunning, type Scope } from './scope.js';
 
-// Under Compose, a role change replaces the node's container. fleet-role copies the local-path volumes, and a mount that
-// both services have stays. These checks name all other data that Kubernetes expects to find on the node afterwards. A
-// restart also replaces the container if its image or settings have changed, which deletes whatever is in no mount.
+// Under Compose, a role change replaces the node's container. fleet-role copies the local-path volumes, and a mount
+// that both services have stays. These checks name all other data that Kubernetes expects to find on the node
+// afterwards. A restart also replaces the container if its image or settings have changed, which deletes whatever is in
+// no mount.
 //
 // For example, a PersistentVolume has the hostPath /data, which only the agent's container has. The Node keeps its name
 // after a promotion, so the pod would start there again with an empty directory. The check `local-volumes` fails.
@@ -200,7 +201,8 @@ function checkLosses(
 
 /**
  * The new role's mount may have data from when the host last had that role, and the change sets that data aside. An
- * earlier release of fleet-role may have changed the role without copying the volumes, so it can be a claim's only data.
+ * earlier release of fleet-role may have changed the role without copying the volumes, so it can be a claim's only
+ * data.
  */
 function checkOlderData(
   { host: { name } }: ContainerChange,

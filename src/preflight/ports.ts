@@ -13,11 +13,12 @@ import {
 import { type CheckResult, resultsOf } from './check.js';
 import { canProbe, isRunning, type Scope } from './scope.js';
 
-// The check `ports`. A server that cannot reach its peers fails only after it has been added to etcd, so the connections
+// The check `ports`. A new server that cannot reach its peers would fail only after its drain, so the connections
 // are tested first. `routesOf` lists them, the probes try each one from its host, and `checkPorts` judges the outcomes.
 //
-// For example, before n4 is promoted, n1 connects to port 2380 on n4. Nothing listens there yet, so "refused" proves that
-// the path is open. A timeout shows a firewall, and a successful connection shows that another process has the port.
+// For example, before n4 is promoted, n1 connects to port 2380 on n4. Nothing listens there yet, so "refused" proves
+// that the path is open. A timeout shows a firewall, and a successful connection shows that another process has the
+// port.
 
 const result = resultsOf('ports');
 const ETCD_PORTS = [2379, 2380];
@@ -76,7 +77,9 @@ function joinRoute(scope: Scope, host: HostFacts): readonly Route[] {
   return [{ neededBy: host.name, from: host.name, to: 'its join URL', endpoint, listens }];
 }
 
-/** Whether the host is on the cluster's network now. k3s or its entrypoint starts a mesh, so that needs a running k3s. */
+/**
+ * Whether the host is on the cluster's network now. k3s or its entrypoint starts a mesh, so that needs a running k3s.
+ */
 function isConnected({ facts }: Scope, host: HostFacts): boolean {
   const addresses = facts.members.all.flatMap((member) => member.addresses);
   const isDirect = addresses.length > 0 && !addresses.some(isMeshAddress);

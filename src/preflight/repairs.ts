@@ -7,8 +7,8 @@ import { isMaintenance } from '../state/run.js';
 import type { PlannedSteps } from './planned-steps.js';
 
 // A failed preflight check protects a working node from a change. It must not block a repair: steps that finish or
-// revert a half-done change, restore a stopped node or remove a failed server. Blocking those would protect nothing, and
-// would leave the node or its etcd member out of service.
+// revert a half-done change, restore a stopped node or remove a failed server. Blocking those would protect nothing,
+// and would leave the node or its etcd member out of service.
 //
 // For example, an apply is cancelled after it has fenced n3. The next apply finds a PodDisruptionBudget that forbids an
 // eviction. It still finishes the change on n3, but begins no change on another host.
@@ -24,7 +24,9 @@ export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boo
   return isRepairOfReachedHost(facts, plan, host);
 }
 
-/** In a restart or an upgrade, only the node in progress is repaired, unless it still works and has yet to be drained. */
+/**
+ * In a restart or an upgrade, only the node in progress is repaired, unless it still works and has yet to be drained.
+ */
 function resumesNodeRestart(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   const isInProgress = maintenanceOf(facts)?.active?.host === host.name;
   const disruptsWorkingNode = host.isInService && plan.has(host, displacesPods);

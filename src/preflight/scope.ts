@@ -73,8 +73,8 @@ export class Scope extends PlannedSteps {
   }
 
   /**
-   * Whether the host must come back with the k3s version that it runs, unless its step names another. A restart must not
-   * upgrade a node by accident. When an apply repairs a node, any version that suits the servers will do.
+   * Whether the host must come back with the k3s version that it runs, unless its step names another. A restart must
+   * not upgrade a node by accident. When an apply repairs a node, any version that suits the servers will do.
    */
   keepsVersion(host: HostFacts): boolean {
     return this.facts.state.intent.maintenance !== undefined || (host.isInService && this.has(host, restartsService));
@@ -122,8 +122,8 @@ export class Scope extends PlannedSteps {
   }
 
   /**
-   * An interrupted promotion has stopped the host's container, so nothing can be measured there. The run that stopped it
-   * has made the checks, and the operator could not act on a warning that they are missing now.
+   * An interrupted promotion has stopped the host's container, so nothing can be measured there. The run that stopped
+   * it has made the checks, and the operator could not act on a warning that they are missing now.
    */
   isStoppedForChange(host: HostFacts): boolean {
     return host.hasFenceFile && host.isUnverified && !canProbe(host);
@@ -146,8 +146,9 @@ export function isRunning(host: HostFacts, role = host.runningRole): boolean {
 }
 
 /**
- * Whether the preflight probes can run on the host. A Compose host is probed inside a k3s container, because its network
- * and volumes may differ from the machine's. It therefore needs a container that is up, if only held by its guards.
+ * Whether the preflight probes can run on the host. A Compose host is probed inside a k3s container, because its
+ * network and volumes may differ from the machine's. It therefore needs a container that is up, if only held by its
+ * guards.
  */
 export function canProbe(host: HostFacts): boolean {
   return [host.service('server'), host.service('agent')].some((service) => {

@@ -20,7 +20,9 @@ export interface Start {
   readonly evidence: Known<StartEvidence>;
 }
 
-/** Kubernetes supports a kubelet that is up to three minor versions older than the API server, and none that is newer. */
+/**
+ * Kubernetes supports a kubelet that is up to three minor versions older than the API server, and none that is newer.
+ */
 export const MAX_KUBELET_SKEW = 3;
 
 /** Reports the services that could not be inspected. The other checks of a start skip those. */

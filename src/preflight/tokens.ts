@@ -6,11 +6,11 @@ import { type CheckResult, resultsOf } from './check.js';
 import type { Scope } from './scope.js';
 import type { Start } from './starts.js';
 
-// The check `token`: will the cluster accept the token with which each service is about to start? A token has a password,
-// and may pin the cluster's CA. Only digests are compared, with those of the token files on the servers.
+// The check `token`: will the cluster accept the token with which each service is about to start? A token has a
+// password, and may pin the cluster's CA. Only digests are compared, with those of the token files on the servers.
 //
-// For example, the token was rotated, but the configuration of the server n2 still has the old one. n2 keeps running, and
-// would fail at its next start. The check finds that before n2 is drained.
+// For example, the token was rotated, but the configuration of the server n2 still has the old one. n2 keeps running,
+// and would fail at its next start. The check finds that before n2 is drained.
 
 const result = resultsOf('token');
 
@@ -106,7 +106,9 @@ interface TokenProblem {
   readonly addendum?: string;
 }
 
-/** A node that has run before may start with a token that could not join, so only a certain failure blocks its restart. */
+/**
+ * A node that has run before may start with a token that could not join, so only a certain failure blocks its restart.
+ */
 function checkRestartToken(
   scope: Scope,
   start: Start,

@@ -47,8 +47,8 @@ function adviseRestoringVotersFirst(
   const hasCommandInText = listHostCommands(advice).some((command) => !advice.shown.includes(command));
   if (hasCommandInText) return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobWarnings);
 
-  // The original fix becomes the fallback. Its commands are quoted in a sentence, because a tired operator would paste a
-  // block of commands. If they follow a manual step, they make no sense without the words for that step.
+  // The original fix becomes the fallback. Its commands are quoted in a sentence, because a tired operator would paste
+  // a block of commands. If they follow a manual step, they make no sense without the words for that step.
   const hasManualStep = advice.shown.some(({ kind }) => kind === 'manual');
   const lastResort = hasManualStep
     ? `Until then, the following fix causes an outage. ${inline(advice).message}`

@@ -12,8 +12,8 @@ import type { HostFacts } from '../../state/host-facts.js';
 // The commands that a remedy has the operator run on a host, for either runtime.
 
 /**
- * `words` gets the name of the role's unit or container, and returns the command for each runtime: `unit` under systemd,
- * and `container` as the arguments of `docker`.
+ * `words` gets the name of the role's unit or container, and returns the command for each runtime: `unit` under
+ * systemd, and `container` as the arguments of `docker`.
  */
 function onService(
   kind: HostCommand['kind'],
@@ -134,8 +134,8 @@ export function kubectlOn(kind: HostCommand['kind'], server: HostFacts, args: re
 }
 
 /**
- * k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. This is one command, so that
- * nothing is deleted if the label could not be removed.
+ * k3s removes the member that a deleted Node names, unless the Node has lost its etcd label. This is one command, so
+ * that nothing is deleted if the label could not be removed.
  */
 export function deleteNode(server: HostFacts, node: string, hasEtcdLabel: boolean): HostCommand {
   const kubectl = (...args: readonly string[]): HostCommand => kubectlOn('delete-node', server, args);

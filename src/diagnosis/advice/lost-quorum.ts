@@ -93,7 +93,9 @@ function adviseWithoutMajority({ unreachable, rebuild, lastResort }: Outage): Ad
   return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(reconnect), fallback: lastResort } };
 }
 
-/** Before adoption, the running servers may have bootstrapped a new cluster. Only the unreachable ones would show it. */
+/**
+ * Before adoption, the running servers may have bootstrapped a new cluster. Only the unreachable ones would show it.
+ */
 function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }: Outage): Advice {
   const logs = running.map(readLog);
   const text =
@@ -104,7 +106,9 @@ function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastReso
   return { text, shown: logs, remedy: { actions, fallback: [...logs, ...lastResort] } };
 }
 
-/** The majority includes servers that keep exiting. The cause may be as simple as a full disk, so fixing it is first. */
+/**
+ * The majority includes servers that keep exiting. The cause may be as simple as a full disk, so fixing it is first.
+ */
 function adviseFixingCrashes(outage: Outage, crashing: readonly HostFacts[]): Advice {
   const { unreachable, running, rebuild, lastResort } = outage;
   const parts = [
@@ -120,7 +124,9 @@ function adviseFixingCrashes(outage: Outage, crashing: readonly HostFacts[]): Ad
   return withFallback(advice, ...lastResort);
 }
 
-/** The running servers should have quorum. Either they cannot reach each other, or etcd has more voters than expected. */
+/**
+ * The running servers should have quorum. Either they cannot reach each other, or etcd has more voters than expected.
+ */
 function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }: Outage, mayLackVoters: boolean): Advice {
   const logs = running.map(readLog);
   const check = 'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
@@ -146,8 +152,8 @@ export function listVotersWithFault(
 }
 
 /**
- * A clause such as `wake or reconnect n2`. A host that answers SSH, as one with a changed host key does, needs no waking
- * and has an error of its own in the report.
+ * A clause such as `wake or reconnect n2`. A host that answers SSH, as one with a changed host key does, needs no
+ * waking and has an error of its own in the report.
  */
 export function describeHowToReach(hosts: readonly HostFacts[]): string {
   const silent = hosts.filter((host) => !host.answersSsh);

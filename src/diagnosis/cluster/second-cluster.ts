@@ -136,7 +136,8 @@ function adviseStopping(servers: readonly HostFacts[]): Advice {
     'If the addresses in the inventory are right, stop k3s there, which takes its API down';
   const stops = servers.map(stopServer);
   // A host's record of the old identity outlives its datastore. Once such a server is stopped, nothing shows that its
-  // new datastore is another cluster's, and it would be started again to regain quorum. The datastore must therefore go.
+  // new datastore is another cluster's, and it would be started again to regain quorum. The datastore must therefore
+  // go.
   const hasOldRecord = servers.some(({ current }) => current?.clusterId != null);
   if (!hasOldRecord) return advise(`${text}:`, ...stops, STATUS);
   const move = 'and then move server/db in its data directory aside';

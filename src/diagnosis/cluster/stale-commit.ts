@@ -4,9 +4,9 @@ import type { Intent } from '../../state/state.js';
 import { namesOf } from '../../text/lists.js';
 import type { ClusterDetector, Finding } from '../finding.js';
 
-// The commit of this run does not descend from the last applied one, so applying it could undo a change. Usually a clone
-// has not pulled, is on an old branch, or has amended the commit. The advice therefore brings the applied commit into
-// the clone's history, and `allow-rollback` is only its fallback.
+// The commit of this run does not descend from the last applied one, so applying it could undo a change. Usually a
+// clone has not pulled, is on an old branch, or has amended the commit. The advice therefore brings the applied commit
+// into the clone's history, and `allow-rollback` is only its fallback.
 
 const ROLL_BACK = { ...APPLY, allowRollback: true };
 

@@ -14,7 +14,10 @@ const SPLIT_SERVERS: Readonly<Record<SplitFlag, string>> = {
   'disable-agent': 'an agentless server',
 };
 
-/** Servers that lack a component. The safety rules assume that every server has an etcd member, an API server and a Node. */
+/**
+ * Servers that lack a component. The safety rules assume that every server has an etcd member, an API server and a
+ * Node.
+ */
 export const splitServers: ClusterDetector = ({ hosts }) =>
   hosts.flatMap((host) => {
     const flag = host.service('server')?.splitFlag;

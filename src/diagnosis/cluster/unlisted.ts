@@ -27,7 +27,9 @@ export function knowsAllNodeNames(facts: Facts): boolean {
   return facts.hosts.every(({ host, current, isProvisioned }) => host.nodeName !== null || (current && !isProvisioned));
 }
 
-/** The operator must supply the node name of a lost machine, because its inventory name and address need not show it. */
+/**
+ * The operator must supply the node name of a lost machine, because its inventory name and address need not show it.
+ */
 export function removeUnlistedMember(): string {
   return (
     'To remove it, declare its host as an agent. If the machine is permanently lost, ' +

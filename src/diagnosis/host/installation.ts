@@ -18,8 +18,8 @@ import type { HostDetector } from '../finding.js';
 // A host without k3s. fleet-role never installs k3s, so the fix says when it is safe to run the provisioning tool.
 //
 // That tool starts k3s as it installs it. For example, the first server n1 gets a new disk, and the playbook would
-// bootstrap a second cluster there. The advice is therefore to fence n1 with an apply, then to install k3s, which cannot
-// start behind the fence, and finally to let fleet-role join n1 to the cluster.
+// bootstrap a second cluster there. The advice is therefore to fence n1 with an apply, then to install k3s, which
+// cannot start behind the fence, and finally to let fleet-role join n1 to the cluster.
 
 export const notInstalled: HostDetector = (facts, host) => {
   if (host.current === null || host.isProvisioned) return null;

@@ -33,7 +33,9 @@ export const readableSecret: HostDetector = (_facts, { name, current }) => {
   return finding(cause, 'To prevent that, run:', APPLY);
 };
 
-/** fleet-role creates only k3s containers. After `compose down` and a rejoin, the project's others are still missing. */
+/**
+ * fleet-role creates only k3s containers. After `compose down` and a rejoin, the project's others are still missing.
+ */
 export const missingServices: HostDetector = (_facts, { name, host, current, runningRole, desiredRole }) => {
   const { names = [], command = '' } = current?.missingServices ?? {};
   if (names.length === 0 || runningRole !== desiredRole) return null;

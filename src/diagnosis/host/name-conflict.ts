@@ -10,9 +10,10 @@ import { type Finding, finding, type HostDetector } from '../finding.js';
 
 // Conditions in which a host reports a node name that is not its own.
 //
-// For example, the machine at the address of n2 reports the node name n3. Either n2 has a wrong hostname, or the address
-// leads to n3. Renaming the machine fixes the first case, but would break a healthy node in the second. A command is
-// therefore printed only if it is certain which machine has answered. Otherwise, the fix describes both cases in words.
+// For example, the machine at the address of n2 reports the node name n3. Either n2 has a wrong hostname, or the
+// address leads to n3. Renaming the machine fixes the first case, but would break a healthy node in the second. A
+// command is therefore printed only if it is certain which machine has answered. Otherwise, the fix describes both
+// cases in words.
 
 const IF_EXCHANGED = 'If their addresses were exchanged, correct ansible_host for both, or your SSH configuration.';
 

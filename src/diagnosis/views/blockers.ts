@@ -120,8 +120,8 @@ interface ClusterBlocker extends ClusterRow {
   /** Set if the blocker also puts the findings on single hosts in doubt. The refusal passes it on to the report. */
   readonly situation?: Refusal['situation'];
   /**
-   * Set if a run waits for the blocker to clear instead of giving up. With `after-steps`, it waits only once it has taken
-   * a step, because the API may be briefly unavailable after any step.
+   * Set if a run waits for the blocker to clear instead of giving up. With `after-steps`, it waits only once it has
+   * taken a step, because the API may be briefly unavailable after any step.
    */
   readonly mayClear?: 'always' | 'after-steps';
 }

@@ -15,8 +15,8 @@ import { describeTakenOut } from '../taken-out.js';
 // Rates the result of a drift check. Nobody watches such a check, so its first line has to say how bad things are. The
 // plan's steps, refusals and notes have the causes and fixes, and this view picks the worst of them.
 //
-// For example, one of three servers is down and a rollout is pending. The severity is `degraded`, and the headline names
-// only the server.
+// For example, one of three servers is down and a rollout is pending. The severity is `degraded`, and the headline
+// names only the server.
 
 /** In ascending order. docs/github.md defines them. */
 const SEVERITIES = ['none', 'warning', 'pending', 'unknown', 'error', 'degraded', 'outage'] as const;

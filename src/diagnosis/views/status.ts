@@ -55,8 +55,8 @@ const leavesFirst = (host: HostFacts): boolean =>
   host.isMember && host.desiredRole !== 'server' && host.current?.obstacle === null;
 
 /**
- * A voter has no datastore, as after the restore of a disk image from before its promotion. An apply refuses such a host
- * whichever role it runs, so the lost datastore is reported instead of the wrong role.
+ * A voter has no datastore, as after the restore of a disk image from before its promotion. An apply refuses such a
+ * host whichever role it runs, so the lost datastore is reported instead of the wrong role.
  */
 const hasLostDatastore = (host: HostFacts): boolean =>
   host.desiredRole === 'server' && host.member === 'voter' && !host.hasEtcdDatastore;

@@ -63,8 +63,8 @@ export function explainTimeout(facts: Facts, before: Facts, names: readonly stri
 }
 
 /**
- * What a run says while it waits for refusals to clear. If a host is up and the login fails, as with a changed host key,
- * waiting alone may never help, so the operator gets the error at once.
+ * What a run says while it waits for refusals to clear. If a host is up and the login fails, as with a changed host
+ * key, waiting alone may never help, so the operator gets the error at once.
  */
 export function describeWait(facts: Facts, refused: readonly Refusal[]): string {
   const retryable = refused.filter((refusal) => refusal.retryable);

@@ -105,7 +105,9 @@ function explainPermanentBlock(pod: Pod, budget: DisruptionBudget, disruption: D
   return `lets ${budget.slack} be down, but ${stuck.length} ${fit} no other node: ${otherNodes.explain(first)}`;
 }
 
-/** The replicas that fit no other node, and so stay down until the uncordon. Those that are Pending already count too. */
+/**
+ * The replicas that fit no other node, and so stay down until the uncordon. Those that are Pending already count too.
+ */
 function listStuckReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disruption): readonly Pod[] {
   const { node, clusterPods, otherNodes } = disruption;
   const isHereOrUnscheduled = (each: Pod): boolean => each.node === node || each.node === '';
@@ -115,8 +117,9 @@ function listStuckReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disru
 }
 
 /**
- * The replicas on dead nodes, if they leave the budget no room for this pod. Kubernetes replaces a StatefulSet's pod only
- * once its Node is deleted. It replaces a Deployment's after some minutes, but that helps only if another node admits it.
+ * The replicas on dead nodes, if they leave the budget no room for this pod. Kubernetes replaces a StatefulSet's pod
+ * only once its Node is deleted. It replaces a Deployment's after some minutes, but that helps only if another node
+ * admits it.
  */
 function listBlockingDeadReplicas(pod: Pod, budget: DisruptionBudget, disruption: Disruption): readonly Pod[] {
   const { clusterPods, otherNodes, deadNodes = [] } = disruption;

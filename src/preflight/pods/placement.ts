@@ -9,8 +9,8 @@ import type { Displaced } from './end-state.js';
 import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
 import { type Disruption, haveSameController, isEmptied } from './subject.js';
 
-// The check `pod-placement`. A pod that has no node while its own is cordoned only gets a warning. The check fails if the
-// plan would leave a pod Pending for good, for example because a promoted node gets a taint that the pod does not
+// The check `pod-placement`. A pod that has no node while its own is cordoned only gets a warning. The check fails if
+// the plan would leave a pod Pending for good, for example because a promoted node gets a taint that the pod does not
 // tolerate, and no other node has its volume.
 
 /** `displaced` and `changes` are those of the whole plan. */

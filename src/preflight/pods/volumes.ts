@@ -6,8 +6,8 @@ import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.j
 import type { Disruption } from './subject.js';
 
 /**
- * Checks the claimed volumes whose data exists only on this node. A drain makes them unavailable for a while, which is a
- * warning. Removing the node would lose the data, which is a failure.
+ * Checks the claimed volumes whose data exists only on this node. A drain makes them unavailable for a while, which is
+ * a warning. Removing the node would lose the data, which is a failure.
  */
 export function checkVolumes(disruption: Disruption, displaced: readonly Displaced[]): readonly NodeResult[] {
   const { workloads, node, isRemoved } = disruption;

@@ -5,7 +5,7 @@ import { COMMANDS } from '../operations/command-properties.js';
 import type { MaintenanceMode } from '../operations/maintenance-record.js';
 import { optionNamed } from '../options.js';
 import type { Assessment } from '../reconcile/assess.js';
-import { awaitBoot, bootingHost } from '../reconcile/await-boot.js';
+import { awaitBoot, findBootingHost } from '../reconcile/await-boot.js';
 import type { RunReport } from '../report/run.js';
 import { formatList } from '../text/lists.js';
 import { type FleetRun, maintenanceIn, reconcileFleet } from './apply.js';
@@ -57,7 +57,7 @@ export function maintainOne(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;
   // The operator usually runs an uncordon right after turning the machine on.
   const afterBoot: FleetRun['select'] = async (assessments, access) => {
-    const [host] = assessments.flatMap((each) => bootingHost(each) ?? []);
+    const [host] = assessments.flatMap((each) => findBootingHost(each) ?? []);
     if (host === undefined) return assessments;
     await io.during(`Waiting for ${host.name} to boot`, () =>
       awaitBoot(host, access.clients(io.wait), settings.stepTimeout),

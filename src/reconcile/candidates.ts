@@ -1,6 +1,6 @@
-import type { Host } from '../fleet/fleet.js';
-import { routesOf } from '../preflight/ports.js';
-import type { Scope } from '../preflight/scope.js';
+// A candidate is an agent that could be promoted. To rate one, fleet-role plans its promotion and runs the preflight
+// checks of that plan. Nothing is written.
+
 import type { Facts } from '../state/facts.js';
 import type { LeftoverVolumes } from '../state/node-storage.js';
 import { known } from '../state/observation.js';
@@ -13,93 +13,64 @@ import {
   refusedCandidate,
 } from '../status/candidates.js';
 import { namesOf } from '../text/lists.js';
-import { type Clients, hostLimit } from './observe.js';
+import type { Clients } from './observe.js';
 import { runPreflight } from './preflight.js';
+import { withSharedProbes } from './shared-queries.js';
 
 /** Each candidate opens a session on the same server, next to four queries. sshd allows ten per connection. */
 const BATCH_SIZE = 4;
 
-/** Runs the preflight checks for the promotion of each agent. Nothing is written. */
+/** Returns a verdict for every agent. It is `unknown` for those that `agentsToCheck` leaves out. */
 export async function checkCandidates(facts: Facts, clients: Clients): Promise<readonly CheckedCandidate[]> {
   const agents = agentsToCheck(facts);
   const size = Math.min(BATCH_SIZE, clients.parallelism ?? BATCH_SIZE);
   const checked = new Map<string, CheckedCandidate>();
   for (let start = 0; start < agents.length; start += size) {
-    const batch = new Map(agents.slice(start, start + size).map((agent) => [agent.name, planPromotion(facts, agent)]));
-    const batchClients = withSharedProbes(withBriefMeasuring(clients), facts, [...batch.values()]);
+    const batch = agents.slice(start, start + size);
+    const promotions = new Map(batch.map((agent) => [agent.name, planPromotion(facts, agent)]));
+    const batchClients = withSharedProbes(withBriefMeasuring(clients), facts, [...promotions.values()]);
     await Promise.all(
-      [...batch].map(async ([name, scope]) => {
-        checked.set(
-          name,
-          refusedCandidate(name, scope) ?? checkedCandidate(name, await runPreflight(scope, batchClients), scope),
-        );
+      [...promotions].map(async ([name, scope]) => {
+        // A promotion that the planner refuses needs no preflight checks.
+        const refused = refusedCandidate(name, scope);
+        checked.set(name, refused ?? checkedCandidate(name, await runPreflight(scope, batchClients), scope));
       }),
     );
   }
   return agentsOf(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
 }
 
-/** Both queries cover the whole cluster, so one response serves the status and every candidate. */
-export function withSharedQueries(clients: Clients, { members: { nodes } }: Facts): Clients {
-  const { cluster } = clients;
-  const addresses = [...(nodes ?? [])].flatMap(([name, { address }]) => (address ? [[name, address] as const] : []));
-  const probe = once((through: readonly Host[]) =>
-    cluster.probe(through, nodes === null ? undefined : new Map(addresses)),
-  );
-  return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+/** Measuring a volume visits every file, which takes minutes in a large cache. A rating does not wait that long. */
+function withBriefMeasuring(clients: Clients): Clients {
+  const inspectStorage: Clients['hosts']['inspectStorage'] = (host, request) =>
+    clients.hosts.inspectStorage(host, { ...request, isBrief: true });
+  return { ...clients, hosts: { ...clients.hosts, inspectStorage } };
 }
 
-/** A candidate's checks list its leftover volumes too. Starts `check`, and returns clients that reuse those lists. */
-export function shareStorage<T>(
-  clients: Clients,
-  facts: Facts,
-  check: (clients: Clients) => T,
-): { readonly checked: T; readonly clients: Clients } {
+/** The checks of all candidates, while they run. */
+export interface CandidateChecks {
+  readonly candidates: Promise<readonly CheckedCandidate[]>;
+  /** For a candidate, waits for the checks and returns the list that they have read. Otherwise asks the host. */
+  readonly listLeftoverVolumes: Clients['hosts']['listLeftoverVolumes'];
+}
+
+/** Starts `checkCandidates`. Its storage check lists a host's leftover volumes, which a status needs too. */
+export function startCandidateChecks(facts: Facts, clients: Clients): CandidateChecks {
   const { hosts } = clients;
-  const listed = new Map<string, readonly LeftoverVolumes[]>();
-  const inspectStorage: typeof hosts.inspectStorage = async (host, request) => {
-    const found = await hosts.inspectStorage(host, request);
-    if (found.kind === 'known' && !request.isRestart) listed.set(host.name, found.value.leftovers);
-    return found;
+  const volumesByHost = new Map<string, readonly LeftoverVolumes[]>();
+  const inspectAndKeepVolumes: typeof hosts.inspectStorage = async (host, request) => {
+    const storage = await hosts.inspectStorage(host, request);
+    if (storage.kind === 'known' && !request.isRestart) volumesByHost.set(host.name, storage.value.leftovers);
+    return storage;
   };
-  const checked = check({ ...clients, hosts: { ...hosts, inspectStorage } });
-  const agents = namesOf(agentsToCheck(facts));
-  const listLeftoverVolumes: typeof hosts.listLeftoverVolumes = async (host, role) => {
-    if (agents.includes(host.name)) await checked;
-    const leftovers = listed.get(host.name);
-    return leftovers === undefined ? hosts.listLeftoverVolumes(host, role) : known(leftovers);
-  };
-  return { checked, clients: { ...clients, hosts: { ...hosts, listLeftoverVolumes } } };
-}
-
-/** Measuring a volume visits every file, which takes minutes in a large cache. */
-function withBriefMeasuring({ hosts, ...clients }: Clients): Clients {
-  const inspectStorage: typeof hosts.inspectStorage = (host, request) =>
-    hosts.inspectStorage(host, { ...request, isBrief: true });
-  return { ...clients, hosts: { ...hosts, inspectStorage } };
-}
-
-/** Probes each host once for all plans. Concurrent probes on one host would disturb each other's ICMP counts. */
-function withSharedProbes(clients: Clients, { members }: Facts, scopes: readonly Scope[]): Clients {
-  const limit = hostLimit(clients);
-  const probe: Clients['hosts']['probe'] = async (host, request) => {
-    const cluster = await clients.cluster.probe(members.apiServers);
-    const routes = scopes.flatMap((scope) => routesOf(scope, cluster)).filter(({ from }) => from === host.name);
-    return limit(() => clients.hosts.probe(host, { ...request, endpoints: routes.map(({ endpoint }) => endpoint) }));
-  };
-  return { ...clients, hosts: { ...clients.hosts, probe: once(probe, ({ name }) => name) } };
-}
-
-/** Calls `work` once for each key. */
-function once<A extends readonly unknown[], R>(
-  work: (...args: A) => R,
-  keyOf: (first: NoInfer<A[0]>) => string = () => '',
-): (...args: A) => R {
-  const results = new Map<string, R>();
-  return (...args) => {
-    const key = keyOf(args[0]);
-    const result = results.get(key) ?? work(...args);
-    results.set(key, result);
-    return result;
+  const candidates = checkCandidates(facts, { ...clients, hosts: { ...hosts, inspectStorage: inspectAndKeepVolumes } });
+  const candidateNames = namesOf(agentsToCheck(facts));
+  return {
+    candidates,
+    async listLeftoverVolumes(host, role) {
+      if (candidateNames.includes(host.name)) await candidates;
+      const volumes = volumesByHost.get(host.name);
+      return volumes === undefined ? hosts.listLeftoverVolumes(host, role) : known(volumes);
+    },
   };
 }

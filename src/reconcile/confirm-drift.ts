@@ -1,3 +1,7 @@
+// An apply in progress looks like drift. So before a drift check reports anything serious, it waits until no run holds
+// the cluster lock, and observes again. It writes nothing, so it cannot take the lock itself. Instead, it compares the
+// lock's version before and after the observation: if that is unchanged, no run was at work in between.
+
 import { LOCK_POLL_SECONDS, type LockState } from '../cluster/lock.js';
 import { UserError } from '../errors.js';
 import { bareOption } from '../options.js';
@@ -12,37 +16,58 @@ export interface ConfirmOptions<T> extends Pick<WaitOptions, 'sleep' | 'signal'>
 }
 
 /**
- * Replaces an observation with one during which no run held the cluster lock, because an apply in progress looks like
- * drift. It compares the lock's version before and after observing, and writes nothing.
- * @throws UserError if the cluster is still being changed after `lockSeconds`.
+ * Replaces the observation `first` with one during which no run held the cluster lock.
+ * @throws UserError if the cluster is still being changed after `lockTimeoutSeconds`.
  */
 export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Promise<T> {
   const { readLock, observe, sleep, signal, lockTimeoutSeconds, onWait } = options;
+  const watch = new LockWatch(onWait);
   let observation = first;
-  let previous: LockState | null = null;
-  let renewedAt = 0;
-  const isOver = async (attempt: number): Promise<boolean> => {
+  const tryToObserveUnlocked = async (attempt: number): Promise<boolean> => {
     if (signal.aborted) return true;
-    const waited = (attempt - 1) * LOCK_POLL_SECONDS;
-    const lock = await readLock(observation);
+    const waitedSeconds = (attempt - 1) * LOCK_POLL_SECONDS;
+    const before = await readLock(observation);
     // The API was never available, which the report has to show.
-    if (lock === null && waited === 0) return true;
-    if (lock !== null && lock.version !== previous?.version) renewedAt = waited;
-    if (lock?.holder && lock.holder !== previous?.holder) onWait(`Waiting for ${lock.holder} to release the lock.`);
-    // An apply can interrupt the API, so the last known holder counts until its Lease would expire.
-    previous = lock ?? previous;
-    const holder = previous !== null && waited - renewedAt < previous.seconds ? previous.holder : null;
+    if (before === null && attempt === 1) return true;
+
+    if (before !== null) watch.update(before, waitedSeconds);
+    const holder = watch.holderAt(waitedSeconds);
     if (holder === null) {
       observation = await observe();
-      if ((await readLock(observation))?.version === lock?.version) return true;
+      const after = await readLock(observation);
+      if (after?.version === before?.version) return true;
     }
-    if (waited >= lockTimeoutSeconds) {
+    if (waitedSeconds >= lockTimeoutSeconds) {
       throw new UserError(
         `Cannot check drift while ${holder ?? 'another run'} is changing the cluster. Retry when it has finished, or increase ${bareOption('lock-timeout')}.`,
       );
     }
     return false;
   };
-  await waitFor(isOver, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS, until: Boolean });
+  await waitFor(tryToObserveUnlocked, { sleep, signal, pauseSeconds: LOCK_POLL_SECONDS, until: Boolean });
   return observation;
+}
+
+/** Remembers the lock as it was last read. All times are in seconds since the wait began. */
+class LockWatch {
+  readonly #onWait: (text: string) => void;
+  #lock: LockState | null = null;
+  #renewedAt = 0;
+
+  constructor(onWait: (text: string) => void) {
+    this.#onWait = onWait;
+  }
+
+  update(lock: LockState, now: number): void {
+    if (lock.version !== this.#lock?.version) this.#renewedAt = now;
+    if (lock.holder && lock.holder !== this.#lock?.holder)
+      this.#onWait(`Waiting for ${lock.holder} to release the lock.`);
+    this.#lock = lock;
+  }
+
+  /** An apply can interrupt the API, so the last known holder counts until its Lease would expire. */
+  holderAt(now: number): string | null {
+    if (this.#lock === null || now - this.#renewedAt >= this.#lock.seconds) return null;
+    return this.#lock.holder;
+  }
 }

@@ -8,16 +8,20 @@ interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {
   readonly onWait?: (text: string) => void;
 }
 
-/** Longer than a service needs to prove stable. */
+/** In all, this is longer than a service has to run to count as stable. */
 const PROBATION = { attempts: 16, pauseSeconds: 5 };
 
 /**
  * Observes a host. One look cannot tell a slow crash loop from a recent repair, so a service that has crashed lately is
  * watched until it exits again or has proved stable.
  */
-export async function observeSettled(host: Host, { hosts, sleep, signal, onWait }: Watcher): Promise<HostObservation> {
+export async function observeUntilStable(
+  host: Host,
+  { hosts, sleep, signal, onWait }: Watcher,
+): Promise<HostObservation> {
   let observed: HostObservation | undefined;
   const look = async (attempt: number): Promise<HostObservation> => {
+    // A cancellation cuts the pause short. The last observation then stands.
     if (observed !== undefined && signal.aborted) return observed;
     observed = await hosts.observe(host);
     if (isOnProbation(observed) && attempt < PROBATION.attempts)
@@ -27,6 +31,7 @@ export async function observeSettled(host: Host, { hosts, sleep, signal, onWait 
   return waitFor(look, { ...PROBATION, sleep, signal, until: (last) => !isOnProbation(last) });
 }
 
+/** k3s runs after repeated crashes, but not yet for long enough to rule out a crash loop. */
 function isOnProbation(observed: HostObservation): boolean {
   const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
   return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;

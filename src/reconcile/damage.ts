@@ -4,21 +4,27 @@ import type { StatusEvidence } from '../state/status-evidence.js';
 import { membershipOf } from '../state/voters.js';
 import { type Clients, hostLimit } from './observe.js';
 
-const QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
+/** Inspects the database itself, with no snapshot and no expected cluster identity. */
+const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 
-/** In an outage, checks the databases of the silent etcd members, so that a status offers no source that a recovery rejects. */
-export async function withDamage(
+/**
+ * In an outage, a status advises a server to recover from, and a recovery rejects a server with a corrupt database. So
+ * this inspects the database of each etcd member that does not answer, and returns `datastores` with the corrupt ones
+ * marked. It does nothing while the API responds, or once a recovery has begun.
+ */
+export async function detectCorruptDatabases(
   facts: Facts,
   datastores: StatusEvidence['datastores'],
   clients: Clients,
 ): Promise<StatusEvidence['datastores']> {
-  if (facts.members.identity !== null || facts.members.recoveries.pending.length > 0) return datastores;
-  const checked = new Map(datastores);
+  const isOutage = facts.members.identity === null;
+  if (!isOutage || facts.members.recoveries.pending.length > 0) return datastores;
+  const marked = new Map(datastores);
   await hostLimit(clients).map(membershipOf(facts).certain, async ({ name, host }) => {
     const probe = datastores.get(name);
     if (probe?.metrics.kind !== 'unknown') return;
-    const found = valueOr(await clients.hosts.inspectDatastore(host, QUERY), null);
-    if (found?.hasDamagedDatabase) checked.set(name, { ...probe, isDamaged: true });
+    const inspected = valueOr(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);
+    if (inspected?.hasDamagedDatabase) marked.set(name, { ...probe, isDamaged: true });
   });
-  return checked;
+  return marked;
 }

@@ -1,3 +1,6 @@
+// A join URL may name a load balancer or a virtual address instead of a server. The inventory does not show whether such
+// an endpoint works, so it is probed from the hosts that use it. The planner replaces a URL that does not answer.
+
 import type { Hosts } from '../hosts/hosts.js';
 import { isRunning } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
@@ -6,11 +9,12 @@ import { type Observation, type UrlProbe, unknown, valueOr } from '../state/obse
 import type { Desired, Intent } from '../state/state.js';
 import { type Sleep, waitFor } from '../wait.js';
 
+/** A URL is tried from this many hosts at most. */
 const MAX_ORIGINS = 3;
 const ENDPOINT_ATTEMPTS = 3;
 const ENDPOINT_RETRY_SECONDS = 10;
-/** The intent has no bearing on which host a URL names. */
-const OBSERVING: Intent = {
+/** `Facts` requires an intent, although it has no bearing on which host a URL names. */
+const ANY_INTENT: Intent = {
   mode: 'drift',
   host: null,
   rollout: false,
@@ -23,10 +27,7 @@ const OBSERVING: Intent = {
   runsOn: [],
 };
 
-/**
- * Probes each join URL that does not name a server's API port. After its first step, a run keeps the results in
- * `observed`, because its own steps can make a virtual address fail over.
- */
+/** Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test. */
 export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
@@ -34,40 +35,52 @@ export async function observeEndpoints(
   sleep: Sleep,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
-  const facts = new Facts({ desired, observed, intent: OBSERVING });
-  const probes = new Map(observed.done.length === 0 ? [] : observed.endpoints);
-  const pending = [...Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '')].filter(
+  const facts = new Facts({ desired, observed, intent: ANY_INTENT });
+  // A run's own steps can make a virtual address fail over, so after its first step it keeps the earlier results.
+  const hasBegun = observed.done.length > 0;
+  const probes = new Map(hasBegun ? observed.endpoints : []);
+  const usersByUrl = Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '');
+  const unprobed = [...usersByUrl].filter(
     ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
   );
+
   // A replaced URL never comes back, so a brief outage must not count. Without the API, no URL is replaced.
   const attempts = facts.members.identity === null ? 1 : ENDPOINT_ATTEMPTS;
-  const until = ({ answers }: UrlProbe): boolean => valueOr(answers, true);
+  const isNotSilent = ({ answers }: UrlProbe): boolean => valueOr(answers, true);
+  const retries = { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until: isNotSilent };
   await Promise.all(
-    pending.map(async ([url, users]) => {
-      const probe = (attempt: number): Promise<UrlProbe> =>
-        probeUrl(facts, attempt === 1 ? users : users.slice(0, 1), url, hosts);
-      probes.set(url, await waitFor(probe, { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until }));
+    unprobed.map(async ([url, users]) => {
+      const probe = (attempt: number): Promise<UrlProbe> => {
+        const origins = attempt === 1 ? users : users.slice(0, 1);
+        return probeUrl(facts, origins, url, hosts);
+      };
+      probes.set(url, await waitFor(probe, retries));
     }),
   );
   return probes;
 }
 
-/** Whether the URL answers any of its users. A host's mesh network comes up with k3s, so servers stand in until then. */
+/** Whether the URL answers any of its users. A failure to connect is preferred to a probe that could not run. */
 export async function probeUrl(
   facts: Facts,
   users: readonly HostFacts[],
   url: string,
   hosts: Hosts,
 ): Promise<UrlProbe> {
-  const canReachOut = (host: HostFacts): boolean =>
-    isRunning(host) && !host.service(host.runningRole ?? 'agent')?.isCrashLooping && !host.hasFenceFile;
-  const own = users.filter(canReachOut);
-  const origins = own.length > 0 ? own : facts.members.apiServers.flatMap(({ name }) => facts.host(name) ?? []);
   let best: UrlProbe = { answers: unknown('no host runs k3s'), addresses: [] };
-  for (const { host, runningRole } of origins.slice(0, MAX_ORIGINS)) {
+  for (const { host, runningRole } of chooseOrigins(facts, users).slice(0, MAX_ORIGINS)) {
     const probe = (await hosts.reach?.(host, url, runningRole ?? 'server')) ?? best;
     if (valueOr(probe.answers, false)) return probe;
     if (best.answers.kind === 'unknown') best = probe;
   }
   return best;
+}
+
+/** A host's mesh network comes up with k3s. If k3s runs on none of the URL's users, the servers probe in their place. */
+function chooseOrigins(facts: Facts, users: readonly HostFacts[]): readonly HostFacts[] {
+  const running = users.filter(
+    (host) => isRunning(host) && !host.service(host.runningRole ?? 'agent')?.isCrashLooping && !host.hasFenceFile,
+  );
+  if (running.length > 0) return running;
+  return facts.members.apiServers.flatMap(({ name }) => facts.host(name) ?? []);
 }

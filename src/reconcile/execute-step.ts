@@ -1,7 +1,11 @@
+// Executes one step, for any command. A step runs in one of three places: on the runner, which is the machine that runs
+// fleet-role, on a host over SSH, or through the cluster's API.
+
+import type { ClusterStep } from '../cluster/options.js';
 import { explainTimeout } from '../diagnosis/views/waits.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Note } from '../operations/refusal.js';
-import type { Step } from '../operations/step.js';
+import type { HostAction, Step } from '../operations/step.js';
 import { isHostStep, isRunnerStep, restartsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { apiServersFor, awaitedHosts, watchedServers } from '../plan/watched-servers.js';
@@ -12,18 +16,22 @@ import { recoveryFilesOf } from '../state/recovery-history.js';
 import { isMaintenance } from '../state/run.js';
 import { overrideOf } from '../state/turn-checks.js';
 import { reachBeforeWriting } from './join-url-checks.js';
-import { executeRunnerStep, withCheckpoints } from './maintenance.js';
+import { withCheckpoints } from './maintenance.js';
 import { observe } from './observe.js';
+import { executeRunnerStep } from './runner-steps.js';
 import type { StepContext } from './step-context.js';
 
+/** The caller verifies the lock and authorizes the step beforehand. */
 export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
   const host = context.facts.hosts.find(({ name }) => name === step.host);
   if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
-  const recorded = await recordBaselineOfUndrained(step, host, context);
+  const recorded = await recordBaselineIfNotDrained(step, host, context);
   if (!recorded.ok) return recorded;
-  // A drain can take hours, so the checks before the restart need a new observation of every host.
-  const isTurn = isMaintenance(context.facts.state.intent) || host.pendingActivation !== null;
-  if (step.action === 'drain' && isTurn) context.observations.clear();
+
+  // A drain can take hours, so the checks before the node's restart need a new observation of every host.
+  const isNodeRestart = isMaintenance(context.facts.state.intent) || host.pendingActivation !== null;
+  if (step.action === 'drain' && isNodeRestart) context.observations.clear();
+
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
     const startedAt = clock();
@@ -33,56 +41,76 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   });
 }
 
-/** A drain records the baseline itself. */
-async function recordBaselineOfUndrained(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+/** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */
+async function recordBaselineIfNotDrained(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
   const { nodeName } = host.host;
   if (!restartsService(step) || host.did('drain') || !host.isInService || nodeName === null) return OK;
   return context.clients.cluster.recordBaseline(apiServersFor(context.facts, host.name), nodeName);
 }
 
-async function dispatch(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
-  const { facts, clients, observations, holdsLock } = context;
+function dispatch(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
   if (isRunnerStep(step)) return executeRunnerStep(step, host, context);
+  if (isHostStep(step)) return executeOnHost(step, host, context);
   if (step.action === 'snapshot') return saveSnapshot(host.host, context);
-  if (!isHostStep(step)) {
-    // The way to a new server's kubectl is known only once its service has been observed.
-    const isObserved = observations.has(step.host) && host.isUp('server');
-    if (step.action === 'await-ready' && step.role === 'server' && !isObserved) await clients.hosts.observe(host.host);
-    const watched = watchedServers(facts, step).map((each) => each.host);
-    const result = await clients.cluster.executeStep(
-      apiServersFor(facts, step.host),
-      step,
-      host.host.nodeName,
-      watched,
-    );
-    if (result.ok || !result.hasTimedOut) return result;
-    if (step.action === 'await-workloads') return reportUnready(step, result.reason, context);
-    return failed(`${result.reason} ${await observeCause(awaitedHosts(facts, step), context)}`);
-  }
-  const { hosts } = clients;
-  // Without the lock, only the marker on the host shows that another run has begun.
-  const cached = holdsLock ? observations.get(step.host) : undefined;
-  const current = cached ?? (await hosts.observe(host.host));
+  return executeThroughApi(step, host, context);
+}
+
+async function executeOnHost(step: Step & HostAction, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations, holdsLock } = context;
+  // In an outage there is no lock, and only a recovery's marker shows that another run has begun. So the host is asked.
+  const reusable = holdsLock ? observations.get(step.host) : undefined;
+  const current = reusable ?? (await clients.hosts.observe(host.host));
   if (current.kind !== 'reached') return failed(current.message);
   if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
     return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
   if (current.services.kind === 'unknown' && !holdsLock) return failed(current.services.why);
+
   const reached = await reachBeforeWriting(facts, step, clients);
   if (!reached.ok) return reached;
-  const like = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
+
+  // `like` names the host whose configuration the step takes as its template.
+  const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
   observations.delete(step.host);
-  const result = await hosts.executeStep(host.host, step, current, like?.host ?? null);
-  if (step.action === 'carry-volumes' && result.ok && !result.wasIdle) context.notes.push(describeCopy(step));
+  const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+  if (!result.ok) return result;
+
+  if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
+  if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));
   return result;
 }
 
-function describeCopy({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
+async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {
+  const keys = await clients.hosts.listKeys(host);
+  if (keys.kind === 'unknown') return failed(`The result could not be checked: ${keys.why}.`);
+  const { paths } = keys.value;
+  return paths.length === 0 ? OK : failed(`These remain: ${paths.join(', ')}.`);
+}
+
+function describeCopiedVolumes({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
   const former = role === 'server' ? 'agent' : 'server';
   const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see docs/role-change.md#volumes.`;
   return { code: 'leftover-volumes', message, hosts: [host] };
 }
 
-function reportUnready(
+async function executeThroughApi(step: ClusterStep, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations } = context;
+  // The wait runs kubectl on the new server itself. The client learns how to do that only by observing its service.
+  const isServerObserved = observations.has(step.host) && host.isUp('server');
+  if (step.action === 'await-ready' && step.role === 'server' && !isServerObserved)
+    await clients.hosts.observe(host.host);
+
+  const through = apiServersFor(facts, step.host);
+  const watched = watchedServers(facts, step).map((server) => server.host);
+  const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+  if (result.ok || !result.hasTimedOut) return result;
+
+  if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);
+  const cause = await findCauseOfTimeout(awaitedHosts(facts, step), context);
+  return failed(`${result.reason} ${cause}`);
+}
+
+/** The step says whether workloads that are not ready in time fail the run, or only get a note. */
+function reportUnreadyWorkloads(
   step: Step & { readonly action: 'await-workloads' },
   reason: string,
   { notes }: StepContext,
@@ -93,11 +121,11 @@ function reportUnready(
   return OK;
 }
 
-/** The API shows only that a node is missing. The hosts show why. */
-async function observeCause(names: readonly string[], { facts, clients }: StepContext): Promise<string> {
+/** The API shows only that a node is missing. So the hosts that the step waited for are observed again to learn why. */
+async function findCauseOfTimeout(names: readonly string[], { facts, clients }: StepContext): Promise<string> {
   const { desired, intent, observed } = facts.state;
-  const others = new Map([...observed.hosts].filter(([name]) => !names.includes(name)));
-  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, others) });
+  const otherHosts = new Map([...observed.hosts].filter(([name]) => !names.includes(name)));
+  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, otherHosts) });
   return explainTimeout(now, facts, names);
 }
 

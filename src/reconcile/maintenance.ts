@@ -1,95 +1,98 @@
+// A restart or an upgrade stores its progress in the cluster, so that the next run can continue it. The planner has
+// steps that record each finished host. The checkpoints here record what happens within the restart of one host, as the
+// record's `active` host.
+//
+// For example, before k3s restarts on n2, the record names n2, its current k3s process and a deadline. If the run is
+// killed, the next one waits for that deadline, and then sees from the process whether n2 has restarted.
+
 import type { ActiveHost, MaintenanceRecord } from '../operations/maintenance-record.js';
-import type { RunnerAction, Step } from '../operations/step.js';
+import type { Step } from '../operations/step.js';
 import { expectsRunningService, stopsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../plan/watched-servers.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { maintenanceOf, stateBeforeRestart } from '../state/maintenance.js';
 import { valueOr } from '../state/observation.js';
-import { abbreviate } from '../state/workloads.js';
-import { waitFor } from '../wait.js';
-import { hostLimit } from './observe.js';
-import type { StepContext } from './step-context.js';
-
-// How the executor carries out the steps of a restart or an upgrade.
+import { createInterruptSignal, type StepContext } from './step-context.js';
 
 /** fleet-role's own restart allows k3s two minutes to stop. */
 const RESTART_SECONDS = 180;
-const DEADLINE_POLL_SECONDS = 5;
 
-export function executeRunnerStep(
-  step: Step & RunnerAction,
-  host: HostFacts,
-  context: StepContext,
-): Promise<StepResult> {
-  switch (step.action) {
-    case 'run-command':
-      return runCommand(step, host, context);
-    case 'await-deadline':
-      return awaitDeadline(step.deadline, context);
-    case 'record-maintenance':
-      return store({ ...step.record, snapshot: step.record.snapshot ?? context.snapshots[0] ?? null }, host, context);
-    case 'end-maintenance':
-      return store(null, host, context);
-  }
-}
+type Execute = () => Promise<StepResult>;
 
-/** Records a host's restart before it begins, because a killed run stores nothing afterwards, and then its outcome. */
+/** Executes a step with the checkpoints that it needs. Outside a restart or an upgrade, it needs none. */
 export async function withCheckpoints(
   step: Step,
   host: HostFacts,
   context: StepContext,
-  execute: () => Promise<StepResult>,
+  execute: Execute,
+): Promise<StepResult> {
+  const record = maintenanceOf(context.facts);
+  if (context.facts.state.intent.maintenance === undefined || record === null) return execute();
+  if (step.action === 'record-maintenance') expireObservations(step.record, context);
+  if (!expectsRunningService(step)) return execute();
+  if (stopsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
+
+  // The step starts k3s or waits for it. If the node is not back in time, the next run checks whether it has come since.
+  const result = await execute();
+  if (!result.ok && !createInterruptSignal(context).aborted && record.active !== null)
+    await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);
+  return result;
+}
+
+/** The next host may have fallen asleep, so it is observed again. The checks after the last host need every host. */
+function expireObservations({ pending: [nextHost] }: MaintenanceRecord, { observations }: StepContext): void {
+  if (nextHost === undefined) observations.clear();
+  else observations.delete(nextHost);
+}
+
+/** Records a host's restart before it begins, because a killed run stores nothing afterwards, and then its outcome. */
+async function restartWithCheckpoints(
+  step: Step,
+  host: HostFacts,
+  record: MaintenanceRecord,
+  context: StepContext,
+  execute: Execute,
 ): Promise<StepResult> {
   const { facts, clients } = context;
-  const record = maintenanceOf(facts);
-  if (facts.state.intent.maintenance === undefined || record === null) return execute();
-  // The checks at the end need a new observation of every host. The next node may have fallen asleep.
-  const next = step.action === 'record-maintenance' ? step.record.pending[0] : null;
-  if (next === undefined) context.observations.clear();
-  else if (next !== null) context.observations.delete(next);
-  if (!expectsRunningService(step)) return execute();
-  const checkpoint = (active: ActiveHost | null): Promise<StepResult> => store({ ...record, active }, host, context);
-  if (!stopsService(step)) {
-    const result = await execute();
-    if (!result.ok && !interruptionOf(context).aborted && record.active !== null)
-      await checkpoint({ ...record.active, isLate: true });
-    return result;
-  }
-  const reachesKubelet = await clients.cluster.reachesKubelet(
-    apiServersFor(facts, host.name),
-    host.host.nodeName ?? '',
-  );
+  const checkpoint = (active: ActiveHost | null): Promise<StepResult> =>
+    storeMaintenance({ ...record, active }, host, context);
+
+  const through = apiServersFor(facts, host.name);
+  const reachesKubelet = await clients.cluster.reachesKubelet(through, host.host.nodeName ?? '');
   const before = { reachesKubelet, ...stateBeforeRestart(facts, host) };
   const seconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
   const begun = await checkpoint({ ...before, deadline: clients.clock() + seconds * 1000 });
   if (!begun.ok) return begun;
+
   const result = await execute();
-  if (interruptionOf(context).aborted) return result;
+  if (createInterruptSignal(context).aborted) return result;
   if (!result.ok) {
     // If this write fails too, the deadline stays, and the next run waits for it.
-    await checkpoint(await afterFailure(before, result.hasTimedOut === true, host, context));
+    await checkpoint(await classifyFailedRestart(before, result.hasTimedOut === true, host, context));
     return result;
   }
+
   // The check of the lock also waits for the API of a cluster's only server.
   const [held] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
-  return held.ok ? checkpoint(before) : held;
+  if (!held.ok) return held;
+  // `before` has no deadline, which tells the next run that the restart has returned.
+  return checkpoint(before);
 }
 
-/** An operator's command may return while the previous k3s process still runs, so only our own restart begins a watch. */
+/**
+ * Begins to gather the evidence for the wait steps that follow. An operator's command may return while the previous k3s
+ * process still runs, so only fleet-role's own restart does this.
+ */
 async function beginWatch(step: Step, { name, host }: HostFacts, { facts, clients }: StepContext): Promise<void> {
   if (step.action !== 'restart-service' || host.nodeName === null) return;
-  const voters = watchedServers(facts, { action: 'await-ready', role: step.role, host: name, why: step.why });
-  await clients.cluster.beginWatch(
-    apiServersFor(facts, name),
-    name,
-    host.nodeName,
-    voters.map((each) => each.host),
-  );
+  const awaitReady: Step = { action: 'await-ready', role: step.role, host: name, why: step.why };
+  const voters = watchedServers(facts, awaitReady).map((server) => server.host);
+  await clients.cluster.beginWatch(apiServersFor(facts, name), name, host.nodeName, voters);
 }
 
-/** What the next run is to do with a host whose restart has failed. Null if the node is as it was. */
-async function afterFailure(
+/** What the next run is to know about a host whose restart has failed. Null if the node is as it was. */
+async function classifyFailedRestart(
   before: ActiveHost,
   hasTimedOut: boolean,
   { host, name }: HostFacts,
@@ -100,66 +103,21 @@ async function afterFailure(
   // A command that waits for a reboot fails if the machine or its Docker engine is slow to return.
   if (service === undefined || hasTimedOut) return { ...before, isLate: true };
   const isUntouched = service.state === 'running' && service.instance === before.instance;
-  return isUntouched && maintenanceOf(facts)?.active?.host !== name ? null : { ...before, failed: true };
+  const isFirstAttempt = maintenanceOf(facts)?.active?.host !== name;
+  if (isUntouched && isFirstAttempt) return null;
+  return { ...before, failed: true };
 }
 
-async function store(
+/** Writes the progress of the restart or upgrade. Null ends it. */
+export async function storeMaintenance(
   record: MaintenanceRecord | null,
   host: HostFacts,
   { facts, clients }: StepContext,
 ): Promise<StepResult> {
-  // The host may be restarting, so it is asked last.
-  const servers = facts.members.apiServers.toSorted(
-    (a, b) => Number(a.name === host.name) - Number(b.name === host.name),
-  );
-  const result = await clients.cluster.recordMaintenance(servers, record);
+  // The step's host may be restarting, so it is asked last.
+  const { apiServers } = facts.members;
+  const others = apiServers.filter(({ name }) => name !== host.name);
+  const own = apiServers.filter(({ name }) => name === host.name);
+  const result = await clients.cluster.recordMaintenance([...others, ...own], record);
   return result.ok ? OK : failed(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
-}
-
-function interruptionOf({ signal, clients }: StepContext): AbortSignal {
-  return AbortSignal.any([signal, clients.cluster.lockLoss]);
-}
-
-async function awaitDeadline(deadline: number, context: StepContext): Promise<StepResult> {
-  const { clock, sleep } = context.clients;
-  const interruption = interruptionOf(context);
-  const hasPassed = async (): Promise<boolean> => clock() >= deadline;
-  await waitFor(hasPassed, { sleep, signal: interruption, pauseSeconds: DEADLINE_POLL_SECONDS, until: Boolean });
-  context.observations.clear();
-  return interruption.aborted ? failed('The run was cancelled, or lost the cluster lock, while waiting.') : OK;
-}
-
-/** Nothing confines the command to its host, so the other hosts are compared before and after it. */
-async function runCommand(
-  { version, timeoutSeconds }: Step & { readonly action: 'run-command' },
-  host: HostFacts,
-  context: StepContext,
-): Promise<StepResult> {
-  const { facts, clients } = context;
-  if (clients.runCommand === undefined) throw new Error('A step runs the command, but none was given.');
-  const others = facts.hosts.filter((each) => each !== host && each.isSteady);
-  const before = await observeInstances(others, context);
-  const signal = interruptionOf(context);
-  const result = await clients.runCommand({ host: host.host, version: version ?? null, timeoutSeconds, signal });
-  if (signal.aborted) return result;
-  const after = await observeInstances(others, context);
-  const disturbed = others.filter((_, index) => before[index] !== null && before[index] !== after[index]);
-  if (disturbed.length === 0) return result;
-  const reason = `k3s also restarted, stopped or became unreachable on ${abbreviate(disturbed.map(({ name }) => name))}. Limit the command to "$FLEET_ROLE_HOST".`;
-  return failed(result.ok ? reason : `${result.reason} ${reason}`);
-}
-
-/** Null for a host on which k3s is not seen to run. */
-function observeInstances(
-  hosts: readonly HostFacts[],
-  { clients, observations }: StepContext,
-): Promise<readonly (string | null)[]> {
-  return hostLimit(clients).map(hosts, async ({ name, host }) => {
-    const first = await clients.hosts.observe(host);
-    // One dropped connection must not fail a command.
-    const observed = first.kind === 'reached' ? first : await clients.hosts.observe(host);
-    observations.set(name, observed);
-    const service = observed.kind === 'reached' ? valueOr(observed.services, null)?.[host.role] : undefined;
-    return service?.state === 'running' ? service.instance : null;
-  });
 }

@@ -1,8 +1,18 @@
 import { assessFitness, type Fitness, unknownFitness } from '../fitness/fitness.js';
 import { readPublished } from '../fitness/published.js';
+import type { Host } from '../fleet/fleet.js';
 import { type HostObservation, valueOr } from '../state/observation.js';
 import type { Assessment } from './assess.js';
 import { type Clients, hostLimit } from './observe.js';
+
+interface MeasuredHost {
+  readonly host: Host;
+  readonly nodeName: string;
+  /** The host runs a server. If its services are unknown, it is declared as one. */
+  readonly isServer: boolean;
+  /** Why the host cannot be asked for metrics. Null if it can. */
+  readonly whyUnmeasurable: string | null;
+}
 
 /**
  * Measures each host's fitness for etcd, in inventory order. Values published in the cluster take precedence over host
@@ -17,28 +27,36 @@ export async function measure(
   if (!cluster.valid || cluster.datastore === 'sqlite') return [];
   const hosts = cluster.hosts.flatMap((host) => {
     const observation = observed.hosts.get(host.name);
-    if (observation === undefined) return [];
-    const services = observation.kind === 'reached' ? valueOr(observation.services, null) : null;
-    const isServer = services === null ? host.role === 'server' : services.server.state === 'running';
-    return [{ host, observation, isServer, obstacle: whyUnmeasurable(observation) }];
+    return observation === undefined ? [] : describeHost(host, observation);
   });
-  const servers = hosts.filter(({ isServer, obstacle }) => isServer && obstacle === null).map(({ host }) => host);
-  const text = await clients.cluster.publishedFitness(servers);
-  const published = text === null ? null : readPublished(text, clients.clock());
-  return hostLimit(clients).map(hosts, async ({ host, observation, isServer, obstacle }) => {
-    const node = (observation.kind === 'reached' ? observation.nodeName : null) ?? host.nodeName ?? host.name;
-    const known = published?.get(node);
-    if (known !== undefined) return { ...known, host: host.name };
-    if (obstacle !== null) return unknownFitness(host.name, isServer, obstacle);
+
+  const servers = hosts.filter(({ isServer, whyUnmeasurable }) => isServer && whyUnmeasurable === null);
+  const text = await clients.cluster.publishedFitness(servers.map(({ host }) => host));
+  const publishedByNode = text === null ? null : readPublished(text, clients.clock());
+
+  return hostLimit(clients).map(hosts, async ({ host, nodeName, isServer, whyUnmeasurable }) => {
+    const published = publishedByNode?.get(nodeName);
+    if (published !== undefined) return { ...published, host: host.name };
+    if (whyUnmeasurable !== null) return unknownFitness(host.name, isServer, whyUnmeasurable);
     const metrics = await clients.hosts.metrics(host, isServer ? 'server' : 'agent', runDiskTest && !isServer);
-    return metrics.kind === 'known'
-      ? assessFitness(host.name, isServer, metrics.value)
-      : unknownFitness(host.name, isServer, metrics.why);
+    if (metrics.kind === 'unknown') return unknownFitness(host.name, isServer, metrics.why);
+    return assessFitness(host.name, isServer, metrics.value);
   });
 }
 
+function describeHost(host: Host, observation: HostObservation): MeasuredHost {
+  const reached = observation.kind === 'reached' ? observation : null;
+  const services = reached && valueOr(reached.services, null);
+  return {
+    host,
+    nodeName: reached?.nodeName ?? host.nodeName ?? host.name,
+    isServer: services === null ? host.role === 'server' : services.server.state === 'running',
+    whyUnmeasurable: explainUnmeasurable(observation),
+  };
+}
+
 /** A request to such a host would only wait for its time limit. */
-function whyUnmeasurable(observation: HostObservation): string | null {
+function explainUnmeasurable(observation: HostObservation): string | null {
   if (observation.kind !== 'reached') return 'the host is unreachable';
   return observation.engine === undefined ? null : `its Docker engine is ${observation.engine.state}`;
 }

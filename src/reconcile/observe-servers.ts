@@ -25,7 +25,11 @@ export interface EarlierAnswers {
   readonly keepsHealth: boolean;
 }
 
-/** `isFirst` is set for the observation that a plan is made from. */
+/**
+ * Queries the API of each of the running servers in `serving`.
+ * @param isFirst Set before a run's first step, for the observation that its whole plan is made from.
+ * @param hosts The hosts' own observations, which show whether node passwords are needed to tell them apart.
+ */
 export async function observeServers(
   serving: readonly Host[],
   desired: Desired,
@@ -39,7 +43,14 @@ export async function observeServers(
   const lead = serving.find((host) => declared.includes(host)) ?? serving[0];
   if (lead === undefined) return new Map();
   const needsPasswords = (server: ServerObservation): boolean =>
-    mayNeedPasswords(server) || hasUnconfirmedName(server, desired, hosts);
+    hasDownOrDemotedNode(server) || hasUnconfirmedName(server, desired, hosts);
+
+  // If the servers' health may be kept, one question about the Nodes is enough.
+  if (earlier?.keepsHealth) {
+    const updated = await updateNodes(serving, lead, earlier, cluster);
+    if (updated !== null && ![...updated.values()].some(needsPasswords)) return updated;
+  }
+
   const observeLead = async (): Promise<ServerObservation> => {
     // A plan predicts states in which a node password matters, so its observation has the passwords in any case.
     if (isFirst) return cluster.observe(lead);
@@ -50,20 +61,17 @@ export async function observeServers(
     const { nodes, members } = await cluster.observe(lead, ['nodes', 'members', 'passwords']);
     return { ...server, nodes, members };
   };
-  const updated = earlier?.keepsHealth ? await updateNodes(serving, lead, earlier, cluster) : null;
-  if (updated !== null && ![...updated.values()].some(needsPasswords)) return updated;
 
-  const leadAnswer = limit(observeLead);
+  // The lead server is queued first, because the others hold their place in `limit` while they wait for its answer.
+  const pendingLead = limit(observeLead);
   const answers = await limit.map(serving, async (host) => {
-    if (host === lead) return [host.name, await leadAnswer] as const;
+    if (host === lead) return [host.name, await pendingLead] as const;
     const own = await cluster.observe(host, ['members', 'ready']);
-    const listed = await leadAnswer;
-    const server = await withIdentity(host, own, listed, cluster);
-    const hasOtherNodes = listed.nodes.kind === 'unknown' || clusterOf(server) !== clusterOf(listed);
-    return [
-      host.name,
-      server.identity.kind === 'known' && hasOtherNodes ? await cluster.observe(host) : server,
-    ] as const;
+    const ofLead = await pendingLead;
+    let server = await withIdentity(host, own, ofLead, cluster);
+    const isCoveredByLead = ofLead.nodes.kind === 'known' && clusterKey(server) === clusterKey(ofLead);
+    if (server.identity.kind === 'known' && !isCoveredByLead) server = await cluster.observe(host);
+    return [host.name, server] as const;
   });
   return new Map(answers);
 }
@@ -79,8 +87,10 @@ async function withIdentity(
   cluster: Pick<ClusterApi, 'observe'>,
 ): Promise<ServerObservation> {
   const isSame = reference !== undefined && sharesDatastore(server, reference);
+  // The topic `objects` is the cluster's identity and its last-applied record.
   const { identity, record, kubectlError } = isSame ? reference : await cluster.observe(host, ['objects']);
-  return { ...server, identity, record, ...(kubectlError !== undefined && { kubectlError }) };
+  if (kubectlError === undefined) return { ...server, identity, record };
+  return { ...server, identity, record, kubectlError };
 }
 
 function sharesDatastore(server: ServerObservation, reference: ServerObservation): boolean {
@@ -108,11 +118,12 @@ async function updateNodes(
   return new Map(healthy.map(([name, server]) => [name, { ...server, nodes: current.nodes, record }]));
 }
 
-/** A restored cluster keeps its identity, but has other members. */
-function clusterOf(server: ServerObservation): string {
+/** Equal for the servers of one cluster. The identity is not enough: a restored cluster keeps it, with other members. */
+function clusterKey(server: ServerObservation): string {
   return `${valueOr(server.identity, '')} ${memberNames(server)}`;
 }
 
+/** The sorted names as one string, for comparison. */
 export function memberNames({ members }: ServerObservation): string {
   return valueOr(members, [])
     .map(({ name }) => name)
@@ -120,22 +131,28 @@ export function memberNames({ members }: ServerObservation): string {
     .join();
 }
 
-/** A node password matters for a Node that is not Ready, and for that of a former server. */
-function mayNeedPasswords({ nodes, members }: ServerObservation): boolean {
-  const isMember = (name: string): boolean => valueOr(members, null)?.some(({ nodeName }) => nodeName === name) ?? true;
-  return [...valueOr(nodes, [])].some(([name, node]) => !node.ready || (node.hasServerMetadata && !isMember(name)));
+/** The planner may need the node password of a Node that is not Ready, and of a former server's Node. */
+function hasDownOrDemotedNode({ nodes, members }: ServerObservation): boolean {
+  const hasLeftEtcd = (name: string): boolean =>
+    members.kind === 'known' && !members.value.some(({ nodeName }) => nodeName === name);
+  return [...valueOr(nodes, [])].some(([name, node]) => !node.ready || (node.hasServerMetadata && hasLeftEtcd(name)));
 }
 
-/** On a mesh, neither the inventory name nor the address of a host need match its Node. */
+/**
+ * Whether some host reports a node name that only its node password can confirm. On a mesh, neither the inventory name
+ * nor the address of a host need match its Node.
+ */
 function hasUnconfirmedName({ nodes }: ServerObservation, desired: Desired, hosts: Observation['hosts']): boolean {
-  const users = Map.groupBy(desired.hosts, ({ host }) => host.address);
+  const hostsByAddress = Map.groupBy(desired.hosts, ({ host }) => host.address);
   return desired.hosts.some((entry) => {
-    const { name, nodeName, address } = entry.host;
+    const { name, nodeName: declaredName, address } = entry.host;
     const current = hosts.get(name);
-    const reported = current?.kind === 'reached' ? current.nodeName : null;
-    if (nodeName !== null || reported === null || isNamedLike(entry, reported)) return false;
-    const node = valueOr(nodes, null)?.get(reported);
-    return node !== undefined && !(node.addresses?.includes(address) && users.get(address)?.length === 1);
+    const reportedName = current?.kind === 'reached' ? current.nodeName : null;
+    if (declaredName !== null || reportedName === null || isNamedLike(entry, reportedName)) return false;
+    const node = valueOr(nodes, null)?.get(reportedName);
+    if (node === undefined) return false;
+    const isConfirmedByAddress = node.addresses?.includes(address) && hostsByAddress.get(address)?.length === 1;
+    return !isConfirmedByAddress;
   });
 }
 

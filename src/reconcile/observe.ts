@@ -7,11 +7,11 @@ import type { HostObservation, LastAppliedRecord, Observation } from '../state/o
 import { valueOr } from '../state/observation.js';
 import { type Desired, type DesiredHost, hostsToContact, withoutAddress } from '../state/state.js';
 import type { WaitOptions } from '../wait.js';
-import { observeSettled } from './crash-watch.js';
+import { observeUntilStable } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeMemberActivity } from './member-activity.js';
 import { type EarlierAnswers, memberNames, observeServers, withEtcdLeaders } from './observe-servers.js';
-import { withOnlyMembers } from './only-members.js';
+import { detectOnlyMembers } from './only-members.js';
 
 /** One run of the operator's command. */
 export interface CommandRequest {
@@ -27,11 +27,13 @@ export interface CommandRequest {
 export interface Clients extends WaitOptions {
   readonly hosts: Hosts;
   readonly cluster: ClusterApi;
+  /** Set for a restart or an upgrade with the `command` option. The step `run-command` calls it. */
   readonly runCommand?: ((request: CommandRequest) => Promise<StepResult>) | undefined;
-  /** How many hosts are observed or changed at the same time. */
+  /** How many hosts are observed or changed at the same time. `hostLimit` has the default. */
   readonly parallelism?: number;
-  /** Receives a description of slow work. */
+  /** Receives a description of slow work, to show it to the user. */
   readonly onWait?: (text: string, limitSeconds?: number) => void;
+  /** Writes a line to the debug log. */
   readonly debug?: (text: string) => void;
 }
 
@@ -44,31 +46,33 @@ export function hostLimit({ parallelism = 20 }: Clients): LimitFunction {
 const PROPAGATION_MILLISECONDS = 3000;
 
 /**
- * Observes the hosts in scope, then queries each running server. Observations in `known` are reused, and so are
- * `earlier` answers where they say so.
+ * Observes a cluster. Nothing is written.
+ * @param history What the run has done so far, and the endpoints that it has probed.
+ * @param reusedHosts These hosts are not observed again.
+ * @param earlier The servers' earlier answers, which say themselves how far they may be reused.
  */
 export async function observe(
   desired: Desired,
   clients: Clients,
-  { done, endpoints }: Pick<Observation, 'done' | 'endpoints'> = { done: [] },
-  known: ReadonlyMap<string, HostObservation> = new Map(),
+  history: Pick<Observation, 'done' | 'endpoints'> = { done: [] },
+  reusedHosts: ReadonlyMap<string, HostObservation> = new Map(),
   earlier?: EarlierAnswers,
 ): Promise<Observation> {
+  const { done, endpoints } = history;
   const time = clients.clock();
   const limit = hostLimit(clients);
-  const contacted = hostsToContact(desired);
-  const entries = contacted.map(({ host }) => host);
+
+  // 1. Inspect each host over SSH.
+  const entries = hostsToContact(desired);
   const observeHost = async (entry: DesiredHost): Promise<HostObservation> =>
-    withoutAddress(entry) ?? known.get(entry.host.name) ?? observeSettled(entry.host, clients);
-  const observations = await Promise.all(
-    contacted.map((entry) => limit(async () => [entry.host.name, await observeHost(entry)] as const)),
+    withoutAddress(entry) ?? reusedHosts.get(entry.host.name) ?? observeUntilStable(entry.host, clients);
+  const hosts = new Map(
+    await Promise.all(entries.map((entry) => limit(async () => [entry.host.name, await observeHost(entry)] as const))),
   );
-  const hosts = new Map(observations);
-  const serving = entries.filter((host) => {
-    const observation = hosts.get(host.name);
-    const services = observation?.kind === 'reached' ? valueOr(observation.services, null) : null;
-    return services?.server.state === 'running';
-  });
+
+  // 2. Query the API of each running server.
+  const contacted = entries.map(({ host }) => host);
+  const serving = contacted.filter(({ name }) => runsServer(hosts.get(name)));
   const queryServers = (): Promise<Observation['servers']> =>
     observeServers(serving, desired, clients.cluster, limit, done.length === 0, hosts, earlier);
   let servers = await queryServers();
@@ -77,11 +81,19 @@ export async function observe(
     await clients.sleep(PROPAGATION_MILLISECONDS);
     servers = await queryServers();
   }
+
+  // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a host is declared lost.
   servers = await withEtcdLeaders(serving, servers, clients.hosts);
-  const inspected = await withOnlyMembers(entries, { hosts, servers }, clients.hosts);
+  const inspectedHosts = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
-  const observed = { isLive: true, time, hosts: inspected, servers, activity, done, endpoints };
+
+  // 4. Probe the join URLs that name no server.
+  const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints };
   return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
+}
+
+function runsServer(observation: HostObservation | undefined): boolean {
+  return observation?.kind === 'reached' && valueOr(observation.services, null)?.server.state === 'running';
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {

@@ -1,45 +1,52 @@
+// In an outage, the planner starts the stopped servers. That is harmless for a server that needs its peers for quorum.
+// But a server whose database lists no other member would serve that data alone.
+//
+// For example, n1 is restored from a disk image from before the cluster grew to three servers. Once started, it would
+// serve that old data as a cluster of one. So its member list is read from its database first.
+
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
 import { holdsServerData } from '../state/host-signs.js';
 import { type Observation, type ReachedHost, valueOr } from '../state/observation.js';
 import { recoveryFilesOf } from '../state/recovery-history.js';
 
-const TIMEOUT_SECONDS = 60;
+/** Inspects the database itself, with no snapshot and no expected cluster identity. */
+const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 
-/**
- * Starting a stopped server is harmless if it needs its peers for quorum. But a disk image from before the cluster grew
- * lists only its own server, which would then serve that old data alone. So in an outage, this reads the member list
- * from the database of each stopped server that has no join URL, as the only server of a cluster has none.
- */
-export async function withOnlyMembers(
-  entries: readonly Host[],
+/** Returns the hosts' observations. In an outage, it sets `isOnlyMember` on each stopped server that may be one. */
+export async function detectOnlyMembers(
+  contacted: readonly Host[],
   { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
   client: Pick<Hosts, 'inspectDatastore'>,
 ): Promise<Observation['hosts']> {
-  const responds = [...servers.values()].some(({ identity }) => identity.kind === 'known');
+  const isApiUp = [...servers.values()].some(({ identity }) => identity.kind === 'known');
+  if (isApiUp) return hosts;
   // A recovery makes its survivor the only member on purpose.
-  if (responds || [...hosts.values()].some((host) => recoveryFilesOf(host).marker !== null)) return hosts;
-  const holders = entries.flatMap((host) => {
+  if ([...hosts.values()].some((host) => recoveryFilesOf(host).marker !== null)) return hosts;
+
+  const withEtcdData = contacted.flatMap((host) => {
     const current = hosts.get(host.name);
-    return current?.kind === 'reached' && holdsEtcd(current) ? [{ host, current }] : [];
+    return current?.kind === 'reached' && hasEtcdData(current) ? [{ host, current }] : [];
   });
-  if (holders.length < 2) return hosts;
+  if (withEtcdData.length < 2) return hosts;
+
   const inspected = await Promise.all(
-    holders
-      .filter(({ current }) => current.isOnlyMember === undefined && current.joinUrl === '' && !runsServer(current))
+    withEtcdData
+      .filter(({ current }) => needsInspection(current))
       .map(async ({ host, current }) => {
-        const query = { snapshot: null, identity: null, timeoutSeconds: TIMEOUT_SECONDS };
-        const found = valueOr(await client.inspectDatastore(host, query), null);
-        return [host.name, { ...current, isOnlyMember: found?.members?.length === 1 }] as const;
+        const database = valueOr(await client.inspectDatastore(host, DATABASE_QUERY), null);
+        return [host.name, { ...current, isOnlyMember: database?.members?.length === 1 }] as const;
       }),
   );
   return new Map([...hosts, ...inspected]);
 }
 
-function holdsEtcd(host: ReachedHost): boolean {
+function hasEtcdData(host: ReachedHost): boolean {
   return holdsServerData(host, false) && valueOr(host.datastore, null) === 'etcd';
 }
 
-function runsServer({ services }: ReachedHost): boolean {
-  return valueOr(services, null)?.server.state === 'running';
+/** The only server of a cluster has no join URL. A reused observation may have been inspected already. */
+function needsInspection({ isOnlyMember, joinUrl, services }: ReachedHost): boolean {
+  const isRunning = valueOr(services, null)?.server.state === 'running';
+  return isOnlyMember === undefined && joinUrl === '' && !isRunning;
 }

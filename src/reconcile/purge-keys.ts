@@ -1,14 +1,22 @@
-import { failed, OK, type StepResult } from '../operations/step-result.js';
-import type { ClusterPlan, PlannedStep, StepState } from '../plan/plan.js';
+// The executor's part of `purge-keys`. It tracks and executes steps as `applyCluster` does, but it does not plan again
+// between them: a deletion cannot be undone, so the whole plan is made once under the lock, from the cluster's status.
+
+import type { Note } from '../operations/refusal.js';
+import type { ClusterPlan } from '../plan/plan.js';
 import type { Facts } from '../state/facts.js';
 import { planPurge } from '../status/purge-plan.js';
+import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import type { Assessment } from './assess.js';
-import type { RunFailure } from './ending.js';
-import type { ApplyOptions, ApplyResult } from './execute.js';
+import { executeStep } from './execute-step.js';
 import type { Clients } from './observe.js';
+import { RunLock } from './run-lock.js';
+import { RunOutcome } from './run-outcome.js';
 import { readHealth } from './status.js';
+import type { StepContext } from './step-context.js';
+import { StepTracker } from './step-tracker.js';
 
 export interface Purge {
+  /** The state that the plan was made from. */
   readonly facts: Facts;
   readonly plan: ClusterPlan;
 }
@@ -16,6 +24,7 @@ export interface Purge {
 export interface PurgeOptions extends Clients, Pick<ApplyOptions, 'signal' | 'progress'> {
   /** The inventory name of the agent. */
   readonly host: string;
+  /** Observes the cluster through the given clients. */
   readonly assess: (clients: Clients) => Promise<Assessment>;
 }
 
@@ -27,54 +36,60 @@ export async function assessPurge(options: PurgeOptions): Promise<Purge> {
 
 /** Deletes the confirmed files if a new observation under the lock still allows that. */
 export async function executePurge(confirmed: Purge, options: PurgeOptions): Promise<ApplyResult> {
-  const acquired = await options.cluster.acquire(() => confirmed.facts.members.apiServers);
-  if (acquired.kind === 'cancelled') return { plan: confirmed.plan, failures: [] };
-  if (acquired.kind !== 'held')
-    return { plan: confirmed.plan, failures: [{ kind: 'lock-unavailable', reason: acquired.message }] };
-  const failures: RunFailure[] = [];
+  const outcome = new RunOutcome(options.signal);
+  const lock = new RunLock(options.cluster, outcome);
+  const isLocked = await lock.acquire(() => confirmed.facts.members.apiServers);
+  if (!isLocked) return { plan: confirmed.plan, failures: outcome.failures };
   try {
-    const { facts, plan: planned } = await assessPurge(options);
-    let plan = planned;
-    const added = pathsIn(plan).find((path) => !pathsIn(confirmed.plan).includes(path));
-    if (added !== undefined)
-      failures.push({
-        kind: 'unconfirmed',
-        reason: `${added} appeared after the plan was confirmed. Nothing was deleted.`,
-      });
-    for (const [index, step] of planned.steps.entries()) {
-      if (failures.length > 0 || options.signal.aborted) break;
-      const report = (state: StepState): void => {
-        plan = { ...plan, steps: plan.steps.with(index, { ...step, state }) };
-        options.progress(plan);
-      };
-      report('running');
-      const held = await acquired.lock.verify();
-      const result = held.ok ? await execute(step, facts, options) : held;
-      report(result.ok ? 'done' : 'failed');
-      if (!result.ok) failures.push({ kind: 'step', step, reason: result.reason });
+    const current = await assessPurge(options);
+    const confirmedPaths = listPaths(confirmed.plan);
+    const added = listPaths(current.plan).find((path) => !confirmedPaths.includes(path));
+    if (added !== undefined) {
+      const reason = `${added} appeared after the plan was confirmed. Nothing was deleted.`;
+      outcome.fail({ kind: 'unconfirmed', reason });
     }
-    return { plan, failures };
+    const plan = await executeInOrder(current, lock, outcome, options);
+    return { plan, failures: outcome.failures };
   } finally {
-    // If this fails, the lock expires within a minute.
-    await acquired.lock.release();
+    // A failure is not reported, because the lock then expires within a minute.
+    await lock.release();
   }
 }
 
-function pathsIn({ steps }: ClusterPlan): readonly string[] {
+function listPaths({ steps }: ClusterPlan): readonly string[] {
   return steps.flatMap((step) => (step.action === 'purge-keys' ? step.paths : []));
 }
 
-async function execute(step: PlannedStep, facts: Facts, { hosts, cluster }: Clients): Promise<StepResult> {
-  const target = facts.host(step.host);
-  if (target?.current == null) throw new Error(`A step targets ${step.host}, which was not observed.`);
-  const { host, current } = target;
-  if (step.action !== 'purge-keys') {
-    const saved = await cluster.snapshot(host, host.nodeName ?? host.name);
-    return saved.kind === 'saved' ? OK : failed(saved.reason);
+/** Executes the snapshot, if the plan has one, and then the deletion. Returns the plan with their states and notes. */
+async function executeInOrder(
+  { facts, plan }: Purge,
+  lock: RunLock,
+  outcome: RunOutcome,
+  options: PurgeOptions,
+): Promise<ClusterPlan> {
+  const steps = new StepTracker(plan);
+  const notes: Note[] = [...plan.notes];
+  const currentPlan = (): ClusterPlan => ({ ...plan, steps: steps.listAll(), notes: [...notes] });
+  const context: StepContext = {
+    facts,
+    // A purge does not write the duration of its steps to the debug log.
+    clients: { ...options, debug: () => {} },
+    holdsLock: true,
+    verifyLock: () => lock.verify(),
+    signal: options.signal,
+    observations: new Map(facts.state.observed.hosts),
+    notes,
+    snapshots: [],
+  };
+  for (const step of plan.steps) {
+    if (outcome.failures.length > 0 || options.signal.aborted) break;
+    const running = steps.start(step);
+    options.progress(currentPlan());
+    const held = await lock.verify();
+    const result = held.ok ? await executeStep(step, context) : held;
+    steps.finish(running, result);
+    options.progress(currentPlan());
+    if (!result.ok) outcome.fail({ kind: 'step', step, reason: result.reason });
   }
-  const result = await hosts.executeStep(host, step, current, null);
-  if (!result.ok) return result;
-  const left = await hosts.listKeys(host);
-  if (left.kind === 'unknown') return failed(`The result could not be checked: ${left.why}.`);
-  return left.value.paths.length === 0 ? OK : failed(`These remain: ${left.value.paths.join(', ')}.`);
+  return currentPlan();
 }

@@ -5,10 +5,15 @@ import { deadVoters } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
 import { replacementsFor } from '../status/replacements.js';
 import type { Assessment } from './assess.js';
-import { checkCandidates, withSharedQueries } from './candidates.js';
+import { checkCandidates } from './candidates.js';
 import type { Clients } from './observe.js';
+import { withSharedQueries } from './shared-queries.js';
 
-/** Adds an agent for each declared server that is dead, so that every command offers the same move. */
+/**
+ * If a declared server is dead, finds an agent that could replace it, and adds that to the observation. Every command
+ * does so, and therefore advises the same move. A drift check observes an older commit, so it passes the cluster as the
+ * head declares it in `latest`.
+ */
 export async function findReplacements(
   assessment: Assessment,
   clients: Clients,
@@ -17,8 +22,8 @@ export async function findReplacements(
   const { input, intent, observed } = assessment;
   // A promotion is planned as in an apply, because other runs leave out steps.
   const facts = new Facts(asPlainApply({ desired: input.desired, observed, intent }));
-  const isMissed = deadVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
-  if (!isMissed || hostsLeftDown(facts).length > 0 || input.desired.cluster.isEnabled !== true) return assessment;
+  const hasDeadServer = deadVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
+  if (!hasDeadServer || hostsLeftDown(facts).length > 0 || input.desired.cluster.isEnabled !== true) return assessment;
   const candidates = await checkCandidates(facts, withSharedQueries(clients, facts));
   return { ...assessment, observed: { ...observed, replacements: replacementsFor(facts, candidates, latest) } };
 }

@@ -18,10 +18,10 @@ async function compareRevisions(servers: readonly Host[], cluster: Clients['clus
   const reads = await Promise.all(servers.map((server) => cluster.lockState([server])));
   const versions = new Set(reads.flatMap((read) => (read.kind === 'known' ? read.value.version : [])));
   if (versions.size <= 1 && reads.every(({ kind }) => kind === 'known')) return OK;
-  const answers = reads.map(
-    (read, index) =>
-      `${servers[index]?.name}: ${read.kind === 'known' ? `revision ${read.value.version || 'missing'}` : read.why}`,
-  );
+  const answers = reads.map((read, index) => {
+    const answer = read.kind === 'known' ? `revision ${read.value.version || 'missing'}` : read.why;
+    return `${servers[index]?.name}: ${answer}`;
+  });
   const cause =
     versions.size > 1
       ? 'The recovered servers hold different data'

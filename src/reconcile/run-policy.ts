@@ -11,8 +11,8 @@ export interface RunPolicy {
   /** It records or clears the applied commit. */
   readonly recordsOutcome: boolean;
   /**
-   * An observation between its steps may keep earlier answers of the servers. A maintenance writes the record in most
-   * steps, and both it and a recovery judge each step's outcome by the servers' health.
+   * An observation between its steps may keep earlier answers of the servers. A restart or an upgrade writes the record
+   * in most steps, and those two and a recovery judge each step's outcome by the servers' health.
    */
   readonly reusesAnswers: boolean;
   /** If it does not finish, it reports the state of the nodes that it touched. */
@@ -25,7 +25,8 @@ export interface RunPolicy {
   readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
 }
 
-const MAINTENANCE: RunPolicy = {
+/** For restart, upgrade, drain and uncordon. */
+const NODE_OPERATION: RunPolicy = {
   runsPreflight: true,
   needsConfirmation: true,
   recordsPendingWork: false,
@@ -81,9 +82,9 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     describesNodes: false,
     afterFailure: 'waits',
   },
-  maintenance: MAINTENANCE,
-  drain: MAINTENANCE,
-  uncordon: MAINTENANCE,
+  maintenance: NODE_OPERATION,
+  drain: NODE_OPERATION,
+  uncordon: NODE_OPERATION,
   drift: {
     runsPreflight: false,
     needsConfirmation: true,

@@ -1,27 +1,22 @@
-import type { Host } from '../fleet/fleet.js';
+// Gathers what `status` needs beyond an ordinary observation, and has `evaluateStatus` judge it. Nothing is written,
+// and nothing waits for the lock.
+
 import { asPlainApply } from '../plan/next-apply.js';
 import { canProbe } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
-import { type HostObservation, valueOr } from '../state/observation.js';
-import { type DatastoreEvidence, isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
+import { valueOr } from '../state/observation.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
+import type { Workloads } from '../state/workloads.js';
 import { evaluateStatus } from '../status/evaluate.js';
 import { isOnlyAgent } from '../status/leftover-keys.js';
 import { replacementsFor } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
-import { checkCandidates, shareStorage, withSharedQueries } from './candidates.js';
-import { withDamage } from './damage.js';
-import { LEADERLESS, probeAfterElection } from './leaderless.js';
-import { readLeftoverVolumes } from './node-storage.js';
+import { type CandidateChecks, startCandidateChecks } from './candidates.js';
+import { detectCorruptDatabases } from './damage.js';
+import { assessWithDatastores } from './leaderless.js';
 import { type Clients, hostLimit } from './observe.js';
-
-/** Observes one cluster through `assess` and evaluates its health. It writes nothing and never waits for the lock. */
-export async function readStatus(
-  assess: (clients: Clients) => Promise<Assessment>,
-  clients: Clients,
-): Promise<ClusterStatus> {
-  return (await readHealth(assess, clients, checkCandidates)).status;
-}
+import { withSharedQueries } from './shared-queries.js';
 
 export interface Health {
   readonly facts: Facts;
@@ -29,78 +24,92 @@ export interface Health {
   readonly status: ClusterStatus;
 }
 
-/** The status and its evidence. By default, no agent is checked as a candidate for promotion. */
+/** Observes one cluster through `assess`, and evaluates its health and each agent's readiness for a promotion. */
+export async function readStatus(
+  assess: (clients: Clients) => Promise<Assessment>,
+  clients: Clients,
+): Promise<ClusterStatus> {
+  const { status } = await readHealth(assess, clients, { checksCandidates: true });
+  return status;
+}
+
+/** The status and its evidence. With `checksCandidates`, the agents are also checked as candidates for promotion. */
 export async function readHealth(
   assess: (clients: Clients) => Promise<Assessment>,
   clients: Clients,
-  findCandidates?: typeof checkCandidates,
+  { checksCandidates = false } = {},
 ): Promise<Health> {
-  const datastores = new Map<string, DatastoreEvidence>();
-  const { input, intent, observed } = await assess(withDatastoreProbes(clients, datastores));
+  // 1. Observe the hosts, the API and each server's etcd member.
+  const { assessment, datastores: probed } = await assessWithDatastores(assess, clients);
+  const { input, intent, observed } = assessment;
   const facts = new Facts(asPlainApply({ desired: input.desired, intent, observed }));
+
+  // 2. Read the other evidence in parallel.
   const shared = withSharedQueries(clients, facts);
-  const { identity, apiServers } = facts.members;
-  const storage = shareStorage(shared, facts, (sharing) => findCandidates?.(facts, sharing));
-  const [lockAndTime, versions, keys, volumes, candidates, workloads] = await Promise.all([
-    // The Lease's expiry is judged at the time of reading, however long the other probes take.
-    clients.cluster.lockState(facts.members.apiServers).then((lock) => ({ lock, now: clients.clock() })),
-    readVersions(facts, clients),
-    readKeys(facts, clients),
-    readLeftoverVolumes(facts, storage.clients),
-    storage.checked,
-    identity === null || apiServers.length === 0 ? null : shared.cluster.observeWorkloads(apiServers),
+  const checks = checksCandidates ? startCandidateChecks(facts, shared) : null;
+  const [{ lock, now }, versions, keys, volumes, candidates, workloads] = await Promise.all([
+    readLock(facts, clients),
+    readVersionsWithoutNode(facts, clients),
+    readLeftoverKeys(facts, clients),
+    readLeftoverVolumes(facts, clients, checks),
+    checks?.candidates,
+    readWorkloads(facts, shared),
   ]);
-  const evidence = {
-    datastores: await withDamage(facts, datastores, clients),
-    versions,
-    keys,
-    volumes,
-    workloads,
-    ...lockAndTime,
-  };
+  const datastores = await detectCorruptDatabases(facts, probed, clients);
+  const evidence = { datastores, versions, keys, volumes, workloads, lock, now };
+
+  // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && replacementsFor(facts, candidates);
-  const judged = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements } });
-  return { facts, evidence, status: evaluateStatus(input, judged, evidence, candidates ?? []) };
+  const state = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements } });
+  return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
 }
 
-/** Clients that add each server's datastore to `datastores` when they observe the host, and skip leaderless servers. */
-function withDatastoreProbes(clients: Clients, datastores: Map<string, DatastoreEvidence>): Clients {
-  const { hosts, cluster } = clients;
-  const isLeaderless = ({ name }: Host): boolean => isInQuorum(datastores.get(name)) === false;
-  const observe = async (host: Host): Promise<HostObservation> => {
-    const observation = await hosts.observe(host);
-    if (mayBeServer(host, observation)) datastores.set(host.name, await probeAfterElection(host, clients));
-    return observation;
-  };
-  return {
-    ...clients,
-    hosts: { ...hosts, observe },
-    cluster: {
-      ...cluster,
-      observe: async (host, topics) => (isLeaderless(host) ? LEADERLESS : cluster.observe(host, topics)),
-    },
-  };
+/** The Lease's expiry is judged at the time of reading, however long the other probes take. */
+async function readLock({ members }: Facts, clients: Clients): Promise<Pick<StatusEvidence, 'lock' | 'now'>> {
+  const lock = await clients.cluster.lockState(members.apiServers);
+  return { lock, now: clients.clock() };
 }
 
-function mayBeServer({ role }: Host, observation: HostObservation): boolean {
-  if (observation.kind !== 'reached' || observation.services.kind === 'unknown') return false;
-  const isRunning = observation.services.value.server.state === 'running';
-  return role === 'server' || isRunning || valueOr(observation.datastore, 'none') !== 'none';
-}
-
-async function readVersions({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['versions']> {
+/** A Node reports its k3s version, so only the hosts without one are asked. */
+async function readVersionsWithoutNode({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['versions']> {
   const withoutNode = hosts.filter((host) => host.node === null && canProbe(host));
   const entries = await hostLimit(clients).map(withoutNode, async ({ host }) => {
     const probe = await clients.hosts.probe(host, { endpoints: [], etcd: false, clock: clients.clock });
-    return [host.name, probe.kind === 'known' ? valueOr(probe.value.version, null) : null] as const;
+    const version = probe.kind === 'known' ? valueOr(probe.value.version, null) : null;
+    return [host.name, version] as const;
   });
   return new Map(entries);
 }
 
-async function readKeys({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['keys']> {
-  const read = hostLimit(clients).map(
+/** Lists the files of a former server on each agent. */
+async function readLeftoverKeys({ hosts }: Facts, clients: Clients): Promise<StatusEvidence['keys']> {
+  const entries = await hostLimit(clients).map(
     hosts.filter(isOnlyAgent),
     async ({ host }) => [host.name, await clients.hosts.listKeys(host)] as const,
   );
-  return new Map(await read);
+  return new Map(entries);
+}
+
+/** Lists the local-path volumes that each host has in the storage of the role that it does not run. */
+async function readLeftoverVolumes(
+  { hosts }: Facts,
+  clients: Clients,
+  checks: CandidateChecks | null,
+): Promise<StatusEvidence['volumes']> {
+  // The checks of a candidate list these volumes too, so they answer for the hosts that they have covered.
+  const source = checks ?? clients.hosts;
+  const entries = await hostLimit(clients).map(hosts, async ({ host, current, hasFenceFile }) => {
+    const storage = current?.storage;
+    if (!storage?.isSeparate || storage.holder === null) return [];
+    // A fenced host is left out, because the apply that finishes its change also copies its volumes.
+    if (hasFenceFile) return [];
+    return [[host.name, await source.listLeftoverVolumes(host, storage.holder)] as const];
+  });
+  return new Map(entries.flat());
+}
+
+/** Null while the API is down. */
+function readWorkloads({ members }: Facts, { cluster }: Clients): Promise<Workloads> | null {
+  if (members.identity === null || members.apiServers.length === 0) return null;
+  return cluster.observeWorkloads(members.apiServers);
 }

@@ -4,18 +4,26 @@ import type { Facts } from '../state/facts.js';
 import type { HostObservation } from '../state/observation.js';
 import type { Clients } from './observe.js';
 
+/** What `executeStep` needs of the run that a step belongs to. */
 export interface StepContext {
   /** The state that the step was planned from. */
   readonly facts: Facts;
   readonly clients: Clients;
+  /** False in an outage, because the lock needs the API. */
   readonly holdsLock: boolean;
-  /** Waits out an API outage. A failure ends the run. */
+  /** Confirms that the lock is still held, and waits out an API outage to do so. A failure ends the run. */
   readonly verifyLock: () => Promise<StepResult>;
+  /** Aborted when the run is cancelled. */
   readonly signal: AbortSignal;
-  /** A host step removes its host from here, so that the next step observes it again. */
+  /** The observations that are still current, by host. A step removes a host to have it observed again. */
   readonly observations: Map<string, HostObservation>;
   /** Receives what the step adds to the report. */
   readonly notes: Note[];
   /** Receives `HOST:PATH` of each snapshot that the run saves. */
   readonly snapshots: string[];
+}
+
+/** A signal that is aborted when the run is cancelled or loses the lock. */
+export function createInterruptSignal({ signal, clients }: StepContext): AbortSignal {
+  return AbortSignal.any([signal, clients.cluster.lockLoss]);
 }

@@ -5,28 +5,41 @@ import type { Preflight } from '../preflight/check.js';
 import type { Facts } from '../state/facts.js';
 import { valueOr } from '../state/observation.js';
 import { describeStranded } from '../state/stranded.js';
+import type { Workloads } from '../state/workloads.js';
 import type { Clients } from './observe.js';
+
+/** After these steps, a pod may no longer fit the node that it ran on. */
+const CHANGES_PLACEMENT = ['sync-taints', 'sync-labels', 'clean-node', 'delete-node'] as const;
 
 /**
  * The wait for a node's workloads skips the pods that the node no longer admits, because a later step may make room for
  * them. This names those that still have no node at the end of the run, and those that are still on a lost server.
  */
-export async function strandedNotes(facts: Facts, { results }: Preflight, clients: Clients): Promise<readonly Note[]> {
-  const mayHaveStranded =
+export async function checkForUnschedulablePods(
+  facts: Facts,
+  preflight: Preflight,
+  clients: Clients,
+): Promise<readonly Note[]> {
+  if (!mayHaveUnschedulablePods(facts, preflight)) return [];
+  const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
+  const message = describeUnschedulablePods(workloads);
+  const notes = [...lostPodNotes(facts, valueOr(workloads.pods, []))];
+  if (message !== null) notes.push({ code: 'pods-stranded', message, hosts: [] });
+  return notes;
+}
+
+function mayHaveUnschedulablePods(facts: Facts, { results }: Preflight): boolean {
+  return (
     serversGivenUp(facts).length > 0 ||
     results.some(({ code, effect }) => code === 'pod-placement' && effect !== 'none') ||
-    facts.hosts.some(
-      (host) => host.did('sync-taints') || host.did('sync-labels') || host.did('clean-node') || host.did('delete-node'),
-    );
-  if (!mayHaveStranded) return [];
-  const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
-  const unread = [workloads.pods, workloads.nodes, workloads.volumes, workloads.scaleSets].find(
-    (each) => each.kind === 'unknown',
+    facts.hosts.some((host) => CHANGES_PLACEMENT.some((action) => host.did(action)))
   );
-  const message =
-    unread === undefined
-      ? describeStranded(workloads)
-      : `Whether every pod has a node could not be checked: ${unread.why}. Run ${quoteCommands(STATUS)}.`;
-  const lost = lostPodNotes(facts, valueOr(workloads.pods, []));
-  return message === null ? lost : [...lost, { code: 'pods-stranded', message, hosts: [] }];
+}
+
+/** Null if every pod has a node. */
+function describeUnschedulablePods(workloads: Workloads): string | null {
+  const { pods, nodes, volumes, scaleSets } = workloads;
+  const unread = [pods, nodes, volumes, scaleSets].find((list) => list.kind === 'unknown');
+  if (unread === undefined) return describeStranded(workloads);
+  return `Whether every pod has a node could not be checked: ${unread.why}. Run ${quoteCommands(STATUS)}.`;
 }

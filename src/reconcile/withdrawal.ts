@@ -1,37 +1,49 @@
+// Removing the member of a lost host cannot be undone, and a run may be working on an old commit. So a run whose edit
+// declares a host lost first looks whether a newer commit of the fleet branch has withdrawn that declaration.
+//
+// For example, commit B declares n3 lost. While its apply waits for the lock, n3 comes back, and commit C reverts B. The
+// apply of B finds C, and the planner refuses to remove n3.
+
 import { UserError } from '../errors.js';
 import { countInLostHosts } from '../fleet/diff/lost-hosts.js';
+import type { Cluster } from '../fleet/fleet.js';
 import type { Repository } from '../git/repository.js';
 import type { Fleets } from '../loading/read-fleets.js';
 import { clusterIn } from '../plan/plan-inputs.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
 import type { Desired, Withdrawal } from '../state/state.js';
 
-/** Looks for a newer commit of the fleet branch that no longer declares the edit's lost hosts lost. */
+/** Undefined if the edit declares no host lost, or if every newer commit still does. */
 export async function findWithdrawal(
   desired: Desired,
   fleets: Fleets,
   repository: Pick<Repository, 'placeOf'>,
 ): Promise<Withdrawal | undefined> {
-  const declared = desired.hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name);
-  if (declared.length === 0) return undefined;
+  const lostHosts = desired.hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name);
+  if (lostHosts.length === 0) return undefined;
   try {
     for (const commit of await fleets.newerCommits()) {
       const { fleet, unreadable } = await fleets.at(commit);
       const newer = clusterIn(fleet, desired.cluster, fleets.head);
-      const why = unreadable ?? (newer?.readable === false ? newer.problems[0]?.message : undefined);
-      if (why !== undefined) return { kind: 'unknown', hosts: declared, why };
-      const isUpheld = (name: string): boolean =>
-        newer !== null &&
-        !newer.servers.includes(name) &&
-        countInLostHosts(newer, name) >= countInLostHosts(desired.cluster, name);
-      const hosts = declared.filter((name) => !isUpheld(name));
-      if (hosts.length > 0)
-        return { kind: 'withdrawn', hosts, commit, place: await repository.placeOf(commit, fleets.head.commit) };
+      const clusterProblem = newer?.readable === false ? newer.problems[0]?.message : undefined;
+      const why = unreadable ?? clusterProblem;
+      if (why !== undefined) return { kind: 'unknown', hosts: lostHosts, why };
+
+      const withdrawn = lostHosts.filter((name) => !isStillLost(name, desired.cluster, newer));
+      if (withdrawn.length === 0) continue;
+      const place = await repository.placeOf(commit, fleets.head.commit);
+      return { kind: 'withdrawn', hosts: withdrawn, commit, place };
     }
     return undefined;
   } catch (error) {
     // The run may have drained a node by now, which a refusal returns to service and an exception would not.
-    if (error instanceof UserError) return { kind: 'unknown', hosts: declared, why: error.message };
+    if (error instanceof UserError) return { kind: 'unknown', hosts: lostHosts, why: error.message };
     throw error;
   }
+}
+
+/** A host is listed as lost once for each outage, so the newer commit must list it at least as often. */
+function isStillLost(name: string, cluster: Cluster, newer: Cluster | null): boolean {
+  if (newer === null || newer.servers.includes(name)) return false;
+  return countInLostHosts(newer, name) >= countInLostHosts(cluster, name);
 }

@@ -1,4 +1,5 @@
-import { type ApplyOptions, applyCluster } from '../../src/reconcile/execute.js';
+import type { ApplyOptions } from '../../src/reconcile/apply-options.js';
+import { applyCluster } from '../../src/reconcile/execute.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
 import type { Intent } from '../../src/state/state.js';

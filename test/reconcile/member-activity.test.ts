@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readEtcdStatus } from '../../src/hosts/etcd-status.js';
-import { activityOf } from '../../src/reconcile/member-activity.js';
+import { judgeActivity } from '../../src/reconcile/member-activity.js';
 
 const LOST = '8e9e05c52164694d';
 const OTHER = '91bc3c398fb3c146';
@@ -28,11 +28,11 @@ test.each([
   ['the leader gets only keepalives', [true, true], { 0: '60' }, 'unknown'],
 ])('the activity of a member, if %s', async (_, [led, leads], changed, activity) => {
   const [before, after] = [await metricsOf(led, BEFORE), await metricsOf(leads, { ...BEFORE, ...changed })];
-  expect(activityOf(LOST_ID, [null, before], [null, after])).toBe(activity);
+  expect(judgeActivity(LOST_ID, [null, before], [null, after])).toBe(activity);
 });
 
 test('a leader that has started since the loss has no series for the member', async () => {
   const [before, after] = [await metricsOf(true, { [OTHER]: '1' }), await metricsOf(true, { [OTHER]: '2' })];
-  expect(activityOf(LOST_ID, [before], [after])).toBe('silent');
-  expect(activityOf(LOST_ID, [await metricsOf(true, {})], [after])).toBe('unknown');
+  expect(judgeActivity(LOST_ID, [before], [after])).toBe('silent');
+  expect(judgeActivity(LOST_ID, [await metricsOf(true, {})], [after])).toBe('unknown');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stabilityOf } from '../../src/hosts/crash-loop.js';
 import { assumeBase } from '../../src/plan/offline.js';
-import { observeSettled } from '../../src/reconcile/crash-watch.js';
+import { observeUntilStable } from '../../src/reconcile/crash-watch.js';
 import { observe, readLastApplied } from '../../src/reconcile/observe.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, PLAIN_NODE } from '../../src/state/observation.js';
@@ -76,7 +76,7 @@ test.each([
         observe: async () => ({ kind: 'reached', services: known({ server: { state: 'absent' }, agent: agent() }) }),
       },
     };
-    const observed = await observeSettled(desiredOf(['AA']).hosts[0].host, clients);
+    const observed = await observeUntilStable(desiredOf(['AA']).hosts[0].host, clients);
     expect({ ...observed.services.value.agent, seconds: now / 1000 }).toMatchObject({ isCrashLooping, seconds });
   },
 );

@@ -33,6 +33,17 @@ test('what may be the only backup is deleted under the lock, and only after a ne
   expect(log).toEqual(['lock', 'snapshot n1', 'purge-keys n4']);
 });
 
+test('the result says where the snapshot is, and that older ones were not pruned', async () => {
+  const { options } = setUp();
+  options.cluster.snapshot = async () => ({ kind: 'saved', location: '/snapshots/new', pruneError: 'read-only' });
+  const { plan } = await executePurge(await assessPurge(options), options);
+  expect(plan.notes).toContainEqual({
+    code: 'snapshot-saved',
+    message: 'An etcd snapshot was saved on n1: /snapshots/new. Older snapshots were not pruned (read-only).',
+    hosts: ['n1'],
+  });
+});
+
 test.each([
   ['unhealthy-cluster', powerOff(powerOff(DEMOTED, 'n1'), 'n2')],
   ['still-server', fleetOf(['SS', 'SS', 'SS', 'SS'])],

@@ -2,7 +2,7 @@ import { type ClusterApi, createClusterApi } from '../cluster/cluster.js';
 import { kubectlOn } from '../cluster/kubectl.js';
 import { UserError } from '../errors.js';
 import { runUrl } from '../github/events.js';
-import { createHosts } from '../hosts/hosts.js';
+import { createHosts, type Hosts } from '../hosts/hosts.js';
 import { openReleases } from '../hosts/releases.js';
 import { createConnector } from '../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../hosts/ssh/private-key.js';
@@ -14,24 +14,36 @@ import type { Clients } from '../reconcile/observe.js';
 import { findReplacements } from '../reconcile/replacements.js';
 import { hostsToContact } from '../state/state.js';
 import { count } from '../text/sentences.js';
-import { realSleep } from '../wait.js';
+import { realSleep, type WaitOptions } from '../wait.js';
 import type { CommandContext } from './context.js';
 
 /** Access to the fleet's hosts and clusters. All clients share one set of connections. */
 export interface FleetAccess {
   /** `onWait` receives a description whenever the cluster client is waiting. It defaults to the debug log. */
-  clients(onWait?: (text: string, limitSeconds?: number) => void): Clients;
+  clients(onWait?: OnWait): Clients;
+  /** Observes one cluster through these clients. */
   assess(input: PlanInput, clients: Clients): Promise<Assessment>;
+  /** Observes every cluster of the command, and finds replacements for its dead servers. */
   assessAll(): Promise<readonly Assessment[]>;
 }
+
+type OnWait = (text: string, limitSeconds?: number) => void;
 
 /** A workflow's runner may have joined a tailnet a moment ago. With the last attempt's timeout, this makes a minute. */
 const PROPAGATION_SECONDS = 45;
 
 /** Runs `work` with access to the fleet, then closes every connection. */
 export async function withClients<T>(context: CommandContext, work: (access: FleetAccess) => Promise<T>): Promise<T> {
-  const { settings, event, io, inputs, intent, repository, fleets } = context;
   checkConnections(context);
+  const hosts = openHosts(context);
+  try {
+    return await work(createAccess(context, hosts));
+  } finally {
+    await hosts.close();
+  }
+}
+
+function openHosts({ settings, event, io }: CommandContext): Hosts {
   const connector = createConnector({
     temp: io.temp,
     privateKeys: readPrivateKeys(settings.sshPrivateKey ?? ''),
@@ -45,62 +57,67 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
     logger: io.logger,
     onSecretFiles: io.onSecretFiles,
   });
-  const hosts = createHosts(connector, {
+  return createHosts(connector, {
     replaceEntrypoint: settings.installGuards === 'always',
     isStatus: COMMANDS[event.mode].report === 'status',
     releases: openReleases(settings.k3sMirror ?? undefined, io.signal),
     findsOwnMachine: settings.command !== null,
   });
-  const { parallelism } = settings;
-  const clock = Date.now;
-  const sleep = realSleep(io.signal);
-  const clusterApi = (progress: (text: string, limitSeconds?: number) => void): ClusterApi =>
-    createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
-      clock,
-      sleep,
-      signal: io.signal,
-      progress,
-      lockTimeoutSeconds: settings.lockTimeout,
-      run: runUrl(io.env) ?? 'a run outside GitHub',
-      record: { commit: intent.head, repository: intent.repository },
-      runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
-      runnerSelector: settings.runnerSelector,
-      drainTimeoutSeconds: settings.drainTimeout,
-      stepTimeoutSeconds: settings.stepTimeout,
-    });
+}
+
+function createAccess(context: CommandContext, hosts: Hosts): FleetAccess {
+  const { settings, event, io, intent, repository, fleets } = context;
+  const waiting: WaitOptions = { clock: Date.now, sleep: realSleep(io.signal), signal: io.signal };
   const usesLastAppliedBase = event.base.kind === 'record' || COMMANDS[event.mode].inventory === 'present';
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({
       hosts,
-      cluster: clusterApi(onWait),
+      cluster: openClusterApi(context, hosts, waiting, onWait),
       onWait,
       debug: (text) => io.logger.debug(text),
-      clock,
-      sleep,
-      signal: io.signal,
-      parallelism,
+      ...waiting,
+      parallelism: settings.parallelism,
     }),
     assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
-    async assessAll() {
-      const clients = access.clients();
-      const assessments: Assessment[] = [];
-      // Clusters are observed in sequence so that `parallelism` limits the whole run.
-      for (const input of inputs) {
-        const hosts = count(hostsToContact(input.desired).length, 'host');
-        const done = changesHosts(event.mode) ? `Observed ${hosts}` : undefined;
-        const observe = async (): Promise<Assessment> => findReplacements(await access.assess(input, clients), clients);
-        assessments.push(await io.during(`Observing ${hosts}`, observe, done));
-      }
-      return assessments;
-    },
+    assessAll: () => assessAll(context, access),
   };
-  try {
-    return await work(access);
-  } finally {
-    await hosts.close();
-  }
+  return access;
 }
 
+/** The API is reached with kubectl on a server, over that host's connection. */
+function openClusterApi(
+  { settings, io, intent }: CommandContext,
+  hosts: Hosts,
+  waiting: WaitOptions,
+  onWait: OnWait,
+): ClusterApi {
+  return createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
+    ...waiting,
+    progress: onWait,
+    lockTimeoutSeconds: settings.lockTimeout,
+    run: runUrl(io.env) ?? 'a run outside GitHub',
+    record: { commit: intent.head, repository: intent.repository },
+    runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
+    runnerSelector: settings.runnerSelector,
+    drainTimeoutSeconds: settings.drainTimeout,
+    stepTimeoutSeconds: settings.stepTimeout,
+  });
+}
+
+async function assessAll({ inputs, event, io }: CommandContext, access: FleetAccess): Promise<readonly Assessment[]> {
+  const clients = access.clients();
+  const assessments: Assessment[] = [];
+  // Clusters are observed in sequence so that `parallelism` limits the whole run.
+  for (const input of inputs) {
+    const hostCount = count(hostsToContact(input.desired).length, 'host');
+    const doneText = changesHosts(event.mode) ? `Observed ${hostCount}` : undefined;
+    const observe = async (): Promise<Assessment> => findReplacements(await access.assess(input, clients), clients);
+    assessments.push(await io.during(`Observing ${hostCount}`, observe, doneText));
+  }
+  return assessments;
+}
+
+/** @throws UserError if this run may not connect to some host in the way that the inventory asks for. */
 function checkConnections({ inputs, settings, event, io }: CommandContext): void {
   const hosts = inputs.flatMap(({ desired }) => hostsToContact(desired).map(({ host }) => host));
   const ssh = hosts.find(({ connection }) => connection.type === 'ssh');

@@ -1,18 +1,20 @@
+// The confirmation prompt of the commands that are not destructive, and the check that holds a run to what was confirmed.
+
 import { UserError } from '../errors.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Step } from '../operations/step.js';
 import { changesRole, confirmationKey, isDisruptive } from '../operations/step-properties.js';
-import { failed, OK, type StepResult } from '../operations/step-result.js';
+import { failed, OK } from '../operations/step-result.js';
 import { isConverged } from '../plan/next-steps.js';
 import { storedWork, workAfterSuccess } from '../plan/pending-work.js';
 import { type ClusterPlan, restoresApi } from '../plan/plan.js';
-import type { Assessment } from '../reconcile/assess.js';
+import type { StepCheck } from '../reconcile/apply-options.js';
+import { type Assessment, factsOf } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
-import { Facts } from '../state/facts.js';
 import { isSameWork } from '../state/observation.js';
 import { rejoinTarget } from '../state/run.js';
-import { type CommandContext, createReport } from './context.js';
-import { describeSource, recordsCommit, recordWarning } from './source.js';
+import { type CommandContext, createPreview } from './context.js';
+import { describeRiskOfRecording, describeSource, recordsCommit } from './source.js';
 
 /**
  * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing.
@@ -27,60 +29,68 @@ export async function confirmPlans(
     throw new Error(`${context.event.mode} is destructive, so its handler must ask for the cluster's name`);
   const { confirm, signal } = context.io;
   if (confirm === undefined) return true;
+
   const hasSteps = plans.some(({ steps }) => steps.length > 0);
   const changesRecord = plans.some(({ cluster, refusals }, index) => {
     const assessment = assessments[index];
     return cluster.valid && refusals.length === 0 && assessment !== undefined && !hasNothingToRecord(assessment);
   });
-  if (signal.aborted || !(hasSteps || (changesRecord && recordsCommit(context)))) return false;
+  const writesAnything = hasSteps || (changesRecord && recordsCommit(context));
+  if (signal.aborted || !writesAnything) return false;
+
   const source = await describeSource(context);
-  const warning = await recordWarning(context);
+  const warning = await describeRiskOfRecording(context);
   const action = hasSteps ? `Apply this plan for ${source}?` : `Record ${source} as applied?`;
   const question = warning === null ? action : `Warning: ${warning} ${action}`;
-  if (await confirm({ ...createReport(context, plans), dryRun: true, isFinished: true }, question, signal)) return true;
+  if (await confirm(createPreview(context, plans), question, signal)) return true;
   throw new UserError('The plan was not confirmed. Nothing was changed.');
 }
 
-function hasNothingToRecord({ input: { desired, baseCommit }, intent, observed }: Assessment): boolean {
-  if (!desired.cluster.isEnabled) return intent.relation === 'none';
-  const facts = new Facts({ desired, intent, observed });
+function hasNothingToRecord(assessment: Assessment): boolean {
+  const { input, intent } = assessment;
+  // Disabling fleet-role deletes the record. The relation is `none` once there is no record.
+  if (!input.desired.cluster.isEnabled) return intent.relation === 'none';
+  const facts = factsOf(assessment);
   // A rejoin that leaves work to an apply does not record its commit.
   if (rejoinTarget(intent) !== null && !isConverged(facts.state)) return true;
-  return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, baseCommit));
+  return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, input.baseCommit));
 }
 
-const INTERRUPTS = 1;
-const CHANGES_ROLE = 2;
+/** Confirming a step on a host also covers unforeseen steps there of the same or a lower impact. */
+const IMPACT = { harmless: 0, interrupts: 1, changesRole: 2 } as const;
+
+function rateImpact(step: Step): number {
+  if (changesRole(step)) return IMPACT.changesRole;
+  return isDisruptive(step) ? IMPACT.interrupts : IMPACT.harmless;
+}
 
 /**
  * Holds an apply, which replans after every batch, to the confirmed steps. It starts only if all of its steps were
  * confirmed. From then on, a host may need an unforeseen step to finish its change, so a step is rejected only if its
- * impact exceeds what was confirmed for that host.
+ * impact exceeds what was confirmed for that host. For example, a confirmed restart covers a drain, but no demotion.
  */
-export function limitTo(
-  confirmed: readonly Step[],
-): (batch: readonly Step[], remaining: readonly Step[]) => StepResult {
-  const impactOf = (step: Step): number => (changesRole(step) ? CHANGES_ROLE : isDisruptive(step) ? INTERRUPTS : 0);
-  const shown = new Set(confirmed.map(confirmationKey));
-  const allowed = new Map<string, number>();
-  for (const step of confirmed) allowed.set(step.host, Math.max(allowed.get(step.host) ?? 0, impactOf(step)));
+export function limitToConfirmed(confirmed: readonly Step[]): StepCheck {
+  const confirmedKeys = new Set(confirmed.map(confirmationKey));
+  const impactByHost = new Map<string, number>();
+  const confirmedImpact = (host: string): number => impactByHost.get(host) ?? IMPACT.harmless;
+  for (const step of confirmed) impactByHost.set(step.host, Math.max(confirmedImpact(step.host), rateImpact(step)));
+
   let hasStarted = false;
   return (batch, remaining) => {
-    const hosts = new Set(batch.map(({ host }) => host));
-    const unconfirmed = [...batch, ...remaining].find((step) =>
-      hasStarted
-        ? hosts.has(step.host) && impactOf(step) > (allowed.get(step.host) ?? 0)
-        : !shown.has(confirmationKey(step)),
-    );
-    if (unconfirmed !== undefined) {
-      const needs = `needs the step "${describeStep(unconfirmed)}"`;
-      return failed(
-        hasStarted && restoresApi({ steps: confirmed })
-          ? `The API is back. The cluster also ${needs}, which could not be planned in the outage and was not confirmed.`
-          : `The cluster changed after the plan was confirmed, and now ${needs}.`,
-      );
+    const hostsOfBatch = new Set(batch.map(({ host }) => host));
+    const wasNotShown = (step: Step): boolean => !confirmedKeys.has(confirmationKey(step));
+    const exceedsImpact = (step: Step): boolean =>
+      hostsOfBatch.has(step.host) && rateImpact(step) > confirmedImpact(step.host);
+    const unconfirmed = [...batch, ...remaining].find(hasStarted ? exceedsImpact : wasNotShown);
+    if (unconfirmed === undefined) {
+      hasStarted = true;
+      return OK;
     }
-    hasStarted = true;
-    return OK;
+    const needs = `needs the step "${describeStep(unconfirmed)}"`;
+    if (hasStarted && restoresApi({ steps: confirmed }))
+      return failed(
+        `The API is back. The cluster also ${needs}, which could not be planned in the outage and was not confirmed.`,
+      );
+    return failed(`The cluster changed after the plan was confirmed, and now ${needs}.`);
   };
 }

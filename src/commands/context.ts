@@ -1,4 +1,3 @@
-import { UserError } from '../errors.js';
 import type { Repository } from '../git/repository.js';
 import { type RunContext, repositoryUrl } from '../github/events.js';
 import { type Fleets, readFleets } from '../loading/read-fleets.js';
@@ -6,7 +5,6 @@ import { createSops } from '../loading/sops.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
-import { withLocation } from '../problem.js';
 import type { RunReport } from '../report/run.js';
 import type { Settings } from '../settings/settings.js';
 import type { Intent } from '../state/state.js';
@@ -15,11 +13,14 @@ import { audienceOf, type Io } from './io.js';
 /** The input of every command: the request, and the fleet as declared at the base and head commits. */
 export interface CommandContext {
   readonly settings: Settings;
+  /** The command, and the commits that the GitHub event or the command line selects. */
   readonly event: RunContext;
   readonly io: Io;
   readonly repository: Repository;
   readonly fleets: Fleets;
+  /** The planner's input for each cluster that the command covers. */
   readonly inputs: readonly PlanInput[];
+  /** The options that the planner reads. */
   readonly intent: Intent;
 }
 
@@ -31,20 +32,32 @@ export async function createContext(
 ): Promise<CommandContext> {
   const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
   const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
+  const inputs = createInputs(settings, event, io, fleets);
+  const intent = createIntent(settings, event, fleets, repository);
+  return { settings, event, io, repository, fleets, inputs, intent };
+}
+
+/** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
+function createInputs(settings: Settings, event: RunContext, io: Io, { head, base }: Fleets): readonly PlanInput[] {
+  const command = COMMANDS[event.mode];
+  // A status covers disabled clusters too. It starts without an edit, and gets its base from the cluster's record.
+  if (command.inventory === 'present')
+    return planInputs(head, { commit: head.commit, fleet: head, unreadable: null }, { preview: true });
   // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
   const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
-  const preview = !event.contactsHosts || (COMMANDS[event.mode].access === 'optional' && canConnect);
-  // A status covers disabled clusters too, and gets its base from the cluster's record.
-  const inputs =
-    COMMANDS[event.mode].inventory === 'present'
-      ? planInputs(fleets.head, { commit: fleets.head.commit, fleet: fleets.head, unreadable: null }, { preview: true })
-      : planInputs(fleets.head, fleets.base, { preview });
+  const preview = !event.contactsHosts || (command.access === 'optional' && canConnect);
+  return planInputs(head, base, { preview });
+}
+
+function createIntent(settings: Settings, event: RunContext, fleets: Fleets, repository: Repository): Intent {
   const skipGuards = settings.installGuards === 'never';
-  const intent: Intent = {
+  // A run that may not install the guards rolls out nothing.
+  const rollout = skipGuards ? 'none' : settings.rollout;
+  return {
     skipGuards,
-    rollout: ['servers', 'all'].includes(settings.rollout) && !skipGuards,
-    rolloutAgents: settings.rollout === 'all' && !skipGuards,
-    skipsRollout: settings.rollout === 'none' || skipGuards,
+    rollout: rollout === 'servers' || rollout === 'all',
+    rolloutAgents: rollout === 'all',
+    skipsRollout: rollout === 'none',
     mode: event.mode,
     host: settings.host,
     drain: settings.drain,
@@ -53,10 +66,10 @@ export async function createContext(
     allowRollback: settings.allowRollback,
     head: fleets.head.commit,
     repository: repository.name,
+    // `assess` fills in these two for each cluster.
     relation: 'none',
     runsOn: [],
   };
-  return { settings, event, io, repository, fleets, inputs, intent };
 }
 
 /** Builds the report of a run in progress. Commands add their results to it. */
@@ -65,9 +78,8 @@ export function createReport(
   clusters: readonly ClusterPlan[],
 ): RunReport {
   const { commit: head, inventory, clusters: declared } = fleets.head;
-  const nodes = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
-  const bases = new Set(clusters.map(({ base }) => base));
-  const [base = null] = bases.size === 1 ? bases : [];
+  const clusterHosts = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const base = findCommonBase(clusters);
   const plan: Plan = { mode: event.mode, base, head, inventory, observed: event.contactsHosts, clusters };
   return {
     plan,
@@ -77,7 +89,7 @@ export function createReport(
     failures: [],
     cancelled: false,
     isWorkTree: event.head === null,
-    outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !nodes.has(name)),
+    outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
     isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
@@ -87,18 +99,13 @@ export function createReport(
   };
 }
 
-/** Throws a UserError if the `host` input is not a host of any cluster. */
-export function requireHost({ fleets: { head, inventory }, settings: { host } }: CommandContext): void {
-  const names = head.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
-  if (host === null || names.includes(host)) return;
-  // The host may belong to an unreadable cluster.
-  const problem = head.clusters.find(({ readable }) => !readable)?.problems[0];
-  if (problem !== undefined) {
-    throw new UserError(`Cannot look up ${host} because the inventory is unreadable. ${withLocation(problem)}`);
-  }
-  const cause = inventory?.groups.hosts.has(host)
-    ? 'is in the inventory but not in a cluster group'
-    : 'is not in the inventory';
-  const choices = names.length === 0 || names.length > 20 ? '' : `: ${names.join(', ')}`;
-  throw new UserError(`The host ${JSON.stringify(host)} ${cause}. Use the inventory name of a cluster node${choices}.`);
+/** A report that presents the plans as a dry run does, for example above a confirmation prompt. */
+export function createPreview(context: CommandContext, clusters: readonly ClusterPlan[]): RunReport {
+  return { ...createReport(context, clusters), dryRun: true, isFinished: true };
+}
+
+/** Each cluster has its own last applied commit. Null unless they all have the same base. */
+function findCommonBase(clusters: readonly ClusterPlan[]): string | null {
+  const base = clusters[0]?.base ?? null;
+  return clusters.every((cluster) => cluster.base === base) ? base : null;
 }

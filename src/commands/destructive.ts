@@ -5,16 +5,8 @@ import { optionNamed, optionNoun, optionValue } from '../options.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import type { RunReport } from '../report/run.js';
-import { type CommandContext, requireHost } from './context.js';
+import type { CommandContext } from './context.js';
 import type { Io } from './io.js';
-
-export function clusterOfHost(context: CommandContext): PlanInput {
-  requireHost(context);
-  const { host } = context.settings;
-  const input = context.inputs.find(({ desired }) => desired.cluster.hosts.some(({ name }) => name === host));
-  if (input === undefined) throw new Error(`${host} is in the fleet, but in no planned cluster`);
-  return input;
-}
 
 /** @throws UserError unless fleet-role manages the cluster, and `confirm` names it or is not set. */
 export function requireManagedAndNamed({ settings: { host, confirm } }: CommandContext, { desired }: PlanInput): void {
@@ -45,7 +37,8 @@ export async function askForName(
   throw new UserError(`The answer was not the cluster's name, ${name}. Nothing was changed.`);
 }
 
-export function unconfirmed(plan: ClusterPlan): ClusterPlan {
+/** For a run that has no operator to ask: adds a refusal that says how to confirm the plan. */
+export function refuseAsUnconfirmed(plan: ClusterPlan): ClusterPlan {
   const { name } = plan.cluster;
   const message = `Nothing was changed, because this plan is not confirmed. Run this again with the ${optionNoun()} ${optionValue('confirm', name)}.`;
   return { ...plan, refusals: [...plan.refusals, { code: 'unconfirmed', message, hosts: [] }] };

@@ -1,53 +1,73 @@
+// `fleet-role drift` compares the hosts with the last applied commit, and changes nothing. In order, it:
+//
+// 1. warns if the working tree differs from the commit;
+// 2. observes each cluster, with the last applied commit as its desired state;
+// 3. if a cluster seems to have drifted, waits until no apply is at work there, and observes it again;
+// 4. rates each host's fitness, plans the steps that would undo the drift, and rates the drift.
+//
+// `planDrift` decides the steps. They are reported as differences, and never executed.
+
 import { isUnapplied, isWorse } from '../diagnosis/views/drift.js';
+import type { PlanInput } from '../plan/plan-inputs.js';
 import { type Assessment, factsOf } from '../reconcile/assess.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
 import { checkDrift } from '../reconcile/drift.js';
+import type { Clients } from '../reconcile/observe.js';
 import type { RunReport } from '../report/run.js';
 import { valueOr } from '../state/observation.js';
-import type { FleetAccess } from './clients.js';
+import { type FleetAccess, withClients } from './clients.js';
 import type { CommandContext } from './context.js';
-import { planObserved } from './plan.js';
+import { measureAndPlan } from './measure-and-plan.js';
 import { checkSource } from './source.js';
 
 /** The job that applies a merge needs about this long to get a runner and take the lock. */
 const APPLY_START_SECONDS = 60;
 
-/** Compares the hosts with the last applied commit. In drift mode, `assess` makes that commit the desired state. */
 export async function drift(context: CommandContext): Promise<RunReport> {
   await checkSource(context);
-  return planObserved(
-    context,
-    (access) => assessBetweenApplies(context, access),
-    (assessment, clients) => checkDrift(assessment, context, clients),
+  return context.io.during('Checking the hosts', () =>
+    withClients(context, async (access) => {
+      const clients = access.clients();
+      const assessments: Assessment[] = [];
+      for (const input of context.inputs) assessments.push(await assessBetweenApplies(context, access, clients, input));
+      return measureAndPlan(context, access, assessments, (assessment, own) => checkDrift(assessment, context, own));
+    }),
   );
 }
 
-async function assessBetweenApplies(context: CommandContext, access: FleetAccess): Promise<readonly Assessment[]> {
-  const { inputs, settings, io } = context;
-  const clients = access.clients();
-  const options = {
-    async readLock(assessment: Assessment) {
-      const { apiServers } = factsOf(assessment).members;
-      return valueOr(await clients.cluster.lockState(apiServers), null);
-    },
-    sleep: clients.sleep,
-    signal: io.signal,
-    lockTimeoutSeconds: settings.lockTimeout,
-    onWait: (text: string) => io.wait?.(text, settings.lockTimeout),
-  };
-  const assessments: Assessment[] = [];
-  for (const input of inputs) {
-    const observe = (): Promise<Assessment> => access.assess(input, clients);
-    const phase = `Observing ${input.desired.cluster.name}`;
-    const first = await io.during(phase, observe);
-    const { notes, drift: rating } = await checkDrift(first, context);
-    if (notes.some(isUnapplied) && io.workstation === undefined) {
-      const seconds = Math.min(APPLY_START_SECONDS, settings.lockTimeout);
-      await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
-    }
-    // An apply that is in progress looks like an interrupted one.
-    const isSettled = !factsOf(first).members.hasUnfinishedApply && !isWorse(rating?.severity ?? 'none', 'warning');
-    assessments.push(isSettled ? first : await io.during(phase, () => confirmDrift(first, { ...options, observe })));
+/** An apply that is in progress looks like drift, or like an interrupted apply. So such a finding is confirmed first. */
+async function assessBetweenApplies(
+  context: CommandContext,
+  access: FleetAccess,
+  clients: Clients,
+  input: PlanInput,
+): Promise<Assessment> {
+  const { settings, io } = context;
+  const observe = (): Promise<Assessment> => access.assess(input, clients);
+  const phase = `Observing ${input.desired.cluster.name}`;
+  const first = await io.during(phase, observe);
+  const { notes, drift: rating } = await checkDrift(first, context);
+
+  // In a workflow, a commit may be unapplied only because its own job has not started yet.
+  const isWorkflow = io.workstation === undefined;
+  if (notes.some(isUnapplied) && isWorkflow) {
+    const seconds = Math.min(APPLY_START_SECONDS, settings.lockTimeout);
+    await io.during('Waiting for the apply of the newest commit to start', () => clients.sleep(seconds * 1000));
   }
-  return assessments;
+
+  const needsConfirming = factsOf(first).members.hasUnfinishedApply || isWorse(rating?.severity ?? 'none', 'warning');
+  if (!needsConfirming) return first;
+  return io.during(phase, () =>
+    confirmDrift(first, {
+      observe,
+      async readLock(assessment) {
+        const { apiServers } = factsOf(assessment).members;
+        return valueOr(await clients.cluster.lockState(apiServers), null);
+      },
+      sleep: clients.sleep,
+      signal: io.signal,
+      lockTimeoutSeconds: settings.lockTimeout,
+      onWait: (text) => io.wait?.(text, settings.lockTimeout),
+    }),
+  );
 }

@@ -1,9 +1,17 @@
+// `fleet-role explain HOST` shows why a host has its role, without contacting it. In order, it:
+//
+// 1. checks that the host is in a cluster;
+// 2. traces its role and settings to their lines in the inventory;
+// 3. adds an offline plan to the report.
+//
+// It takes no steps. `explainHost` decides what is shown.
+
 import { explainHost } from '../fleet/explain.js';
 import type { RunReport } from '../report/run.js';
-import { type CommandContext, requireHost } from './context.js';
+import type { CommandContext } from './context.js';
 import { planOffline } from './plan.js';
+import { requireHost } from './selection.js';
 
-/** Shows why a host has its role, without contacting it. */
 export function explain(context: CommandContext): RunReport {
   requireHost(context);
   const { fleets, settings } = context;

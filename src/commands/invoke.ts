@@ -26,8 +26,9 @@ export interface FrontEnd {
   readonly onSecretFiles?: (paths: readonly string[]) => void;
   /** Receives the check run when it opens, and null when it closes. */
   readonly onCheckRun?: (open: OpenCheckRun | null) => void;
+  /** Set by the CLI, for the prompts and the operator's own SSH setup. */
   readonly operator?: Operator;
-  /** Replaces the log of every step and the whole report. */
+  /** Set by the CLI for its brief output, which replaces the log of every step and the whole report. */
   readonly terminal?: { readonly progress: ProgressView; blocksOf(report: RunReport): readonly Block[] } | undefined;
   /** Called after the report is published. Returns the exit code. */
   readonly finish?: (report: RunReport, verdict: Verdict) => number;
@@ -88,7 +89,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     return finish?.(report, verdict) ?? verdict.exitCode;
   } catch (error) {
     logger.group(null);
-    const failure = toFailure(error, logger);
+    const failure = describeError(error, logger);
     await publishFailure(failure, destinations());
     // A newer run may have cancelled this one, and its comment must stay.
     if (!signal.aborted) await workflow?.commentFailure(failure);
@@ -107,7 +108,7 @@ function handleInterrupts(logger: Logger): AbortSignal {
   return cancel.signal;
 }
 
-function toFailure(error: unknown, logger: Logger): Failure {
+function describeError(error: unknown, logger: Logger): Failure {
   if (error instanceof UserError) return { step: null, reason: error.message, advice: null };
   if (error instanceof Error && error.stack !== undefined) logger.debug(error.stack);
   return {

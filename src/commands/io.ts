@@ -6,8 +6,9 @@ import type { Review } from '../state/state.js';
 
 /** What a user at a command line adds to a run. */
 export interface Operator {
+  /** The operator's own SSH setup. Absent in the Action, so other code also tests it to tell the two apart. */
   readonly workstation?: Workstation;
-  /** The absolute path from which the Vault password was read. */
+  /** The absolute path from which the Vault password was read. The operator's command gets it too. */
   readonly vaultPasswordFile?: string | undefined;
   /** The command was started from a terminal. */
   readonly isInteractive?: boolean;
@@ -37,7 +38,10 @@ export interface Io extends Operator {
   readonly progress: (report: RunReport) => void;
 }
 
-/** A CI service may give its job a terminal, but keeps the output. So does whatever runs a command without a terminal. */
+/**
+ * Who may read the output. Only an operator at a terminal is its sole reader. A CI service keeps the output even if it
+ * gives its job a terminal, and so may any program that runs fleet-role without one.
+ */
 export function audienceOf({ isInteractive, env }: Io): Audience {
   return isInteractive && !env.CI && !env.GITHUB_ACTIONS ? 'operator' : 'others';
 }

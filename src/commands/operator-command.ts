@@ -12,10 +12,13 @@ import { bareOption } from '../options.js';
 import type { CommandRequest } from '../reconcile/observe.js';
 import type { Io } from './io.js';
 
-/** fleet-role's secrets, the files and state of its own step, and what would point git at another repository. */
+/**
+ * The environment variables that the command does not get: fleet-role's secrets, the files and state of its own workflow
+ * step, and those that would point git at another repository.
+ */
 const WITHHELD =
   /^(?:INPUT_.*|STATE_.*|FLEET_ROLE_(?:TOKEN|\w+_PASSWORD)|ACTIONS_RUNTIME_TOKEN|GITHUB_(?:OUTPUT|STATE)|GIT_(?:DIR|WORK_TREE|INDEX_FILE))$/;
-/** A daemon that the command has started, such as an SSH control master, can keep its output open. */
+/** How long the last output is awaited. A daemon that the command has started, such as ssh's, can keep it open. */
 const OUTPUT_MILLISECONDS = 1000;
 
 const CHECKOUT = 'It ran in a clean checkout of the commit, which lacks the files that git ignores.';
@@ -24,32 +27,26 @@ const CHECKOUT = 'It ran in a clean checkout of the commit, which lacks the file
 export async function runOperatorCommand(
   command: string,
   directory: string,
-  { host, version, timeoutSeconds, signal }: CommandRequest,
-  { env, logger, vaultPasswordFile }: Pick<Io, 'env' | 'logger' | 'vaultPasswordFile'>,
+  request: CommandRequest,
+  io: Pick<Io, 'env' | 'logger' | 'vaultPasswordFile'>,
 ): Promise<StepResult> {
+  const { timeoutSeconds, signal } = request;
   const interrupted = failed('The command was stopped, because the run was cancelled or lost the cluster lock.');
   if (signal.aborted) return interrupted;
+  // The script runs the command in a process group of its own, and ends that group when descriptor 3 is closed.
   const child = spawn('/bin/sh', ['-c', asset('commands/supervise-command.sh'), 'sh', command], {
     cwd: directory,
     detached: true,
     stdio: ['ignore', 'pipe', 'ignore', 'pipe'],
-    env: {
-      ...Object.fromEntries(Object.entries(env).filter(([name]) => !WITHHELD.test(name))),
-      // The path in ansible.cfg is usually relative and ignored by git, so it leads nowhere in the checkout.
-      ...(vaultPasswordFile !== undefined && { ANSIBLE_VAULT_PASSWORD_FILE: vaultPasswordFile }),
-      FLEET_ROLE_HOST: host.name,
-      FLEET_ROLE_NODE: host.nodeName ?? host.name,
-      FLEET_ROLE_ROLE: host.role,
-      FLEET_ROLE_VERSION: version ?? '',
-    },
+    env: buildEnvironment(request, io),
   });
   const output = child.stdout as Readable;
   const lines = createInterface({ input: output });
-  lines.on('line', (line) => logger.info(`      | ${redactSecrets(stripVTControlCharacters(line))}`));
+  lines.on('line', (line) => io.logger.info(`      | ${redactSecrets(stripVTControlCharacters(line))}`));
   const logged = new Promise((resolve) => lines.on('close', resolve));
-  const endGroup = (): void => void child.stdio[3]?.destroy();
+  const endProcessGroup = (): void => void child.stdio[3]?.destroy();
   const timeout = AbortSignal.timeout(timeoutSeconds * 1000);
-  const listeners = [signal, timeout].map((each) => addAbortListener(each, endGroup));
+  const listeners = [signal, timeout].map((each) => addAbortListener(each, endProcessGroup));
   try {
     const [code, killedBy] = await once(child, 'exit');
     if (signal.aborted) return interrupted;
@@ -57,14 +54,31 @@ export async function runOperatorCommand(
       const reason = `The command was stopped after ${timeoutSeconds} seconds (${bareOption('step-timeout')}).`;
       return { ok: false, reason, hasTimedOut: true };
     }
+    if (code === 0) return OK;
     const ending = code === null ? `was killed by ${killedBy}` : `exited with status ${code}`;
-    return code === 0 ? OK : failed(`The command ${ending}. Its output is in the log. ${CHECKOUT}`);
+    return failed(`The command ${ending}. Its output is in the log. ${CHECKOUT}`);
   } catch (error) {
     return failed(`The command could not be started: ${messageOf(error)}.`);
   } finally {
     for (const listener of listeners) listener[Symbol.dispose]();
-    endGroup();
+    endProcessGroup();
     await Promise.race([logged, setTimeout(OUTPUT_MILLISECONDS)]);
     output.destroy();
   }
+}
+
+function buildEnvironment(
+  { host, version }: CommandRequest,
+  { env, vaultPasswordFile }: Pick<Io, 'env' | 'vaultPasswordFile'>,
+): NodeJS.ProcessEnv {
+  const inherited = Object.fromEntries(Object.entries(env).filter(([name]) => !WITHHELD.test(name)));
+  // The path in ansible.cfg is usually relative and ignored by git, so it leads nowhere in the checkout.
+  if (vaultPasswordFile !== undefined) inherited.ANSIBLE_VAULT_PASSWORD_FILE = vaultPasswordFile;
+  return {
+    ...inherited,
+    FLEET_ROLE_HOST: host.name,
+    FLEET_ROLE_NODE: host.nodeName ?? host.name,
+    FLEET_ROLE_ROLE: host.role,
+    FLEET_ROLE_VERSION: version ?? '',
+  };
 }

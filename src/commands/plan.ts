@@ -1,40 +1,31 @@
-import type { Fitness } from '../fitness/fitness.js';
-import { makePlan } from '../plan/make-plan.js';
-import type { ClusterPlan } from '../plan/plan.js';
-import { measure } from '../reconcile/measure.js';
-import { planWithPreflight } from '../reconcile/preflight.js';
-import { withFitness } from '../report/fitness.js';
-import type { RunReport } from '../report/run.js';
-import { type FleetAccess, withClients } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
+// `fleet-role plan` shows what an apply would change, and changes nothing. By default it is offline: it assumes healthy
+// hosts that match the base commit. With `observe`, if the event permits contacting hosts, it instead:
+//
+// 1. observes every cluster;
+// 2. rates each host's fitness for the server role;
+// 3. plans from the observed state, and runs the preflight checks.
+//
+// `planApply` decides the steps, as for an apply. `makePlan` simulates them to get the whole plan.
 
-/** Shows what an apply would change. Hosts are contacted only with `observe`, and only if the event permits it. */
+import { makePlan } from '../plan/make-plan.js';
+import { planWithPreflight } from '../reconcile/preflight.js';
+import type { RunReport } from '../report/run.js';
+import { withClients } from './clients.js';
+import { type CommandContext, createReport } from './context.js';
+import { measureAndPlan } from './measure-and-plan.js';
+
 export async function plan(context: CommandContext): Promise<RunReport> {
-  return context.event.contactsHosts ? planObserved(context) : planOffline(context);
+  if (!context.event.contactsHosts) return planOffline(context);
+  return context.io.during('Checking the hosts', () =>
+    withClients(context, async (access) => {
+      const assessments = await access.assessAll();
+      return measureAndPlan(context, access, assessments, planWithPreflight);
+    }),
+  );
 }
 
 /** Plans from the inventory alone. */
 export function planOffline(context: CommandContext): RunReport {
   const plans = context.inputs.map((input) => makePlan(input, context.intent, null));
   return { ...createReport(context, plans), isFinished: true };
-}
-
-/** Plans from the observed state, and rates each host's fitness for the server role. */
-export function planObserved(
-  context: CommandContext,
-  assessAll = (access: FleetAccess) => access.assessAll(),
-  planCluster = planWithPreflight,
-): Promise<RunReport> {
-  const observe = async (access: FleetAccess): Promise<RunReport> => {
-    const plans: ClusterPlan[] = [];
-    const fitness = new Map<string, readonly Fitness[]>();
-    for (const assessment of await assessAll(access)) {
-      const { input } = assessment;
-      const ratings = await measure(assessment, access.clients(), context.settings.measure);
-      plans.push(withFitness(await planCluster(assessment, access.clients()), ratings));
-      fitness.set(input.desired.cluster.name, ratings);
-    }
-    return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
-  };
-  return context.io.during('Checking the hosts', () => withClients(context, observe));
 }

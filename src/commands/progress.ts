@@ -1,3 +1,6 @@
+// A run reports its whole plan whenever anything changes. `Progress` compares these reports, and tells a view only what is
+// new: a step has started, a phase has ended, or the run is waiting. The view decides how that looks in a log or terminal.
+
 import type { Logger } from '../log.js';
 import type { Action, Step } from '../operations/step.js';
 import type { PlannedStep } from '../plan/plan.js';
@@ -10,9 +13,11 @@ import { describeStep } from '../report/text.js';
 export interface ProgressView {
   /** The plan, before its first step. */
   begin?(report: RunReport): void;
+  /** A step has started. `total` is the number of steps in its cluster. */
   step?(step: PlannedStep, total: number): void;
   /** What a step or a phase is waiting for, once for each text. */
   wait?(text: string): void;
+  /** A part of the run has ended, such as the observation or a node's drain. */
   phaseEnd?(text: string, seconds: number, ok: boolean): void;
   /** What is in progress, several times a second. Null once nothing is. */
   tick(activity: Activity | null): void;
@@ -30,7 +35,7 @@ interface Timeouts {
 }
 
 const TICK_MILLISECONDS = 250;
-/** A drain is a series of waits, each with a time limit of its own. */
+/** The steps whose time limit is `step-timeout`. A drain is not one: each of its waits has a limit of its own. */
 const BOUND_BY_STEP_TIMEOUT: readonly Action[] = [
   'await-ready',
   'await-voter',
@@ -41,17 +46,31 @@ const BOUND_BY_STEP_TIMEOUT: readonly Action[] = [
   'snapshot',
 ];
 
-/** Turns a run's reports into the events of a view. */
+interface RunningStep {
+  readonly step: PlannedStep;
+  readonly since: number;
+}
+
+interface Wait {
+  readonly text: string;
+  readonly since: number;
+  /** In seconds. Undefined if whatever waits has named no limit. */
+  readonly limit: number | undefined;
+}
+
+/** Turns a run's reports into the events of a view. Points in time are in milliseconds since 1970. */
 export class Progress {
   readonly #view: ProgressView;
   readonly #timeouts: Timeouts;
-  /** The phases outside the steps, with the innermost last. */
+  /** The texts of the `during` calls in progress, with the innermost last. */
   readonly #phases: string[] = [];
-  /** The steps in progress, and the keys of all that have begun. */
-  readonly #running = new Map<string, { readonly step: PlannedStep; readonly since: number }>();
-  readonly #seen = new Set<string>();
-  readonly #totals = new Map<string, number>();
-  #wait: { readonly text: string; readonly since: number; readonly limit: number | undefined } | null = null;
+  /** By the step's key, which is its cluster and its number. */
+  readonly #runningSteps = new Map<string, RunningStep>();
+  /** The keys of the steps that have begun, and the texts of the waits that have been shown. */
+  readonly #announced = new Set<string>();
+  /** The number of steps of each cluster that has begun. */
+  readonly #stepTotals = new Map<string, number>();
+  #wait: Wait | null = null;
   #phaseStart = Date.now();
   #lastStepEnd = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -63,60 +82,79 @@ export class Progress {
 
   /** Shows `text` while `work` runs and no step does. `done` is the line that remains afterwards. */
   async during<T>(text: string, work: () => Promise<T>, done?: string): Promise<T> {
-    if (this.#phases.push(text) === 1) {
-      this.#phaseStart = Date.now();
-      this.#timer = setInterval(() => this.#view.tick(this.#activity()), TICK_MILLISECONDS).unref();
-    }
+    if (this.#phases.length === 0) this.#startTicking();
+    this.#phases.push(text);
     try {
       const result = await work();
       if (done !== undefined) this.#endPhase(done, true);
       return result;
     } finally {
       this.#phases.pop();
-      if (this.#phases.length === 0) {
-        clearInterval(this.#timer);
-        this.#wait = null;
-        this.#view.tick(null);
-      }
+      if (this.#phases.length === 0) this.#stopTicking();
     }
   }
 
+  /** Announces the steps that have started or ended since the last report, and the report's wait. */
   update(report: RunReport): void {
     for (const { cluster, steps } of report.plan.clusters) {
       for (const step of steps.filter(({ state }) => state !== 'to-come')) {
         const key = `${cluster.name} ${step.number}`;
-        if (step.state !== 'running') this.#finish(key, step);
-        else if (this.#isNew(key)) this.#start(key, step, cluster.name, steps.length, report);
+        if (step.state !== 'running') this.#finishStep(key, step);
+        else if (this.#markAnnounced(key)) this.#startStep(key, step, cluster.name, steps.length, report);
       }
     }
     this.wait(report.waitsFor, report.waitLimit);
   }
 
-  /** A null `text` ends the wait. `limit` is in seconds. */
+  /** A null `text` ends the wait. Another text continues it, so its timer keeps running. `limit` is in seconds. */
   wait(text: string | null, limit?: number): void {
-    this.#wait = text === null ? null : { text, limit, since: this.#wait?.since ?? Date.now() };
-    if (text !== null && this.#isNew(text)) this.#view.wait?.(text);
+    if (text === null) {
+      this.#wait = null;
+      return;
+    }
+    this.#wait = { text, limit, since: this.#wait?.since ?? Date.now() };
+    if (this.#markAnnounced(text)) this.#view.wait?.(text);
   }
 
-  #isNew(key: string): boolean {
-    return this.#seen.size < this.#seen.add(key).size;
+  /** Returns false if this was announced before. */
+  #markAnnounced(key: string): boolean {
+    if (this.#announced.has(key)) return false;
+    this.#announced.add(key);
+    return true;
   }
 
-  #start(key: string, step: PlannedStep, cluster: string, planned: number, report: RunReport): void {
-    if (this.#totals.size === 0) this.#view.begin?.(report);
-    if (!this.#totals.has(cluster)) this.#endPhase(`Checked ${cluster}`, true);
-    else if (this.#running.size === 0 && this.#wait !== null) this.#endPhase(`Waited for ${cluster} to settle`, true);
-    // The plan is recomputed after every batch, and is shorter while a change is refused.
-    const total = Math.max(this.#totals.get(cluster) ?? 0, planned);
-    this.#totals.set(cluster, total);
-    this.#running.set(key, { step, since: Date.now() });
+  #startTicking(): void {
+    this.#phaseStart = Date.now();
+    this.#timer = setInterval(() => this.#view.tick(this.#describeActivity()), TICK_MILLISECONDS).unref();
+  }
+
+  #stopTicking(): void {
+    clearInterval(this.#timer);
+    this.#wait = null;
+    this.#view.tick(null);
+  }
+
+  #startStep(key: string, step: PlannedStep, cluster: string, plannedSteps: number, report: RunReport): void {
+    const isFirstOfRun = this.#stepTotals.size === 0;
+    const isFirstOfCluster = !this.#stepTotals.has(cluster);
+    const endsWaitBetweenSteps = this.#runningSteps.size === 0 && this.#wait !== null;
+    if (isFirstOfRun) this.#view.begin?.(report);
+    if (isFirstOfCluster) this.#endPhase(`Checked ${cluster}`, true);
+    else if (endsWaitBetweenSteps) this.#endPhase(`Waited for ${cluster} to settle`, true);
+
+    // The plan is recomputed after every batch, and is shorter while a change is refused. The total never shrinks.
+    const total = Math.max(this.#stepTotals.get(cluster) ?? 0, plannedSteps);
+    this.#stepTotals.set(cluster, total);
+    this.#runningSteps.set(key, { step, since: Date.now() });
     this.#view.step?.(step, total);
   }
 
-  #finish(key: string, step: PlannedStep): void {
-    if (!this.#running.delete(key)) return;
+  #finishStep(key: string, step: PlannedStep): void {
+    const wasRunning = this.#runningSteps.delete(key);
+    if (!wasRunning) return;
     this.#wait = null;
     this.#lastStepEnd = Date.now();
+    // A step that succeeds gets a line only if it is the last of a phase.
     const text = step.state === 'failed' ? describeStep(step) : phaseEndedBy(step);
     if (text !== null) this.#endPhase(`${step.isRollback ? 'Rollback: ' : ''}${text}`, step.state === 'done');
   }
@@ -126,24 +164,31 @@ export class Progress {
     this.#phaseStart = Date.now();
   }
 
-  #activity(): Activity {
-    const [running, ...others] = this.#running.values();
-    const more = others.length === 0 ? '' : ` and ${others.length} more`;
-    const text = this.#wait?.text ?? (running ? describeStep(running.step) + more : (this.#phases.at(-1) ?? ''));
+  #describeActivity(): Activity {
+    const [running] = this.#runningSteps.values();
     const since = running?.since ?? this.#wait?.since ?? Math.max(this.#phaseStart, this.#lastStepEnd);
     const elapsed = (Date.now() - since) / 1000;
-    const limit = running
-      ? this.#limitOf(running.step)
-      : this.#wait && (this.#wait.limit ?? (this.#totals.size > 0 && this.#timeouts.stepTimeout));
-    return {
-      text,
-      time: `${formatDuration(elapsed)}${limit && elapsed < limit ? ` of ${formatDuration(limit)}` : ''}`,
-    };
+    const limit = this.#findTimeLimit(running?.step);
+    let time = formatDuration(elapsed);
+    if (limit && elapsed < limit) time += ` of ${formatDuration(limit)}`;
+    return { text: this.#describeWork(running?.step), time };
   }
 
-  #limitOf(step: Step): number | null {
+  /** The most specific description that there is: the wait, or else the oldest running step, or else the phase. */
+  #describeWork(step: Step | undefined): string {
+    if (this.#wait !== null) return this.#wait.text;
+    if (step === undefined) return this.#phases.at(-1) ?? '';
+    const others = this.#runningSteps.size - 1;
+    return others === 0 ? describeStep(step) : `${describeStep(step)} and ${others} more`;
+  }
+
+  /** In seconds. Null if no limit is known. */
+  #findTimeLimit(step: Step | undefined): number | null {
+    const { stepTimeout } = this.#timeouts;
     if (this.#wait?.limit !== undefined) return this.#wait.limit;
-    return BOUND_BY_STEP_TIMEOUT.includes(step.action) ? this.#timeouts.stepTimeout : null;
+    if (step !== undefined) return BOUND_BY_STEP_TIMEOUT.includes(step.action) ? stepTimeout : null;
+    const isWaitBetweenSteps = this.#wait !== null && this.#stepTotals.size > 0;
+    return isWaitBetweenSteps ? stepTimeout : null;
   }
 }
 
@@ -151,37 +196,47 @@ export class Progress {
 const SILENCE_MILLISECONDS = 25_000;
 const WAIT_INDENT = '      ';
 
-/** Plain lines for what is awaited, repeated during a long silence. `print` is for the view's other lines. */
-export function plainWaits(
-  logger: Logger,
-  columns?: number,
-): Required<Pick<ProgressView, 'wait' | 'tick'>> & { print(write: () => void): void } {
-  let lastLine: number | null = null;
+/** The part of a view that shows waits as plain lines. */
+interface PlainWaits extends Required<Pick<ProgressView, 'wait' | 'tick'>> {
+  /** The view writes its other lines through this, so that they count as the end of a silence. */
+  print(write: () => void): void;
+}
+
+/** Logs what is awaited, and repeats the current activity during a long silence. Lines are wrapped to `columns`. */
+export function plainWaits(logger: Logger, columns?: number): PlainWaits {
+  /** Null while nothing is in progress. */
+  let silentSince: number | null = null;
   const print = (write: () => void): void => {
-    lastLine = Date.now();
+    silentSince = Date.now();
     write();
   };
-  const say = (text: string): void => {
-    for (const line of columns ? wrap(text, columns - WAIT_INDENT.length, '') : [text])
-      print(() => logger.info(WAIT_INDENT + line));
+  const printIndented = (text: string): void => {
+    const lines = columns ? wrap(text, columns - WAIT_INDENT.length, '') : [text];
+    for (const line of lines) print(() => logger.info(WAIT_INDENT + line));
   };
   return {
     print,
-    wait: say,
+    wait: printIndented,
     tick(activity) {
-      lastLine = activity === null ? null : (lastLine ?? Date.now());
-      if (activity !== null && Date.now() - (lastLine ?? 0) >= SILENCE_MILLISECONDS)
-        say(`[${activity.time}] ${activity.text}`);
+      if (activity === null) {
+        silentSince = null;
+        return;
+      }
+      silentSince ??= Date.now();
+      if (Date.now() - silentSince >= SILENCE_MILLISECONDS) printIndented(`[${activity.time}] ${activity.text}`);
     },
   };
 }
 
-/** Every step, for the Action's log and for --verbose. */
+/** The view that logs every step, for the Action and for --verbose. */
 export function stepLog(logger: Logger, columns?: number): ProgressView {
-  const { print, ...waits } = plainWaits(logger, columns);
+  const { print, wait, tick } = plainWaits(logger, columns);
   return {
-    ...waits,
-    step: (step, total) =>
-      print(() => logger.group(`${step.isRollback ? 'Rollback:' : `${step.number}/${total} `} ${describeStep(step)}`)),
+    wait,
+    tick,
+    step(step, total) {
+      const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
+      print(() => logger.group(`${prefix} ${describeStep(step)}`));
+    },
   };
 }

@@ -1,51 +1,65 @@
+// `fleet-role purge-keys HOST` deletes the CA keys, datastores and credentials that a former server has left on an
+// agent. In order, it:
+//
+// 1. checks that the host is an agent of a managed cluster, and that the commit is the one that the operator means;
+// 2. reads the cluster's status, and lists the files;
+// 3. asks for the cluster's name, unless `confirm` gives it;
+// 4. acquires the lock, and plans again;
+// 5. saves a snapshot if the files may be the only backup, and deletes them.
+//
+// `planPurge` decides the steps.
+
 import { UserError } from '../errors.js';
-import type { ClusterPlan } from '../plan/plan.js';
+import type { PlanInput } from '../plan/plan-inputs.js';
 import { assessPurge, executePurge, type PurgeOptions } from '../reconcile/purge-keys.js';
 import type { RunReport } from '../report/run.js';
-import { toFailure } from './apply.js';
 import { withClients } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
-import { askForName, clusterOfHost, requireManagedAndNamed, unconfirmed } from './destructive.js';
+import { type CommandContext, createPreview, createReport } from './context.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './destructive.js';
+import { RETRY_COMMAND, toFailure } from './failures.js';
+import { findClusterOfHost } from './selection.js';
 import { checkSource } from './source.js';
 
-const ADVICE = 'Fix the cause and run the same command again.';
-
-/** Deletes the CA keys, datastores and credentials that a former server has left on an agent. */
 export async function purgeKeys(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;
   const host = settings.host ?? '';
-  const input = clusterOfHost(context);
-  const { name, servers } = input.desired.cluster;
-  if (servers.includes(host))
-    throw new UserError(
-      `${host} is declared as a server, and needs its keys. Choose an agent that "fleet-role status" names.`,
-    );
-  requireManagedAndNamed(context, input);
+  const input = selectCluster(context, host);
+  const { name } = input.desired.cluster;
   await checkSource(context);
   return withClients({ ...context, inputs: [input] }, async (access) => {
-    const reportOf = (plan: ClusterPlan): RunReport => createReport(context, [plan]);
-    const preview = (plan: ClusterPlan): RunReport => ({ ...reportOf(plan), dryRun: true, isFinished: true });
     const options: PurgeOptions = {
       ...access.clients(io.wait),
       host,
       signal: io.signal,
       assess: (clients) => access.assess(input, clients),
-      progress: (plan) => io.progress(reportOf(plan)),
+      progress: (plan) => io.progress(createReport(context, [plan])),
     };
     const purge = await io.during(`Observing ${name}`, () => assessPurge(options));
+    const preview = createPreview(context, [purge.plan]);
     if (settings.dryRun || purge.plan.steps.length === 0 || io.signal.aborted)
-      return { ...preview(purge.plan), cancelled: io.signal.aborted };
-    if (
-      settings.confirm === null &&
-      !(await askForName(io, preview(purge.plan), `Delete these files on ${host}?`, name))
-    )
-      return preview(unconfirmed(purge.plan));
+      return { ...preview, cancelled: io.signal.aborted };
+
+    const question = `Delete these files on ${host}?`;
+    const isConfirmed = settings.confirm !== null || (await askForName(io, preview, question, name));
+    if (!isConfirmed) return createPreview(context, [refuseAsUnconfirmed(purge.plan)]);
+
     const { plan, failures } = await io.during('Checking the cluster', () => executePurge(purge, options));
     return {
-      ...reportOf(plan),
-      failures: failures.map((each) => toFailure(each, ADVICE)),
+      ...createReport(context, [plan]),
+      failures: failures.map((failure) => toFailure(failure, RETRY_COMMAND)),
       isFinished: true,
       cancelled: io.signal.aborted,
     };
   });
+}
+
+/** @throws UserError unless the host is an agent of a managed cluster, which `confirm` names if it is set. */
+function selectCluster(context: CommandContext, host: string): PlanInput {
+  const input = findClusterOfHost(context);
+  if (input.desired.cluster.servers.includes(host))
+    throw new UserError(
+      `${host} is declared as a server, and needs its keys. Choose an agent that "fleet-role status" names.`,
+    );
+  requireManagedAndNamed(context, input);
+  return input;
 }

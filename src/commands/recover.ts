@@ -1,100 +1,128 @@
+// `fleet-role recover HOST` rebuilds the control plane of a cluster that has lost quorum from one server, or from a
+// snapshot on it. In order, it:
+//
+// 1. checks that the host is a server of a managed cluster, and that the commit is the one that the operator means;
+// 2. observes the hosts, inspects their datastores, and plans;
+// 3. asks for the cluster's name, unless `confirm` gives it;
+// 4. stops the servers, resets the cluster on the host, and joins the other servers to it;
+// 5. verifies that all servers hold the same data.
+//
+// With `abandon`, it gives up an unfinished recovery instead. `planRecovery` decides the steps.
+
 import { randomUUID } from 'node:crypto';
 import { UserError } from '../errors.js';
 import { optionValue } from '../options.js';
-import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { adviseAfterFailure } from '../plan/recovery/after-failure.js';
+import { factsOf, planAssessed } from '../reconcile/assess.js';
 import type { RunFailure } from '../reconcile/ending.js';
 import { applyCluster } from '../reconcile/execute.js';
 import { skipLeaderless } from '../reconcile/leaderless.js';
-import { assessRecovery, type RecoveryAssessment } from '../reconcile/recovery.js';
+import type { Clients } from '../reconcile/observe.js';
+import { assessRecovery, type RecoveryAssessment, type RecoveryOptions } from '../reconcile/recovery.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/replication.js';
 import { documentOf } from '../report/document.js';
 import { EXPERIMENTAL } from '../report/recovery.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { toTerminal } from '../report/terminal.js';
-import { Facts } from '../state/facts.js';
-import { toFailure } from './apply.js';
 import { withClients } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
-import { askForName, clusterOfHost, requireManagedAndNamed, unconfirmed } from './destructive.js';
+import { type CommandContext, createPreview, createReport } from './context.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './destructive.js';
+import { toFailure } from './failures.js';
+import { findClusterOfHost } from './selection.js';
 import { checkSource } from './source.js';
 
-/** Rebuilds the control plane of a cluster that has lost quorum from one server, or from a snapshot on it. */
 export async function recover(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;
   const declared = selectCluster(context);
   const { name } = declared.desired.cluster;
   await checkSource(context);
   return withClients({ ...context, inputs: [declared] }, async (access) => {
-    const { snapshot, abandon: abandons, stepTimeout: timeoutSeconds } = settings;
-    const options = { run: randomUUID(), snapshot, abandons, timeoutSeconds };
-    const reportOf = (current: ClusterPlan): RunReport => createReport(context, [current]);
-    const preview = (current: ClusterPlan): RunReport => ({ ...reportOf(current), dryRun: true, isFinished: true });
     const clients = skipLeaderless(
-      access.clients((waitsFor, waitLimit) => io.progress({ ...reportOf(plan), waitsFor, waitLimit })),
+      access.clients((waitsFor, waitLimit) => io.progress({ ...createReport(context, [plan]), waitsFor, waitLimit })),
     );
+    const observe = async (input: PlanInput, options: RecoveryOptions): Promise<RecoveryAssessment> =>
+      assessRecovery(await access.assess(input, clients), options, clients);
 
-    const observe = async (): Promise<RecoveryAssessment> =>
-      assessRecovery(await access.assess(declared, clients), options, clients);
-    let assessment = await io.during(`Observing ${name}`, observe);
-    let plan = makePlan(assessment.input, assessment.intent, assessment.observed);
+    // The first observation chooses the recovery. The later ones get its request, so that they continue the same one.
+    let assessment = await io.during(`Observing ${name}`, () => observe(declared, createOptions(context)));
     const { request } = assessment;
-    const assess = async (input: PlanInput): Promise<RecoveryAssessment> =>
-      assessRecovery(await access.assess(input, clients), request, clients);
+    let plan = planAssessed(assessment);
+    const preview = createPreview(context, [plan]);
     if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
-      return { ...preview(plan), cancelled: io.signal.aborted };
+      return { ...preview, cancelled: io.signal.aborted };
 
-    if (settings.confirm !== null)
-      io.logger.info(toTerminal(documentOf(preview(plan)), { columns: 80, colours: false }));
-    else {
-      const question = `${EXPERIMENTAL} ${abandons ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
-      if (!(await askForName(io, preview(plan), question, name))) return preview(unconfirmed(plan));
+    if (settings.confirm === null) {
+      const question = `${EXPERIMENTAL} ${settings.abandon ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
+      const isConfirmed = await askForName(io, preview, question, name);
+      if (!isConfirmed) return createPreview(context, [refuseAsUnconfirmed(plan)]);
       // Quorum may have returned while the prompt was waiting.
-      assessment = await io.during(`Observing ${name}`, () => assess(declared));
+      assessment = await io.during(`Observing ${name}`, () => observe(declared, request));
+    } else {
+      // No prompt shows the plan, so it goes to the log.
+      io.logger.info(toTerminal(documentOf(preview), { columns: 80, colours: false }));
     }
-    const applied = await io.during('Checking the cluster', () =>
+
+    const result = await io.during('Checking the cluster', () =>
       applyCluster(assessment, {
         ...clients,
-        assess,
+        assess: (input) => observe(input, request),
         signal: io.signal,
-        retryTimeoutSeconds: timeoutSeconds,
+        retryTimeoutSeconds: settings.stepTimeout,
         progress(current) {
           plan = current;
-          io.progress(reportOf(plan));
+          io.progress(createReport(context, [plan]));
         },
       }),
     );
-    const failures = applied.failures.map((each) => withAdvice(each, assessment));
-    if (!abandons && !io.signal.aborted && failures.length + applied.plan.refusals.length === 0) {
-      const voters = applied.plan.steps.findLast((step) => step.voters !== null)?.voters?.after ?? [];
-      const servers = declared.desired.cluster.hosts.filter((host) => voters.includes(host.name));
-      const verified = await io.during('Verifying the replication', () => verifyReplication(servers, clients));
-      if (!verified.ok)
-        failures.push({ step: null, reason: verified.reason, advice: DIVERGENCE_ADVICE, isFinal: true });
-    }
-    return { ...reportOf(applied.plan), failures, isFinished: true, cancelled: io.signal.aborted };
-  });
-}
 
-function withAdvice(failure: RunFailure, { input, intent, observed, request }: RecoveryAssessment): Failure {
-  const facts = new Facts({ desired: input.desired, intent, observed });
-  const advice = failure.kind === 'step' ? adviseAfterFailure(facts, request, failure.step) : null;
-  if (advice !== null) return { ...toFailure(failure, advice), isFinal: true };
-  const effect = request.abandons
-    ? ''
-    : `, which continues the recovery. To give it up, add ${optionValue('abandon', true)}`;
-  return toFailure(failure, `Fix the cause and run the same command again${effect}.`);
+    const failures = result.failures.map((failure) => describeFailure(failure, assessment));
+    const hasFinished = !io.signal.aborted && failures.length === 0 && result.plan.refusals.length === 0;
+    if (hasFinished && !settings.abandon)
+      failures.push(...(await verifyVoters(context, clients, declared, result.plan)));
+    return { ...createReport(context, [result.plan]), failures, isFinished: true, cancelled: io.signal.aborted };
+  });
 }
 
 /** @throws UserError unless the host is a server of a managed cluster, which `confirm` names if it is set. */
 function selectCluster(context: CommandContext): PlanInput {
-  const input = clusterOfHost(context);
+  const input = findClusterOfHost(context);
   const { host, abandon } = context.settings;
   const { servers, valid } = input.desired.cluster;
   if (valid && !abandon && !servers.includes(host ?? ''))
     throw new UserError(`${host} is declared as an agent. Recover from one of the servers: ${servers.join(', ')}.`);
   requireManagedAndNamed(context, input);
   return input;
+}
+
+/** `run` identifies this run in the markers that it writes on the hosts, so that it notices a takeover by another. */
+function createOptions({ settings }: CommandContext): RecoveryOptions {
+  const { snapshot, abandon, stepTimeout } = settings;
+  return { run: randomUUID(), snapshot, abandons: abandon, timeoutSeconds: stepTimeout };
+}
+
+/** Returns a failure unless the voters at the end of the `executed` plan hold the same data. */
+async function verifyVoters(
+  { io }: CommandContext,
+  clients: Clients,
+  { desired }: PlanInput,
+  executed: ClusterPlan,
+): Promise<readonly Failure[]> {
+  const voters = executed.steps.findLast((step) => step.voters !== null)?.voters?.after ?? [];
+  const servers = desired.cluster.hosts.filter(({ name }) => voters.includes(name));
+  const verified = await io.during('Verifying the replication', () => verifyReplication(servers, clients));
+  if (verified.ok) return [];
+  return [{ step: null, reason: verified.reason, advice: DIVERGENCE_ADVICE, isFinal: true }];
+}
+
+/** After most failures, the same command continues the recovery. `adviseAfterFailure` knows the exceptions. */
+function describeFailure(failure: RunFailure, assessment: RecoveryAssessment): Failure {
+  const { request } = assessment;
+  const advice = failure.kind === 'step' ? adviseAfterFailure(factsOf(assessment), request, failure.step) : null;
+  if (advice !== null) return { ...toFailure(failure, advice), isFinal: true };
+  const effect = request.abandons
+    ? ''
+    : `, which continues the recovery. To give it up, add ${optionValue('abandon', true)}`;
+  return toFailure(failure, `Fix the cause and run the same command again${effect}.`);
 }

@@ -1,12 +1,34 @@
+// `fleet-role rejoin HOST` makes a broken server a new member of its cluster. In order, it:
+//
+// 1. checks that the host is a server of a managed cluster, and selects that cluster;
+// 2. checks that the commit is the one that the operator means;
+// 3. observes the cluster;
+// 4. plans, asks for confirmation, and then removes the server's etcd member, moves its datastore aside, and joins it to
+//    the cluster again.
+//
+// `planRejoin` decides the steps.
+
 import { UserError } from '../errors.js';
 import type { RunReport } from '../report/run.js';
-import { reconcileFleet } from './apply.js';
-import { type CommandContext, requireHost } from './context.js';
+import { withClients } from './clients.js';
+import type { CommandContext } from './context.js';
+import { RETRY_COMMIT } from './failures.js';
+import { reconcileFleet } from './reconcile-fleet.js';
+import { listClustersOfHost, requireHost } from './selection.js';
+import { checkSource } from './source.js';
 
-/** Removes a server's etcd member, moves its datastore aside and joins it to the cluster again. */
-export async function rejoin(context: CommandContext): Promise<RunReport> {
-  requireHost(context);
-  const { fleets, settings } = context;
+export async function rejoin(request: CommandContext): Promise<RunReport> {
+  requireHost(request);
+  requireManagedServer(request);
+  const context = { ...request, inputs: listClustersOfHost(request) };
+  await checkSource(context);
+  return withClients(context, async (access) => {
+    const assessments = await access.assessAll();
+    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
+  });
+}
+
+function requireManagedServer({ fleets, settings }: CommandContext): void {
   for (const { isEnabled, name, hosts } of fleets.head.clusters) {
     const host = hosts.find((each) => each.name === settings.host);
     if (host === undefined) continue;
@@ -19,8 +41,4 @@ export async function rejoin(context: CommandContext): Promise<RunReport> {
       throw new UserError(`fleet-role does not manage ${name}. Set fleet_role_enabled: true and apply it first.`);
     }
   }
-  const inputs = context.inputs.filter(({ desired }) =>
-    desired.cluster.hosts.some(({ name }) => name === settings.host),
-  );
-  return reconcileFleet({ ...context, inputs });
 }

@@ -8,25 +8,28 @@ import type { Settings } from '../settings/settings.js';
 import { apply } from './apply.js';
 import { withConfidentialOutput } from './confidential-output.js';
 import { type CommandContext, createContext } from './context.js';
+import { drain } from './drain.js';
 import { drift } from './drift.js';
 import { explain } from './explain.js';
 import type { Io } from './io.js';
-import { maintain, maintainOne } from './maintenance.js';
 import { plan } from './plan.js';
 import { purgeKeys } from './purge-keys.js';
 import { recover } from './recover.js';
 import { rejoin } from './rejoin.js';
+import { restart } from './restart.js';
 import { status } from './status.js';
+import { uncordon } from './uncordon.js';
+import { upgrade } from './upgrade.js';
 
 const HANDLERS: Readonly<Record<Mode, (context: CommandContext) => RunReport | Promise<RunReport>>> = {
   plan,
   apply,
   rejoin,
   recover,
-  restart: (context) => maintain('restart', context),
-  upgrade: (context) => maintain('upgrade', context),
-  drain: maintainOne,
-  uncordon: maintainOne,
+  restart,
+  upgrade,
+  drain,
+  uncordon,
   'purge-keys': purgeKeys,
   drift,
   status,

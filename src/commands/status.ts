@@ -1,12 +1,22 @@
+// `fleet-role status` reports the health of every cluster, whether or not fleet-role manages it. It changes nothing, and
+// does not wait for the lock. For one cluster after the other, it:
+//
+// 1. observes the hosts, the API and etcd;
+// 2. reads the lock, the workloads and the files of former servers, and checks the agents as candidates for promotion;
+// 3. evaluates that evidence.
+//
+// It takes no steps. `evaluateStatus` decides the problems and their fixes.
+
 import { UserError } from '../errors.js';
 import type { Assessment } from '../reconcile/assess.js';
+import type { Clients } from '../reconcile/observe.js';
 import { readStatus } from '../reconcile/status.js';
 import type { RunReport } from '../report/run.js';
 import type { ClusterStatus } from '../status/status.js';
 import { withClients } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 
-/** Reports the health of every cluster, whether or not fleet-role manages it. */
+/** `init` passes `onAssessed`, which receives each cluster's observation, to compare it with the inventory. */
 export function status(context: CommandContext, onAssessed?: (assessment: Assessment) => void): Promise<RunReport> {
   const { inputs, fleets, io } = context;
   return withClients(context, async (access) => {
@@ -14,14 +24,14 @@ export function status(context: CommandContext, onAssessed?: (assessment: Assess
     const observedAt = new Date(clients.clock()).toISOString();
     const clusters: ClusterStatus[] = [];
     for (const input of inputs) {
-      const reading = readStatus(async (probing) => {
-        const assessment = await access.assess(input, probing);
+      const assess = async (probingClients: Clients): Promise<Assessment> => {
+        const assessment = await access.assess(input, probingClients);
         onAssessed?.(assessment);
         return assessment;
-      }, clients);
-      clusters.push(
-        await io.during(`Observing ${input.desired.cluster.name}`, () => unlessCancelled(reading, io.signal)),
-      );
+      };
+      const reading = readStatus(assess, clients);
+      const phase = `Observing ${input.desired.cluster.name}`;
+      clusters.push(await io.during(phase, () => unlessCancelled(reading, io.signal)));
     }
     const healthy = clusters.length > 0 && clusters.every((cluster) => cluster.healthy);
     const { inventory, commit: head } = fleets.head;

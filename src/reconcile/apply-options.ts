@@ -8,6 +8,9 @@ import type { Assessment } from './assess.js';
 import type { RunFailure } from './ending.js';
 import type { Clients } from './observe.js';
 
+/** Decides whether the `batch` may run, given the `remaining` plan. */
+export type StepCheck = (batch: readonly Step[], remaining: readonly Step[]) => StepResult;
+
 /** What a command passes to the executor, `applyCluster`. */
 export interface ApplyOptions extends Clients {
   /** Once aborted, no new step starts. */
@@ -16,7 +19,7 @@ export interface ApplyOptions extends Clients {
    * Set if an operator has confirmed the plan at a prompt. It is called before each batch, except in a rollback, to
    * compare the steps with the confirmed ones. A failure ends the run.
    */
-  readonly checkSteps?: (batch: readonly Step[], remaining: readonly Step[]) => StepResult;
+  readonly checkSteps?: StepCheck | undefined;
   /** How long to wait for a retryable refusal to clear. */
   readonly retryTimeoutSeconds: number;
   /** Observes the cluster again and re-evaluates the head, the base and the last-applied record. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { confirmPlans, limitTo } from '../../src/commands/confirmation.js';
+import { confirmPlans, limitToConfirmed } from '../../src/commands/confirmation.js';
 import type { Step } from '../../src/operations/step.js';
 
 const drain = (host: string): Step => ({ action: 'drain', waits: true, host, why: '' });
@@ -9,13 +9,13 @@ const uncordon = (host: string): Step => ({ action: 'uncordon', host, why: '' })
 
 test('an apply starts with fewer steps than were confirmed, but not with others', () => {
   const confirmed = [drain('n1'), restart('n1')];
-  expect(limitTo(confirmed)([restart('n1')], [restart('n1')]).ok).toBe(true);
-  expect(limitTo(confirmed)([drain('n1')], [...confirmed, uncordon('n2')]).ok).toBe(false);
-  expect(limitTo([])([uncordon('n1')], []).ok).toBe(false);
+  expect(limitToConfirmed(confirmed)([restart('n1')], [restart('n1')]).ok).toBe(true);
+  expect(limitToConfirmed(confirmed)([drain('n1')], [...confirmed, uncordon('n2')]).ok).toBe(false);
+  expect(limitToConfirmed([])([uncordon('n1')], []).ok).toBe(false);
 });
 
 test('a confirmed step is recognised by its fields, whatever its reason or the name of its member', () => {
-  const isAccepted = (shown, step) => limitTo([shown])([step], []).ok;
+  const isAccepted = (shown, step) => limitToConfirmed([shown])([step], []).ok;
   expect(isAccepted(remove('n1'), { ...remove('n1'), member: 'n1-0a1b', why: 'It leaves.' })).toBe(true);
   expect(isAccepted(drain('n1'), { ...drain('n1'), waits: false })).toBe(false);
   expect(isAccepted(restart('n1'), { ...restart('n1'), role: 'agent' })).toBe(false);
@@ -28,7 +28,7 @@ test.each<[string, boolean, Step[], Step[]]>([
   ['a drain of another host', false, [drain('n3')], []],
   ['the start of a removal where only a restart was confirmed', false, [drain('n2')], [remove('n2')]],
 ])('a running apply allows %s: %s', (_title, ok, batch, remaining) => {
-  const check = limitTo([drain('n1'), remove('n1'), drain('n2'), restart('n2')]);
+  const check = limitToConfirmed([drain('n1'), remove('n1'), drain('n2'), restart('n2')]);
   expect(check([drain('n1')], []).ok).toBe(true);
   expect(check(batch, remaining).ok).toBe(ok);
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { liveText, phaseView } from '../../src/cli/live-progress.js';
-import { toFailure } from '../../src/commands/apply.js';
+import { toFailure } from '../../src/commands/failures.js';
 import { type Activity, Progress, type ProgressView, stepLog } from '../../src/commands/progress.js';
 import type { Logger } from '../../src/log.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limitTo } from '../../src/commands/confirmation.js';
+import { limitToConfirmed } from '../../src/commands/confirmation.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { applyToModel } from '../model/apply.js';
 import { advance } from '../model/clients.js';
@@ -83,6 +83,6 @@ test('the plan of an adoption with a rollout shows the restarts of containers th
     shown: ['n1', 'n2', 'n3'],
     done: ['n1', 'n2', 'n3'],
   });
-  const confirmed = await applyToModel(change, { ...scenario, options: { checkSteps: limitTo(shown.steps) } });
+  const confirmed = await applyToModel(change, { ...scenario, options: { checkSteps: limitToConfirmed(shown.steps) } });
   expect(confirmed.failures).toEqual([]);
 });

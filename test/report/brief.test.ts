@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { phaseView } from '../../src/cli/live-progress.js';
-import { toFailure } from '../../src/commands/apply.js';
+import { toFailure } from '../../src/commands/failures.js';
 import { Progress } from '../../src/commands/progress.js';
 import type { Logger } from '../../src/log.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';

@@ -1,0 +1,25 @@
+// `fleet-role drain HOST` takes a node out of service, so that the operator can work on the machine. In order, it:
+//
+// 1. selects the host's cluster;
+// 2. checks that the commit is the one that the operator means;
+// 3. observes the cluster;
+// 4. plans, asks for confirmation, and then drains the node and marks it as taken out.
+//
+// `planDrain` decides the steps. `fleet-role uncordon` returns the node to service.
+
+import type { RunReport } from '../report/run.js';
+import { withClients } from './clients.js';
+import type { CommandContext } from './context.js';
+import { RETRY_COMMAND } from './failures.js';
+import { reconcileFleet } from './reconcile-fleet.js';
+import { selectForNodeOperation } from './selection.js';
+import { checkSource } from './source.js';
+
+export async function drain(request: CommandContext): Promise<RunReport> {
+  const context = selectForNodeOperation(request);
+  await checkSource(context);
+  return withClients(context, async (access) => {
+    const assessments = await access.assessAll();
+    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMAND });
+  });
+}

@@ -1,4 +1,5 @@
-// The confirmation prompt of the commands that are not destructive, and the check that holds a run to what was confirmed.
+// The confirmation prompt of the commands that are not destructive, and the check that holds a run to what was
+// confirmed.
 
 import { UserError } from '../errors.js';
 import { COMMANDS } from '../operations/command-properties.js';

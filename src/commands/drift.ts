@@ -35,7 +35,9 @@ export async function drift(context: CommandContext): Promise<RunReport> {
   );
 }
 
-/** An apply that is in progress looks like drift, or like an interrupted apply. So such a finding is confirmed first. */
+/**
+ * An apply that is in progress looks like drift, or like an interrupted apply. So such a finding is confirmed first.
+ */
 async function assessBetweenApplies(
   context: CommandContext,
   access: FleetAccess,

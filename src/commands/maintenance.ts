@@ -1,5 +1,5 @@
-// What restart and upgrade share. Both restart k3s on one node after the other, either by themselves or through a command
-// of the operator, such as a playbook.
+// What restart and upgrade share. Both restart k3s on one node after the other, either by themselves or through a
+// command of the operator, such as a playbook.
 
 import { type AnsibleRun, readAnsibleRun } from '../fleet/tools/ansible-run.js';
 import { FILE_LIMIT } from '../git/repository.js';

@@ -13,8 +13,8 @@ import type { CommandRequest } from '../reconcile/observe.js';
 import type { Io } from './io.js';
 
 /**
- * The environment variables that the command does not get: fleet-role's secrets, the files and state of its own workflow
- * step, and those that would point git at another repository.
+ * The environment variables that the command does not get: fleet-role's secrets, the files and state of its own
+ * workflow step, and those that would point git at another repository.
  */
 const WITHHELD =
   /^(?:INPUT_.*|STATE_.*|FLEET_ROLE_(?:TOKEN|\w+_PASSWORD)|ACTIONS_RUNTIME_TOKEN|GITHUB_(?:OUTPUT|STATE)|GIT_(?:DIR|WORK_TREE|INDEX_FILE))$/;

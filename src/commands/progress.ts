@@ -1,5 +1,6 @@
-// A run reports its whole plan whenever anything changes. `Progress` compares these reports, and tells a view only what is
-// new: a step has started, a phase has ended, or the run is waiting. The view decides how that looks in a log or terminal.
+// A run reports its whole plan whenever anything changes. `Progress` compares these reports, and tells a view only what
+// is new: a step has started, a phase has ended, or the run is waiting. The view decides how that looks in a log or
+// terminal.
 
 import type { Logger } from '../log.js';
 import type { Action, Step } from '../operations/step.js';

@@ -1,5 +1,6 @@
 // Takes the observed clusters through planning, confirmation and execution, for apply, rejoin, restart, upgrade, drain
-// and uncordon. Clusters are changed one after the other, so that a bad edit becomes visible before it reaches them all.
+// and uncordon. Clusters are changed one after the other, so that a bad edit becomes visible before it reaches them
+// all.
 //
 // For example, a commit changes the clusters "staging" and "production". If a step fails in staging, production is held
 // back: it is not changed, and its plan gets a refusal that says why.

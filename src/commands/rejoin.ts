@@ -3,8 +3,8 @@
 // 1. checks that the host is a server of a managed cluster, and selects that cluster;
 // 2. checks that the commit is the one that the operator means;
 // 3. observes the cluster;
-// 4. plans, asks for confirmation, and then removes the server's etcd member, moves its datastore aside, and joins it to
-//    the cluster again.
+// 4. plans, asks for confirmation, and then removes the server's etcd member, moves its datastore aside, and joins it
+//    to the cluster again.
 //
 // `planRejoin` decides the steps.
 

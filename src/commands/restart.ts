@@ -37,8 +37,9 @@ export async function restart(request: CommandContext): Promise<RunReport> {
 }
 
 /**
- * A finished restart leaves no trace in its cluster. But clusters are restarted in order, and the record of an unfinished
- * restart lists every cluster of its run. So a cluster is finished if the record of a later cluster lists it.
+ * A finished restart leaves no trace in its cluster. But clusters are restarted in order, and the record of an
+ * unfinished restart lists every cluster of its run. So a cluster is finished if the record of a later cluster lists
+ * it.
  */
 function omitFinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
   const records = assessments.map((assessment) => maintenanceOf(factsOf(assessment)));
@@ -49,7 +50,9 @@ function omitFinishedClusters(assessments: readonly Assessment[]): readonly Asse
   });
 }
 
-/** With several clusters, the same command could restart the finished ones again, so the operator has to name the rest. */
+/**
+ * With several clusters, the same command could restart the finished ones again, so the operator has to name the rest.
+ */
 function chooseAdvice({ inputs }: CommandContext): Pick<FleetOptions, 'advice' | 'needsOtherOptions'> {
   if (inputs.length === 1) return { advice: RESUME_MAINTENANCE };
   const advice = `Fix the cause and run the command again, with the ${optionNamed('cluster-groups')} set to the clusters that have not finished.`;

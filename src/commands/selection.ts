@@ -39,8 +39,9 @@ export function findClusterOfHost(context: CommandContext): PlanInput {
 }
 
 /**
- * Narrows the context for restart, upgrade, drain and uncordon. They act on the cluster of the HOST argument, or on every
- * managed cluster without one. They apply no edit, so they neither roll anything out nor remove an unreachable server.
+ * Narrows the context for restart, upgrade, drain and uncordon. They act on the cluster of the HOST argument, or on
+ * every managed cluster without one. They apply no edit, so they neither roll anything out nor remove an unreachable
+ * server.
  * @throws UserError if the host is unknown, or if fleet-role manages none of those clusters.
  */
 export function selectForNodeOperation(context: CommandContext): CommandContext {

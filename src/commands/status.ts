@@ -1,5 +1,5 @@
-// `fleet-role status` reports the health of every cluster, whether or not fleet-role manages it. It changes nothing, and
-// does not wait for the lock. For one cluster after the other, it:
+// `fleet-role status` reports the health of every cluster, whether or not fleet-role manages it. It changes nothing,
+// and does not wait for the lock. For one cluster after the other, it:
 //
 // 1. observes the hosts, the API and etcd;
 // 2. reads the lock, the workloads and the files of former servers, and checks the agents as candidates for promotion;

@@ -27,8 +27,8 @@ export async function upgrade(request: CommandContext): Promise<RunReport> {
       advice: RESUME_MAINTENANCE,
       runCommand,
       isAllOrNothing: !context.settings.abandon,
-      // The versions show which nodes are finished, so the next upgrade repeats nothing in the later clusters. A restart
-      // has no such evidence, and has to stop at a cluster that it cannot finish.
+      // The versions show which nodes are finished, so the next upgrade repeats nothing in the later clusters. A
+      // restart has no such evidence, and has to stop at a cluster that it cannot finish.
       continuesAfterDeferral: true,
     });
   });

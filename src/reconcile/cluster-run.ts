@@ -76,7 +76,9 @@ export async function acquireLock(run: ClusterRun): Promise<boolean> {
   return isAcquired;
 }
 
-/** etcd rejects the lock's write during an alarm. The failed preflight check then explains more than the lock's error. */
+/**
+ * etcd rejects the lock's write during an alarm. The failed preflight check then explains more than the lock's error.
+ */
 async function isBlockedByEtcdAlarm({ preflight, view, steps }: ClusterRun): Promise<boolean> {
   await preflight.check(new Scope(view.state, steps.remaining));
   const alarms = preflight.latest.results.find(({ code }) => code === 'etcd-alarms');

@@ -1,8 +1,8 @@
 // A drift check makes two comparisons. It compares the hosts with the last applied commit, and any step that this would
 // need is drift. It also compares that commit with the head, and reports an edit that has not been applied yet.
 //
-// For example, somebody has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has a step
-// that starts n2, and a note about the edit of n4.
+// For example, somebody has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has a
+// step that starts n2, and a note about the edit of n4.
 
 import { isStale } from '../diagnosis/cluster/stale-commit.js';
 import type { Situation } from '../diagnosis/situation.js';
@@ -49,8 +49,8 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
 /** The hosts are compared with the applied commit, so it normally does not matter that the head is stale. */
 function planDifferences({ input, intent, observed }: Assessment): ClusterPlan {
   const plan = makePlan(input, { ...intent, allowRollback: true }, observed);
-  // If the applied commit cannot be read, the hosts are compared with the head. If that is stale, a difference may be the
-  // applied commit's change and not drift, so the plan refuses the stale commit instead.
+  // If the applied commit cannot be read, the hosts are compared with the head. If that is stale, a difference may be
+  // the applied commit's change and not drift, so the plan refuses the stale commit instead.
   const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && isStale(intent);
   const hasDifferences = plan.steps.length + plan.refusals.length > 0;
   if (comparesWithStaleHead && hasDifferences) return makePlan(input, { ...intent, allowRollback: false }, observed);
@@ -71,7 +71,9 @@ function dependsOnNextApply({ members }: Facts, intent: Intent, editedHosts: rea
   return !isOvertaken;
 }
 
-/** The edit from the last applied commit to the head. Null unless the head follows that commit, and both are readable. */
+/**
+ * The edit from the last applied commit to the head. Null unless the head follows that commit, and both are readable.
+ */
 async function readUnappliedEdit(
   { members, state }: Facts,
   { repository, fleets }: History,

@@ -1,5 +1,5 @@
-// A join URL may name a load balancer or a virtual address instead of a server. The inventory does not show whether such
-// an endpoint works, so it is probed from the hosts that use it. The planner replaces a URL that does not answer.
+// A join URL may name a load balancer or a virtual address instead of a server. The inventory does not show whether
+// such an endpoint works, so it is probed from the hosts that use it. The planner replaces a URL that does not answer.
 
 import type { Hosts } from '../hosts/hosts.js';
 import { isRunning } from '../preflight/scope.js';
@@ -27,7 +27,9 @@ const ANY_INTENT: Intent = {
   runsOn: [],
 };
 
-/** Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test. */
+/**
+ * Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test.
+ */
 export async function observeEndpoints(
   desired: Desired,
   observed: Observation,
@@ -76,7 +78,9 @@ export async function probeUrl(
   return best;
 }
 
-/** A host's mesh network comes up with k3s. If k3s runs on none of the URL's users, the servers probe in their place. */
+/**
+ * A host's mesh network comes up with k3s. If k3s runs on none of the URL's users, the servers probe in their place.
+ */
 function chooseOrigins(facts: Facts, users: readonly HostFacts[]): readonly HostFacts[] {
   const running = users.filter(
     (host) => isRunning(host) && !host.service(host.runningRole ?? 'agent')?.isCrashLooping && !host.hasFenceFile,

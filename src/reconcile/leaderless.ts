@@ -1,5 +1,6 @@
 // Every API query to a server whose etcd member has no leader would run into its timeout, but etcd itself answers at
-// once. So the commands that expect an outage, `status` and `recover`, ask etcd first, and skip the API of such a server.
+// once. So the commands that expect an outage, `status` and `recover`, ask etcd first, and skip the API of such a
+// server.
 //
 // `observe` knows nothing of this. Both commands hand it clients that make the extra probe.
 

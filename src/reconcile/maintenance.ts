@@ -33,7 +33,7 @@ export async function withCheckpoints(
   if (!expectsRunningService(step)) return execute();
   if (stopsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
 
-  // The step starts k3s or waits for it. If the node is not back in time, the next run checks whether it has come since.
+  // The step starts k3s or waits for it. After a failure, the next run checks whether the node has come back since.
   const result = await execute();
   if (!result.ok && !createInterruptSignal(context).aborted && record.active !== null)
     await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);

@@ -1,9 +1,10 @@
 // Before the member of a lost host is removed, it must be known to be dead. Whether the host answers SSH says nothing
 // about etcd, so the other members are asked whether that member still talks to them. Their counters of received bytes
-// are read twice. The gauge etcd_network_active_peers is not used, because it can count a peer twice and then stays at 1.
+// are read twice. The gauge etcd_network_active_peers is not used, because it can count a peer twice and then
+// stays at 1.
 //
-// For example, n3 is declared lost. Within three seconds, the leader n1 receives bytes from n2, but none from n3. So the
-// member of n3 is silent.
+// For example, n3 is declared lost. Within three seconds, the leader n1 receives bytes from n2, but none from n3. So
+// the member of n3 is silent.
 
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';

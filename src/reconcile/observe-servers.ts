@@ -9,12 +9,12 @@ import { type Observation, type ServerObservation, valueOr } from '../state/obse
 import type { Desired } from '../state/state.js';
 import { isInQuorum } from '../state/status-evidence.js';
 
-// Each question costs a kubectl process, so a server is asked only what no other answer implies. Every server reports its
-// own member list and readiness. The identity, the last-applied record and the Nodes are the same on all servers of a
-// cluster, so only the lead server, which is the first declared one, reports those.
+// Each question costs a kubectl process, so a server is asked only what no other answer implies. Every server reports
+// its own member list and readiness. The identity, the last-applied record and the Nodes are the same on all servers of
+// a cluster, so only the lead server, which is the first declared one, reports those.
 //
-// For example, n2 is ready and lists the same members as the lead server n1, so it serves n1's cluster. n3 is not ready,
-// so it is also asked which cluster it serves.
+// For example, n2 is ready and lists the same members as the lead server n1, so it serves n1's cluster. n3 is not
+// ready, so it is also asked which cluster it serves.
 
 /** The previous answers of the servers, in a run that has held the lock since. */
 export interface EarlierAnswers {
@@ -118,7 +118,9 @@ async function updateNodes(
   return new Map(healthy.map(([name, server]) => [name, { ...server, nodes: current.nodes, record }]));
 }
 
-/** Equal for the servers of one cluster. The identity is not enough: a restored cluster keeps it, with other members. */
+/**
+ * Equal for the servers of one cluster. The identity is not enough: a restored cluster keeps it, with other members.
+ */
 function clusterKey(server: ServerObservation): string {
   return `${valueOr(server.identity, '')} ${memberNames(server)}`;
 }

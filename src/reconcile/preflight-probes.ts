@@ -39,8 +39,8 @@ export async function readConfigs(scope: Scope, clients: Clients): Promise<Confi
 }
 
 /**
- * Finds the image or binary, and the token, with which the plan would start k3s on each host. `builds` allows building or
- * pulling that image, and staging that binary.
+ * Finds the image or binary, and the token, with which the plan would start k3s on each host. `builds` allows building
+ * or pulling that image, and staging that binary.
  */
 export async function inspectStarts(
   scope: Scope,

@@ -46,7 +46,8 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
   const maintenanceResults = checkMaintenance(scope);
-  // An upgrade's build replaces the image in use, which the next playbook run would start. So a blocked one builds nothing.
+  // An upgrade's build replaces the image in use, which the next playbook run would start. So a blocked one builds
+  // nothing.
   const mayBuild = builds && !isBlocked({ ran: true, results: evaluate(scope, maintenanceResults) });
   const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
   const results = evaluate(scope, [
@@ -97,7 +98,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
     readConfigs(scope, clients),
   ]);
   const probes = await probeHosts(scope, routesOf(scope, cluster), clients);
-  // `checkImages` compares the version of a host that starts from an image.
+  // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
   return [

@@ -57,7 +57,9 @@ function isMaintenanceProgress({ code }: Note): boolean {
   return code === 'maintenance-pending';
 }
 
-/** After a run that finished, names what is left to the operator: the keys on demoted hosts, and pods without a node. */
+/**
+ * After a run that finished, names what is left to the operator: the keys on demoted hosts, and pods without a node.
+ */
 export async function noteRemainingWork({ view, steps, preflight, notes, options }: ClusterRun): Promise<void> {
   notes.push(...demotionNotes(view.start.facts, steps.started));
   notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));

@@ -1,8 +1,8 @@
 // Observing a large cluster is slow, and a run observes after every batch. So it asks again only what may have changed,
 // and remembers what it has reused, so that neither a risky step nor the end of the run rests on an old answer.
 //
-// For example, after a batch on n4, only n4 and the servers' API are asked. If n7 has failed meanwhile, the run does not
-// see that yet. Before it ends, it therefore observes n7 and all other hosts again.
+// For example, after a batch on n4, only n4 and the servers' API are asked. If n7 has failed meanwhile, the run does
+// not see that yet. Before it ends, it therefore observes n7 and all other hosts again.
 
 import type { Step } from '../operations/step.js';
 import { restoresApi } from '../plan/plan.js';
@@ -27,7 +27,9 @@ export interface FinishedBatch {
   readonly mayReuseAnswers: boolean;
 }
 
-/** Observes the cluster again during a run. Every observation updates the view, which plans the remaining steps anew. */
+/**
+ * Observes the cluster again during a run. Every observation updates the view, which plans the remaining steps anew.
+ */
 export class RunObserver {
   readonly #view: RunView;
   readonly #steps: StepTracker;
@@ -131,8 +133,8 @@ export class RunObserver {
   }
 
   /**
-   * A host is asleep if it is unreachable and this run has not started k3s on it. Asking it again would only cost another
-   * timeout, so even the last observation leaves it out.
+   * A host is asleep if it is unreachable and this run has not started k3s on it. Asking it again would only cost
+   * another timeout, so even the last observation leaves it out.
    */
   #selectSleepingHosts(hosts: HostObservations): HostObservations {
     const facts = this.#view.facts();

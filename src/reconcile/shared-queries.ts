@@ -26,8 +26,8 @@ function collectNodeAddresses({ members: { nodes } }: Facts): ReadonlyMap<string
 }
 
 /**
- * Probes each host once, with the endpoints of all these plans. Concurrent probes on one host would disturb each other's
- * ICMP counts.
+ * Probes each host once, with the endpoints of all these plans. Concurrent probes on one host would disturb each
+ * other's ICMP counts.
  */
 export function withSharedProbes(clients: Clients, { members }: Facts, scopes: readonly Scope[]): Clients {
   const limit = hostLimit(clients);

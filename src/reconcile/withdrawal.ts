@@ -1,8 +1,8 @@
 // Removing the member of a lost host cannot be undone, and a run may be working on an old commit. So a run whose edit
 // declares a host lost first looks whether a newer commit of the fleet branch has withdrawn that declaration.
 //
-// For example, commit B declares n3 lost. While its apply waits for the lock, n3 comes back, and commit C reverts B. The
-// apply of B finds C, and the planner refuses to remove n3.
+// For example, commit B declares n3 lost. While its apply waits for the lock, n3 comes back, and commit C reverts B.
+// The apply of B finds C, and the planner refuses to remove n3.
 
 import { UserError } from '../errors.js';
 import { countInLostHosts } from '../fleet/diff/lost-hosts.js';

@@ -1,5 +1,5 @@
 import { checkEndState } from '../diagnosis/views/end-state.js';
-import type { Refusal } from '../operations/refusal.js';
+import type { Refusal, RefusalCode } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { hostsLeftDown, isDeferred } from '../state/absence.js';
 import { Facts } from '../state/facts.js';
@@ -8,69 +8,94 @@ import { trustsForeignCa } from '../state/trust.js';
 import { planFencesBeforeInstallation } from './bare-servers.js';
 import { needsEtcdMigration } from './etcd-migration.js';
 import { planFileUpdates } from './file-updates.js';
-import type { NextSteps } from './host-plan.js';
+import { type NextSteps, runSteps, stop } from './host-plan.js';
 import { planHost } from './host-steps.js';
 import { planUnfencing } from './member-removal.js';
-import { planRecoveryFiles, planSuperseded } from './recovery/superseded.js';
+import { planRecoveryFiles } from './recovery/files.js';
+import { planSuperseded } from './recovery/old-servers.js';
 import { restoreQuorum } from './restore-quorum.js';
 import { checkClusterExists, clusterBlockers } from './rules/blockers.js';
 import { hostBlocker } from './rules/host-blockers.js';
 import { schedule } from './schedule.js';
 
-// The runs that bring hosts to their declared roles. They differ in which hosts may change and in what ends them.
+// The runs that bring hosts to their declared roles: an apply, a rejoin, a rollback and a drift check. They differ in
+// which hosts may change and in what ends them. Each round has the same order:
+//
+//   1. `planWholeCluster`: what blocks the whole cluster, or has to happen first.
+//   2. `planHosts`: the file updates of all hosts, and once those are done, the changes that `schedule` selects.
+//   3. `conclude`: once no step remains, the check that the hosts are as declared.
+//
+// For example, an apply that demotes the bootstrap server first rewrites the join URLs that name it, and only then
+// drains it.
 
 export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
   const first = planWholeCluster(facts);
   if (first !== null) return first;
-  const skipped = hostsLeftDown(facts);
-  if (skipped.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
-  // A rollout needs every server, so it is left to the apply that replaces or reaches them.
-  const degraded = new Facts({ ...facts.state, intent: { ...facts.state.intent, skipsRollout: true } }, facts.rules);
-  const others = hosts.filter((host) => !skipped.includes(host)).flatMap(({ name }) => degraded.host(name) ?? []);
-  return conclude(degraded, others, planHosts(degraded, others), others);
+  const leftDown = hostsLeftDown(facts);
+  if (leftDown.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
+  // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the apply
+  // that replaces or reaches that server.
+  const intent = { ...facts.state.intent, skipsRollout: true };
+  const withoutRollout = new Facts({ ...facts.state, intent }, facts.rules);
+  const others = hosts
+    .filter((host) => !leftDown.includes(host))
+    .flatMap(({ name }) => withoutRollout.host(name) ?? []);
+  return conclude(withoutRollout, others, planHosts(withoutRollout, others), others);
 }
 
-/** Leaves other role changes to an apply. */
+/** Gives the server `target` a new etcd member, and leaves other role changes to an apply. */
 export function planRejoin(facts: Facts, hosts: readonly HostFacts[], target: string | null): NextSteps {
-  // Agents may have followed the rejoining server into a second cluster.
-  const isTargeted = (host: HostFacts): boolean =>
-    host.name === target ||
-    (host.desiredRole === 'agent' && host.runningRole === 'agent' && (trustsForeignCa(facts, host) || host.wasStarted));
-  const isStayingVoter = (host: HostFacts): boolean =>
+  const first = planWholeCluster(facts);
+  if (first !== null) return first;
+  // Agents may have followed the rejoining server into a second cluster. The rejoin restarts and verifies them too.
+  const isMisledAgent = (host: HostFacts): boolean =>
+    host.desiredRole === 'agent' && host.runningRole === 'agent' && (trustsForeignCa(facts, host) || host.wasStarted);
+  const isTargeted = (host: HostFacts): boolean => host.name === target || isMisledAgent(host);
+  // A healthy voter that the inventory demotes is not as declared, but that is not the rejoin's concern.
+  const isVerifiedVoter = (host: HostFacts): boolean =>
     host.member === 'voter' && !(host.needsMemberRemoval && host.isHealthyVoter);
-  const verified = hosts.filter((host) => isTargeted(host) || isStayingVoter(host));
-  return planWholeCluster(facts) ?? conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
+  const verified = hosts.filter((host) => isTargeted(host) || isVerifiedVoter(host));
+  return conclude(facts, hosts, planHosts(facts, hosts, isTargeted), verified);
 }
 
+/** `withRollback` has declared the roles that the named hosts return to. */
 export function planRollback(facts: Facts, hosts: readonly HostFacts[], names: readonly string[]): NextSteps {
   return planBlocked(facts) ?? planHosts(facts, hosts, ({ name }) => names.includes(name));
 }
 
-/** Lists every difference, because there is no change that a refusal could be holding back. */
+/** Lists every difference. Unlike an apply, it checks the end state of the other hosts even if some are refused. */
 export function planDrift(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
   const first = planWholeCluster(facts);
   if (first !== null) return first;
   const next = planHosts(facts, hosts);
   if (next.steps.length > 0 || !facts.state.observed.isLive) return next;
-  const named = new Set(next.refused.flatMap((refusal) => refusal.hosts));
-  const others = hosts.filter(({ name }) => !named.has(name));
-  return { steps: [], refused: [...next.refused, ...checkEndState(facts, others)] };
+  const refusedHosts = new Set(next.refused.flatMap((refusal) => refusal.hosts));
+  const others = hosts.filter(({ name }) => !refusedHosts.has(name));
+  return stop([...next.refused, ...checkEndState(facts, others)]);
 }
 
 /** What precedes or prevents the changes of single hosts; null if nothing does. */
 function planWholeCluster(facts: Facts): NextSteps | null {
-  const only = (steps: readonly Step[]): NextSteps | null => (steps.length === 0 ? null : { steps, refused: [] });
-  // A second cluster is stopped whatever else blocks this run.
-  return only(planSuperseded(facts)) ?? planBlocked(facts) ?? only(planFencesBeforeInstallation(facts));
+  // Servers that a recovery has superseded can run a second cluster, so they are stopped whatever else blocks this run.
+  const shutdown = planSuperseded(facts);
+  if (shutdown.length > 0) return runSteps(shutdown);
+  const blocked = planBlocked(facts);
+  if (blocked !== null) return blocked;
+  const fences = planFencesBeforeInstallation(facts);
+  return fences.length > 0 ? runSteps(fences) : null;
 }
 
+/** If the cluster is blocked for no other reasons than these, its stopped servers may be started to regain quorum. */
+const OUTAGE_CODES: readonly RefusalCode[] = ['no-majority', 'unreachable', 'obstacle'];
+
+/** Null if the cluster responds, and nothing blocks it. */
 function planBlocked(facts: Facts): NextSteps | null {
   const blockers = clusterBlockers(facts);
-  const mayRestore = blockers.every(
-    ({ code }) => code === 'no-majority' || code === 'unreachable' || code === 'obstacle',
-  );
-  if (blockers.length > 0) return { steps: mayRestore ? restoreQuorum(facts) : [], refused: blockers };
-  return facts.members.identity === null ? { steps: [], refused: checkClusterExists(facts) } : null;
+  if (blockers.length > 0) {
+    const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
+    return { steps: isOutage ? restoreQuorum(facts) : [], refused: blockers };
+  }
+  return facts.members.identity === null ? stop(checkClusterExists(facts)) : null;
 }
 
 /** Once no step remains, a refused run lifts its fences, and any other checks the end state of the `verified` hosts. */
@@ -81,44 +106,53 @@ function conclude(
   verified: readonly HostFacts[],
 ): NextSteps {
   if (next.steps.length > 0 || !facts.state.observed.isLive) return next;
-  if (next.refused.length === 0) return { steps: [], refused: checkEndState(facts, verified) };
-  return { ...next, steps: hosts.filter((host) => hostBlocker(facts, host) === null).flatMap(planUnfencing) };
+  if (next.refused.length === 0) return stop(checkEndState(facts, verified));
+  const unblocked = hosts.filter((host) => hostBlocker(facts, host) === null);
+  return { steps: unblocked.flatMap(planUnfencing), refused: next.refused };
 }
 
-/** `isTargeted` selects the hosts on which the run may stop and start k3s. */
+/** `isTargeted` selects the hosts on which the run may stop and start k3s. The others only get file updates. */
 function planHosts(
   facts: Facts,
   contacted: readonly HostFacts[],
   isTargeted = (_: HostFacts): boolean => true,
 ): NextSteps {
-  const { state } = facts;
   const hosts = contacted.filter((host) => !isDeferred(facts, host));
-  const blocked = new Map(hosts.filter(isTargeted).flatMap((host) => entryOf(host, hostBlocker(facts, host))));
+  const targeted = hosts.filter(isTargeted);
+  const blockers = new Map<string, Refusal>();
+  for (const host of targeted) {
+    const blocker = hostBlocker(facts, host);
+    if (blocker !== null) blockers.set(host.name, blocker);
+  }
   // A host without k3s can only leave etcd or the cluster.
-  const unblocked = hosts.filter(
-    (host) =>
-      !blocked.has(host.name) && (host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval),
-  );
-  // A rollback must not depend on file changes that it does not need: one of them may be what failed.
-  const needed =
-    state.intent.rollsBack &&
-    hosts.filter(isTargeted).flatMap((host) => [host, ...(host.isMember ? facts.joinUrls.joiningThrough(host) : [])]);
-  const files = unblocked
-    .filter((host) => needed?.includes(host) ?? true)
-    .flatMap((host) => [...planFileUpdates(facts, host), ...(needed ? [] : planRecoveryFiles(facts, host))]);
-  if (files.length > 0) return { steps: files, refused: [...blocked.values()] };
+  const canChange = (host: HostFacts): boolean =>
+    host.isProvisioned || host.desiredRole === 'nobody' || host.needsMemberRemoval;
+  const unblocked = hosts.filter((host) => !blockers.has(host.name) && canChange(host));
+
+  const files = planAllFileUpdates(facts, unblocked, targeted);
+  if (files.length > 0) return { steps: files, refused: [...blockers.values()] };
 
   // The migration to etcd cannot be undone, so it waits until a host can be promoted.
-  const promotions = hosts.filter((host) => host.desiredRole === 'server' && !host.isOnSqlite);
-  const defersMigration = promotions.every((host) => !unblocked.includes(host));
+  const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
   const pending = unblocked
-    .filter((host) => isTargeted(host) && !(defersMigration && needsEtcdMigration(facts, host)))
+    .filter((host) => isTargeted(host) && (canPromote || !needsEtcdMigration(facts, host)))
     .map((host) => ({ host, next: planHost(facts, host) }))
     .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
   const { steps, refused } = schedule(facts, pending);
-  return { steps, refused: [...blocked.values(), ...refused] };
+  return { steps, refused: [...blockers.values(), ...refused] };
 }
 
-function entryOf(host: HostFacts, blocker: Refusal | null): readonly (readonly [string, Refusal])[] {
-  return blocker === null ? [] : [[host.name, blocker]];
+function planAllFileUpdates(
+  facts: Facts,
+  hosts: readonly HostFacts[],
+  targeted: readonly HostFacts[],
+): readonly Step[] {
+  if (facts.state.intent.rollsBack === undefined) {
+    return hosts.flatMap((host) => [...planFileUpdates(facts, host), ...planRecoveryFiles(facts, host)]);
+  }
+  // A rollback must not depend on file updates that it does not need, because one of them may be what failed. It needs
+  // those of its own hosts, and of the hosts that join through one of their members.
+  const dependents = targeted.filter((host) => host.isMember).flatMap((host) => facts.joinUrls.joiningThrough(host));
+  const needed = [...targeted, ...dependents];
+  return hosts.filter((host) => needed.includes(host)).flatMap((host) => planFileUpdates(facts, host));
 }

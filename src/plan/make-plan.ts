@@ -25,8 +25,8 @@ import { type ClusterPlan, emptyPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import type { PlannedStep } from './planned-step.js';
 import { provisioningNotes } from './provisioning-notes.js';
-import { computePurpose } from './purpose.js';
 import { endsOutage } from './restore-quorum.js';
+import { computePurpose } from './run-purpose.js';
 import { withRunningVersions } from './running-versions.js';
 import { skippedServerNotes } from './skipped-server-notes.js';
 

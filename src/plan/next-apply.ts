@@ -1,7 +1,6 @@
 import type { Situation } from '../diagnosis/situation.js';
-import type { Change } from '../fleet/diff/change.js';
 import { adviceIn, awaitedRefusal, type Refusal } from '../operations/refusal.js';
-import { type Advice, APPLY, advise, inline, STATUS, withCause } from '../operations/remedy.js';
+import { advise, inline, withCause } from '../operations/remedy.js';
 import type { Action, Step } from '../operations/step.js';
 import { checkMembership } from '../preflight/cluster.js';
 import { Scope } from '../preflight/scope.js';
@@ -10,8 +9,15 @@ import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isMaintenance } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
-import { listNames, namesOf } from '../text/lists.js';
-import { isRoleChange, observedChanges } from './observed-changes.js';
+import { namesOf } from '../text/lists.js';
+import {
+  explainInProgress,
+  explainInterrupted,
+  explainNotApplied,
+  explainRefused,
+  explainUncommitted,
+  findUnappliedChange,
+} from './change-situation.js';
 import { planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
 import { checkRecoveries } from './recovery/superseded.js';
@@ -19,12 +25,15 @@ import { clusterBlockers } from './rules/blockers.js';
 
 // A status and a drift check change nothing, but most of their fixes end in an apply. They therefore ask the planner what
 // a plain apply of this commit would do, and repeat its answer instead of forming an opinion of their own.
+//
+// For example, an edit promotes n4, which has no join token. A status does not advise an apply, which would be refused.
+// It reports that the change cannot be applied yet, and gives the fix of that refusal.
 
 export interface NextApply {
-  /** Null if each host's problems stand by themselves. */
+  /** The one circumstance that explains the problems of several hosts; null if each host's problems stand alone. */
   readonly situation: Situation | null;
   readonly steps: readonly Step[];
-  /** Those whose fix can be followed now. */
+  /** The refusals whose fix can be followed now, before any of the steps has run. */
   readonly refusals: readonly Refusal[];
   /** The refusals concern the whole cluster, and would stop a rejoin or an uncordon too. */
   readonly isClusterBlocked: boolean;
@@ -32,23 +41,25 @@ export interface NextApply {
   readonly end: Facts;
 }
 
-/** The same state as a plain apply sees it, without this run's options and wherever this run's runner is. */
-export function asPlainApply({ desired, observed, intent: { maintenance: _, ...intent } }: ClusterState): ClusterState {
+/** The same state as a plain apply sees it: without this run's options and steps, and on a runner outside the cluster. */
+export function asPlainApply({ desired, observed, intent }: ClusterState): ClusterState {
+  const { maintenance: _, ...withoutMaintenance } = intent;
   const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
   const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined } as const;
-  return { desired, observed: { ...observed, done: [] }, intent: { ...intent, ...options, ...run } };
+  return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }
 
 /** These steps precede most refusals, and have no bearing on them. */
-const SETTINGS: readonly Action[] = ['write-join-url', 'write-tls-sans', 'write-identity'];
+const SETTING_UPDATES: readonly Action[] = ['write-join-url', 'write-tls-sans', 'write-identity'];
 
-/** `input` compares the head with the last applied commit. `isLocked`: another run holds the cluster lock. */
+/** `input` compares the head with the last applied commit. `isLocked` says that another run holds the cluster lock. */
 export function planNextApply(input: PlanInput, state: ClusterState, isLocked = false): NextApply {
   const { scope, end } = forecast(state);
   const { facts, steps, refusals } = scope;
-  const situation = blockingSituation(scope) ?? invalidEdit(input, facts) ?? changeSituation(input, scope, isLocked);
-  const isClusterBlocked =
-    steps.length === 0 && refusals.length > 0 && [checkRecoveries(facts), clusterBlockers(facts)].flat().length > 0;
+  const situation =
+    findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
+  const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
+  const isClusterBlocked = isRefusedAtOnce && (checkRecoveries(facts).length > 0 || clusterBlockers(facts).length > 0);
   return { situation, steps, refusals, isClusterBlocked, end: new Facts(end) };
 }
 
@@ -62,21 +73,25 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
   const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
   // The fix of a refusal that follows steps on its host is safe only after them. For example, k3s may be installed on a
   // server only once the apply has fenced it.
-  const changed = new Set(taken.flatMap(({ action, host }) => (SETTINGS.includes(action) ? [] : host)));
-  const refusals = refused.filter(({ causedBy, hosts }) => !changed.has(causedBy ?? hosts[0] ?? ''));
+  const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
+  const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
   return { scope: new Scope(state, { steps: taken, refusals }), end };
 }
 
-/** A restart, a drain or an uncordon may need an apply first. If that would be refused, its fix comes before it. */
+/**
+ * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply would
+ * be refused too, the advice is replaced with the fix of the apply's refusal.
+ */
 export function withObstaclesOfApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
-  const needsApply = ({ code, remedy }: Refusal): boolean =>
+  const advisesApply = ({ code, remedy }: Refusal): boolean =>
     (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
-  if (!isMaintenance(state.intent) || !state.observed.isLive || !refusals.some(needsApply)) return refusals;
+  if (!isMaintenance(state.intent) || !state.observed.isLive || !refusals.some(advisesApply)) return refusals;
   const { scope } = forecast(asPlainApply(state));
   return refusals.map((refusal) => {
-    const obstacle = needsApply(refusal) ? rootRefusal(scope, refusal.hosts) : undefined;
-    if (obstacle === undefined) return refusal;
-    return { ...refusal, ...inline(withCause(refusal.advice?.cause ?? refusal.message, adviceIn(obstacle))) };
+    const refusalOfApply = advisesApply(refusal) ? rootRefusal(scope, refusal.hosts) : undefined;
+    if (refusalOfApply === undefined) return refusal;
+    const cause = refusal.advice?.cause ?? refusal.message;
+    return { ...refusal, ...inline(withCause(cause, adviceIn(refusalOfApply))) };
   });
 }
 
@@ -86,14 +101,16 @@ export function rootRefusal(
   hosts: readonly string[],
 ): Refusal | undefined {
   const own = refusals.filter((refusal) => refusal.hosts.some((name) => hosts.includes(name)));
-  // Hosts take turns, so those behind a refused one have neither a step nor a refusal.
+  // Servers change one at a time, so the hosts that are queued behind a refused one have neither a step nor a refusal.
   const isQueued = own.length === 0 && !steps.some(({ host }) => hosts.includes(host));
-  const concerning = isQueued ? refusals : own;
-  const first = concerning.find(({ causedBy }) => causedBy === undefined) ?? concerning[0];
-  return first && (awaitedRefusal(first, refusals) ?? first);
+  const candidates = isQueued ? refusals : own;
+  const first = candidates.find(({ causedBy }) => causedBy === undefined) ?? candidates[0];
+  if (first === undefined) return undefined;
+  return awaitedRefusal(first, refusals) ?? first;
 }
 
-function blockingSituation({ facts, refusals }: Scope): Situation | null {
+/** A refusal can name the situation itself, as that for a slow API does. */
+function findBlockingSituation({ facts, refusals }: Scope): Situation | null {
   const blocker = refusals.find(({ situation }) => situation !== undefined);
   if (blocker?.situation === undefined) return null;
   const advice = adviceIn(blocker);
@@ -110,101 +127,20 @@ function hostsUnlikeInventory({ hosts }: Facts): readonly string[] {
   return namesOf(hosts.filter(differs));
 }
 
-function invalidEdit({ editProblem }: PlanInput, facts: Facts): Situation | null {
+function findInvalidEdit({ editProblem }: PlanInput, facts: Facts): Situation | null {
   if (editProblem === undefined) return null;
   const summary = 'The edit since the last applied commit cannot be applied.';
   const advice = withCause(summary, advise(withLocation(editProblem)));
   return { kind: 'invalid-edit', problemCode: editProblem.code, summary, advice, hosts: hostsUnlikeInventory(facts) };
 }
 
-function changeSituation(input: PlanInput, scope: Scope, isLocked: boolean): Situation | null {
-  const { facts } = scope;
-  const { record } = facts.members;
-  if (record === null || input.baseCommit === null) return null;
-  // A host that was removed while it was off is on record already, and new SSH settings ask for nothing on the hosts.
-  const removed = record.pending?.removed.map(({ host }) => host) ?? [];
-  const changes = input.changes.filter(({ kind, host }) => kind !== 'connection' && !removed.includes(host));
-  const hasBegun = facts.members.hasUnfinishedApply;
-  // After a revert, the inventory is the applied one again, but the hosts are still half changed.
-  const halfChanged = hasBegun ? facts.hosts.filter((host) => isHalfChanged(host, scope)) : [];
-  if (changes.length === 0 && halfChanged.length === 0) return null;
-
-  const roleChanges = changes.filter(isRoleChange);
-  const involved = [...new Set([...roleChanges.map(({ host }) => host), ...namesOf(halfChanged)])];
-  const subject = nameChange(changes, involved);
-  const situation = (kind: Situation['kind'], summary: string, rest: Advice, hosts = involved): Situation => ({
-    kind,
-    summary,
-    advice: withCause(summary, rest),
-    hosts,
-  });
-  if (input.isUncommitted)
-    return situation(
-      'uncommitted',
-      `${subject} is not committed.`,
-      advise('Commit the edit, and run:', { kind: 'manual' }, APPLY),
-    );
-  if (hasBegun && isLocked)
-    return situation(
-      'in-progress',
-      `${subject} is in progress.`,
-      advise('Let that run finish, then run:', { kind: 'wait' }, STATUS),
-    );
-
-  const kind = hasBegun ? 'interrupted' : 'not-applied';
-  const refusal = rootRefusal(scope, involved);
-  if (refusal !== undefined) {
-    const summary = `${subject} ${hasBegun ? 'was interrupted, and cannot continue' : 'is committed, but cannot be applied'} yet.`;
-    const [blocking] = refusal.causedBy === undefined ? refusal.hosts : [refusal.causedBy];
-    return situation(kind, summary, adviceIn(refusal), [...new Set([...involved, blocking ?? []].flat())]);
-  }
-  // A host without a step, such as a new agent without k3s, has a problem that no apply solves.
-  const planned = involved.filter((name) => scope.steps.some(({ host }) => host === name));
-  if (!hasBegun) {
-    const fix = advise('Your playbook must wait for its apply. Unless that is about to start, run:', APPLY);
-    return situation(kind, `${subject} is committed, but has not been applied.`, fix, planned);
-  }
-  const evidence = [...halfChanged.flatMap(describeHalfChanged), ...describeRemaining(roleChanges, scope)];
-  const fix = changes.length === 0 ? 'To return to the declared roles, run:' : 'To finish it, run:';
-  return situation(kind, `${subject} was interrupted.`, advise([...evidence, fix].join(' '), APPLY), planned);
-}
-
-/** A run has drained, fenced, stopped or started the host, and the next one has more to do there. */
-function isHalfChanged(host: HostFacts, scope: Scope): boolean {
-  const hasOtherRole = host.desiredRole === 'server' ? host.member === 'none' : host.isMember;
-  const wasTouched = host.isUnverified || host.isCordonedByUs || host.hasFenceFile || hasOtherRole;
-  return wasTouched && (scope.stepsOf(host).length > 0 || scope.refusals.some(({ hosts }) => hosts[0] === host.name));
-}
-
-/** Such as `The move from n3 to n4`. */
-function nameChange(changes: readonly Change[], involved: readonly string[]): string {
-  const hostsWhere = (test: (role: Change['role']) => boolean): readonly string[] =>
-    changes.filter(({ role }) => test(role)).map(({ host }) => host);
-  const former = hostsWhere(({ from, to }) => from === 'server' && to !== 'server');
-  const next = hostsWhere(({ from, to }) => from !== 'server' && to === 'server');
-  if (former.length > 0 && next.length > 0) return `The move from ${listNames(former)} to ${listNames(next)}`;
-  const names = involved.length > 0 ? involved : [...new Set(changes.map(({ host }) => host))];
-  return `The change to ${listNames(names)}`;
-}
-
-function describeHalfChanged(host: HostFacts): readonly string[] {
-  const isStopped = host.service('server') !== null && host.runningRole === null && host.desiredRole !== 'nobody';
-  if (isStopped) return [`k3s is stopped on ${host.name}.`];
-  return host.isCordonedByUs ? [`${host.name} is cordoned.`] : [];
-}
-
-const VERBS: Readonly<Partial<Record<Change['kind'], string>>> = {
-  promotion: 'promote',
-  added: 'add',
-  demotion: 'demote',
-  removed: 'remove',
-};
-
-function describeRemaining(declared: readonly Change[], scope: Scope): readonly string[] {
-  const remaining = observedChanges(declared, scope);
-  const clauses = Object.entries(VERBS).flatMap(([kind, verb]) => {
-    const hosts = remaining.filter((change) => change.kind === kind).map(({ host }) => host);
-    return hosts.length === 0 ? [] : `${verb} ${listNames(hosts)}`;
-  });
-  return clauses.length === 0 ? [] : [`An apply has yet to ${clauses.join(' and ')}.`];
+function findChangeSituation(input: PlanInput, scope: Scope, isLocked: boolean): Situation | null {
+  const change = findUnappliedChange(input, scope);
+  if (change === null) return null;
+  if (input.isUncommitted) return explainUncommitted(change);
+  const hasBegun = scope.facts.members.hasUnfinishedApply;
+  if (hasBegun && isLocked) return explainInProgress(change);
+  const refusal = rootRefusal(scope, change.involved);
+  if (refusal !== undefined) return explainRefused(change, scope, refusal);
+  return hasBegun ? explainInterrupted(change, scope) : explainNotApplied(change, scope);
 }

@@ -4,7 +4,7 @@ import { isMaintenance, type Run, runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
 import { withObstaclesFirst } from './fix-order.js';
-import type { NextSteps } from './host-plan.js';
+import { type NextSteps, stop } from './host-plan.js';
 import { planDrain } from './maintenance/drain-command.js';
 import { planMaintenance } from './maintenance/steps.js';
 import { planUncordon } from './maintenance/uncordon-command.js';
@@ -28,15 +28,17 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
 
 function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { kind: 'recovery' }>): NextSteps {
   const { state } = facts;
-  const unfinished = checkRecoveries(facts);
-  if (unfinished.length > 0) {
-    const mayRestore =
-      run.kind !== 'disable' && !isMaintenance(state.intent) && unfinished.every(({ code }) => code === 'superseded');
-    return { steps: mayRestore ? restoreQuorum(facts) : [], refused: unfinished };
+  const ofRecovery = checkRecoveries(facts);
+  if (ofRecovery.length > 0) {
+    // If superseded servers are the only problem, the stopped servers of the recovered cluster may still be started.
+    const isOnlySuperseded = ofRecovery.every(({ code }) => code === 'superseded');
+    const mayRestore = isOnlySuperseded && run.kind !== 'disable' && !isMaintenance(state.intent);
+    return { steps: mayRestore ? restoreQuorum(facts) : [], refused: ofRecovery };
   }
+  // A restart or an upgrade waits for the deadline of its own earlier run. Any other run is refused until then.
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
   const inProgress = checkDeadline(facts);
-  if (inProgress.length > 0) return { steps: [], refused: inProgress };
+  if (inProgress.length > 0) return stop(inProgress);
   switch (run.kind) {
     case 'apply':
       return planApply(facts, hosts);
@@ -46,7 +48,7 @@ function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { 
     case 'uncordon': {
       const host = facts.host(run.host ?? '');
       if (host === undefined) throw new Error(`${run.host} is not in this cluster.`);
-      return (run.kind === 'drain' ? planDrain : planUncordon)(facts, host);
+      return run.kind === 'drain' ? planDrain(facts, host) : planUncordon(facts, host);
     }
     case 'rollback':
       return planRollback(facts, hosts, run.hosts);

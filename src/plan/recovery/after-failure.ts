@@ -2,8 +2,8 @@ import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';
-import { findOtherSurvivor } from './checks.js';
 import { abandonRecoveryCommand } from './superseded.js';
+import { findOtherSurvivor } from './survivor-checks.js';
 
 /** What to do after a step has failed; null if that is simply to run the command again. `facts` precedes the run. */
 export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { action, host }: Step): string | null {
@@ -11,7 +11,7 @@ export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { act
   if (request.abandons && action === 'start-service')
     return `The recovery is abandoned, but not every server has started. For the next step, run ${quoteCommands(STATUS)}.`;
   if (action !== 'reset-cluster') return null;
-  // The check of a source reads only a part of it.
+  // The check before a reset reads only a part of the datastore or snapshot, so the reset may have found damage elsewhere.
   const other = findOtherSurvivor(facts, request);
   const next = other === undefined ? STATUS : ({ kind: 'recover', host: other.name } as const);
   const source = request.snapshot === null ? `the datastore on ${host}` : 'the snapshot';

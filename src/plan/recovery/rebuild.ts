@@ -8,35 +8,46 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { trustsForeignCa } from '../../state/trust.js';
 import { hasSignOfServer } from '../../state/voters.js';
 import { planFileUpdates } from '../file-updates.js';
-import { type NextSteps, step } from '../host-plan.js';
+import { type NextSteps, refuseHost, runSteps, step, stop } from '../host-plan.js';
 import { planHost } from '../host-steps.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/host-blockers.js';
-import { checkAccess } from './checks.js';
-import { abandonRecoveryCommand, isWritable, planSuperseded } from './superseded.js';
+import { checkAccess } from './access.js';
+import { planSuperseded } from './old-servers.js';
+import { abandonRecoveryCommand, isWritable } from './superseded.js';
 
-/**
- * Once the survivor responds: repoints every host, rejoins the other servers one at a time, and verifies every node.
- * Role changes in the inventory are left to the next apply. The result is empty when the recovery is complete.
- */
+// The part of a recovery that follows the reset. Once the survivor responds, it points every host's join URL at a live
+// server, rejoins the other servers one at a time, and verifies every node. Role changes in the inventory are left to
+// the next apply.
+//
+// For example, after a reset of n1, the old datastore of n2 is set aside, n2 joins n1 as a new member, and each agent is
+// restarted if it has not found n1 by itself.
+
+/** The result is empty when the recovery is complete. */
 export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
   const { steps, refused } = planStages(facts, survivor);
-  return { steps, refused: refused.map((refusal) => withExit(facts, survivor, refusal)) };
+  return { steps, refused: refused.map((refusal) => offerToEnd(facts, survivor, refusal)) };
 }
 
-/** The markers keep out every other command that a refusal may ask for. By now, abandoning only removes them. */
-function withExit(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
+/**
+ * A refusal's fix may be another fleet-role command, which the recovery's markers would keep out. Each refusal therefore
+ * says how to end the recovery. At this stage, abandoning it only removes the markers.
+ */
+function offerToEnd(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
   const exit = [abandonRecoveryCommand(facts, survivor.name), STATUS];
   const actions = refusal.remedy?.actions ?? MANUAL.actions;
-  const isKeptOut = actions.some((action) => isWritingCommand(action) && action.kind !== 'recover');
-  const message = `${refusal.message} ${isKeptOut ? 'Before that' : 'If that is not possible'}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
-  return { ...reworded(refusal, message), remedy: isKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
+  const isFixKeptOut = actions.some((action) => isWritingCommand(action) && action.kind !== 'recover');
+  const when = isFixKeptOut ? 'Before that' : 'If that is not possible';
+  const message = `${refusal.message} ${when}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
+  return { ...reworded(refusal, message), remedy: isFixKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
 }
 
 function planStages(facts: Facts, survivor: HostFacts): NextSteps {
   const untrusted = [...checkSingleCluster(facts), ...clusterBlockersOf(facts, 'lists')];
-  if (untrusted.length > 0) return { steps: [], refused: untrusted };
+  if (untrusted.length > 0) return stop(untrusted);
+
   const superseded = planSuperseded(facts);
-  if (superseded.length > 0) return { steps: superseded, refused: [] };
+  if (superseded.length > 0) return runSteps(superseded);
+
   const hosts = facts.hosts.filter(
     (host) => isWritable(host) && host.desiredRole !== 'nobody' && identityBlocker(facts, host) === null,
   );
@@ -44,27 +55,36 @@ function planStages(facts: Facts, survivor: HostFacts): NextSteps {
   const servers = hosts.filter((host) => host.desiredRole === 'server' && !isAgent(host));
   const rejoins = planRejoins(facts, survivor, servers);
   const changes = [...rejoins.steps, ...agents.flatMap((host) => planFileUpdates(facts, host))];
-  if (changes.length + rejoins.refused.length > 0) return { ...rejoins, steps: changes };
-  const steps = [...servers, ...agents].flatMap((host) => planVerification(facts, host));
-  return { steps, refused: steps.length > 0 ? [] : checkVoters(facts) };
+  if (changes.length > 0 || rejoins.refused.length > 0) return { steps: changes, refused: rejoins.refused };
+
+  const verification = [...servers, ...agents].flatMap((host) => planVerification(facts, host));
+  return verification.length > 0 ? runSteps(verification) : stop(checkVoters(facts));
 }
 
+/** The steps of the first server that has any, and the refusals of the servers that cannot rejoin. */
 function planRejoins(facts: Facts, survivor: HostFacts, servers: readonly HostFacts[]): NextSteps {
   const files = servers.flatMap((host) => planFileUpdates(facts, host));
-  if (files.length > 0) return { steps: files, refused: [] };
-  // A join that has begun blocks all others.
-  const rank = (host: HostFacts): number => (host === survivor ? 0 : host.isMember ? 1 : host.isUp('server') ? 2 : 3);
+  if (files.length > 0) return runSteps(files);
   const refused = facts.hosts
     .filter((host) => host.current !== null && host.isProvisioned && hasSignOfServer(host))
     .flatMap((host) => checkAccess(facts, host));
-  for (const host of servers.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const host of servers.toSorted((a, b) => rankForRejoin(a, survivor) - rankForRejoin(b, survivor))) {
     const blocker = hostBlocker(facts, host) ?? (host.isMember ? null : versionBlocker(facts, survivor));
-    const next = blocker === null ? planHost(facts, host) : { steps: [], refused: blocker };
+    const next = blocker === null ? planHost(facts, host) : refuseHost(blocker);
+    // A snapshot is saved on another host. Steps on different hosts run concurrently, so it gets a round of its own.
     const snapshot = next.steps.find(({ action }) => action === 'snapshot');
-    if (next.steps.length > 0) return { steps: snapshot === undefined ? next.steps : [snapshot], refused };
+    if (snapshot !== undefined) return { steps: [snapshot], refused };
+    if (next.steps.length > 0) return { steps: next.steps, refused };
     if (next.refused !== null) refused.push(next.refused);
   }
-  return { steps: [], refused };
+  return stop(refused);
+}
+
+/** A join that has begun blocks all others, so the server that is furthest along goes first. */
+function rankForRejoin(host: HostFacts, survivor: HostFacts): number {
+  if (host === survivor) return 0;
+  if (host.isMember) return 1;
+  return host.isUp('server') ? 2 : 3;
 }
 
 /** Includes an agent that was stopped, perhaps by a killed run of this recovery. */
@@ -73,7 +93,10 @@ function isAgent(host: HostFacts): boolean {
   return host.desiredRole === 'agent' && !host.hasFenceFile && host.service('agent')?.state !== 'absent';
 }
 
-/** An agent finds the survivor by itself if it knew that server. A kubelet registers its Node only when it starts. */
+/**
+ * Waits for the node, and restarts an agent first if it needs that. An agent finds the survivor by itself if it knew that
+ * server. But a kubelet registers its Node only when it starts, so an agent without a Ready Node is restarted.
+ */
 function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   if (host.did('await-ready')) return [];
   const why = 'Every node must work with the recovered cluster.';
@@ -82,15 +105,17 @@ function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   // A snapshot may be from a time when the host was a server, or another machine.
   if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));
   if (host.hasOtherNodePassword) steps.push(step(host, { action: 'reset-node-password' }, why));
-  // Pods outlive the restart of a unit, but not that of a container.
+  // Only a systemd agent restarts just to load a new join URL, because its pods outlive the restart. A container's do not.
   const loadsJoinUrl = host.runsUnderSystemd && host.did('write-join-url');
-  if (loadsJoinUrl || trustsForeignCa(facts, host) || !host.node?.ready || host.service('agent')?.state !== 'running') {
+  const isWorking = host.node?.ready === true && host.service('agent')?.state === 'running';
+  if (loadsJoinUrl || trustsForeignCa(facts, host) || !isWorking) {
     steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
     steps.push(step(host, { action: 'start-service', role: 'agent' }, why));
   }
   return [...steps, step(host, { action: 'await-ready', role: 'agent' }, why)];
 }
 
+/** Refuses if a second cluster responds, or if the only one that responds is not the recovered cluster. */
 function checkSingleCluster(facts: Facts): readonly Refusal[] {
   const { members } = facts;
   const isExpected = (members.recoveries.lastReset?.identity ?? members.identity) === members.identity;
@@ -102,6 +127,7 @@ function checkSingleCluster(facts: Facts): readonly Refusal[] {
   return hosts.length === 0 ? [] : [{ code: 'two-identities', hosts, ...inline(advise(message, ...stops)) }];
 }
 
+/** The final check: every member must be a healthy voter. */
 function checkVoters(facts: Facts): readonly Refusal[] {
   const { members } = facts;
   const hosts = members.all

@@ -13,16 +13,18 @@ import {
   STATUS,
   withFallback,
 } from '../../operations/remedy.js';
-import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { formatTime } from '../../state/recovery-history.js';
 import { isObserved, mayBeServer } from '../../state/voters.js';
-import { step } from '../host-plan.js';
-import { identityBlocker } from '../rules/host-blockers.js';
+import { namesOf } from '../../text/lists.js';
 import { checkUnconfirmedRecoveries } from './stray.js';
 
-// What every run does about a recovery: it stays out of an unfinished one, and fences the servers that one left behind.
+// Why a recovery keeps other runs from changing the cluster: it is unfinished, its files cannot be trusted, or it has
+// left superseded servers behind, whose datastores are from before its reset.
+//
+// For example, a recovery from n1 is killed after it has stopped the servers. An apply would start them again, so it
+// is refused until the operator continues the recovery or gives it up.
 
 /** Whether the host's state is known, and steps can run on it. No step touches the datastore of a running agent. */
 export function isWritable(host: HostFacts): boolean {
@@ -33,6 +35,7 @@ export function isWritable(host: HostFacts): boolean {
   );
 }
 
+/** Refuses if a host has a marker or a record of a recovery that cannot be read. */
 export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
   return hosts.flatMap(({ name, current }): readonly Refusal[] => {
     if (current?.recovery?.kind !== 'unknown') return [];
@@ -42,18 +45,19 @@ export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {
 }
 
 /** The command that continues a recovery. */
-function continuation({ hosts }: Facts, { host, snapshot }: RecoveryMarker): FleetRoleCommand {
+function continueRecoveryCommand({ hosts }: Facts, { host, snapshot }: RecoveryMarker): FleetRoleCommand {
   const forceUnreachable = hosts.some((each) => !isObserved(each) && mayBeServer(each));
   return { kind: 'recover', host, ...(snapshot !== null && { snapshot }), forceUnreachable };
 }
 
-/** The command needs a host of the inventory, which the survivor may have left. */
+/** The command that gives a recovery up. It must name a host of the inventory, which the survivor may have left. */
 export function abandonRecoveryCommand(facts: Facts, survivor: string): FleetRoleCommand {
-  const host =
-    facts.host(survivor)?.entry.leaving === false ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
+  const isListed = facts.host(survivor)?.entry.leaving === false;
+  const host = isListed ? survivor : (facts.state.desired.cluster.servers[0] ?? survivor);
   return { kind: 'recover', host, abandon: true };
 }
 
+/** Advises continuing an unfinished recovery, unless that has become impossible or needless. */
 export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
   const cause = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished.`;
   const abandon = abandonRecoveryCommand(facts, marker.host);
@@ -67,7 +71,7 @@ export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
   );
   const powerOff = unfenced.map(({ name }): RemedyAction => ({ kind: 'power-off', host: name }));
   const text = `${cause} To give it up, run ${quoteCommands(abandon)}. To continue it${unfenced.length > 0 ? ' with every unreachable server powered off' : ''}, run:`;
-  return withFallback(advise(text, ...powerOff, continuation(facts, marker)), abandon);
+  return withFallback(advise(text, ...powerOff, continueRecoveryCommand(facts, marker)), abandon);
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
@@ -76,33 +80,36 @@ export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
 
 /** Why a recovery keeps an ordinary run from changing the cluster. */
 export function checkRecoveries(facts: Facts): readonly Refusal[] {
-  const { members, state, hosts } = facts;
-  const { pending, lastReset: record, oldServers } = members.recoveries;
-  const damaged = checkRecoveryFiles(facts);
-  if (damaged.length > 0) return damaged;
+  const { pending, lastReset } = facts.members.recoveries;
+  const unreadable = checkRecoveryFiles(facts);
+  if (unreadable.length > 0) return unreadable;
   if (pending[0] !== undefined) return [refusePending(facts, pending[0])];
-  const stray = checkUnconfirmedRecoveries(facts);
-  if (stray.length > 0 || record === null) return stray;
-  const names = hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)).map(({ name }) => name);
+  const unconfirmed = checkUnconfirmedRecoveries(facts);
+  if (unconfirmed.length > 0) return unconfirmed;
+  return lastReset === null ? [] : checkSuperseded(facts);
+}
+
+/** An apply fences superseded servers itself. It cannot if fleet-role is disabled, or the recovered cluster is down. */
+function checkSuperseded(facts: Facts): readonly Refusal[] {
+  const { members, state, hosts } = facts;
+  const { oldServers } = members.recoveries;
+  const names = namesOf(hosts.filter((host) => host.isSuperseded || oldServers.has(host.name)));
   const refuse = (fix: string, ...actions: readonly RemedyAction[]): Refusal => ({
     code: 'superseded',
     message: `${describeSuperseded(facts, names)} ${fix}`,
     hosts: names,
     remedy: remedyOf(...actions),
   });
-  if (names.length > 0 && state.desired.cluster.isEnabled !== true)
-    return [
-      refuse(
-        'Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.',
-        { kind: 'enable' },
-        APPLY,
-      ),
-    ];
+  if (names.length > 0 && state.desired.cluster.isEnabled !== true) {
+    const fix = 'Apply once with fleet_role_enabled: true, which fences these servers, before you turn it off.';
+    return [refuse(fix, { kind: 'enable' }, APPLY)];
+  }
   if (oldServers.size === 0 || members.identity !== null) return [];
-  const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
   const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(stopServer), STATUS];
   const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, which takes its API down, and find out what the recovered servers need: ${quoteCommands(...actions)}.`;
-  return [{ ...refuse(fix, ...actions), ...retryable }];
+  const refusal = refuse(fix, ...actions);
+  // A recovered server that this run has started may be about to respond.
+  return hosts.some((host) => host.did('start-service')) ? [{ ...refusal, retryable: true }] : [refusal];
 }
 
 export function describeSuperseded({ members }: Facts, names: readonly string[]): string {
@@ -111,72 +118,4 @@ export function describeSuperseded({ members }: Facts, names: readonly string[])
   const recovery = record === null ? 'the recovery' : `the recovery from ${record.host} at ${formatTime(record.id)}`;
   const serving = names.some((name) => oldServers.has(name)) ? `, and ${runs} a second cluster` : '';
   return `${names.join(', ')} ${has} a datastore from before ${recovery}${serving}.`;
-}
-
-/** Fences and stops a server without a drain. The result is empty once it is both. */
-export function planShutdown({ state }: Facts, host: HostFacts, why: string): readonly Step[] {
-  const { current } = host;
-  const server = host.service('server');
-  if (current === null || server === null || server.state === 'absent') return [];
-  const activatesGuards = !server.guarded && !state.intent.skipGuards;
-  const steps: Step[] = [];
-  if (!current.hasGuards && !state.intent.skipGuards) steps.push(step(host, { action: 'install-guards' }, why));
-  if (!host.hasFenceFile) steps.push(step(host, { action: 'write-role', role: 'nobody' }, why));
-  // Whether new guards need a restart is observed after they are installed.
-  if (activatesGuards && !current.hasGuards) return steps;
-  if (activatesGuards) steps.push(step(host, { action: 'restart-service', role: 'server' }, why));
-  // A unit that its guards skipped has no process, and a stop does not change its state.
-  const isDown = server.state === 'stopped' || (server.state === 'held' && host.runsUnderSystemd);
-  if (activatesGuards || !isDown) steps.push(step(host, { action: 'stop-service', role: 'server' }, why));
-  if (host.isUp('agent')) steps.push(step(host, { action: 'stop-service', role: 'agent' }, why));
-  return steps;
-}
-
-/**
- * Stops all superseded servers at once, and then moves their datastores aside. It takes the member list of the
- * recovered cluster to prove that they are not needed.
- */
-export function planSuperseded(facts: Facts): readonly Step[] {
-  const record = facts.members.recoveries.lastReset;
-  if (record === null || (record.identity ?? facts.members.identity) !== facts.members.identity) return [];
-  // The record counts because a declared server has it, so there must be no doubt about which machine that is.
-  if (facts.members.apiServers.some(({ name }) => facts.ties.conflicts.has(name))) return [];
-  const why = "The server's datastore is from before the recovery.";
-  const hosts = facts.hosts.filter(
-    (host) => host.isSuperseded && host.member === 'none' && isWritable(host) && identityBlocker(facts, host) === null,
-  );
-  const shutdown = hosts.flatMap((host) => planShutdown(facts, host, why));
-  return shutdown.length > 0 ? shutdown : hosts.map((host) => step(host, { action: 'set-datastore-aside' }, why));
-}
-
-/** Gives the record to a host that has no old datastore, and removes the marker of a recovery that has ended. */
-export function planRecoveryFiles({ members }: Facts, host: HostFacts): readonly Step[] {
-  const { lastReset: latest, pending } = members.recoveries;
-  if (latest === null || !isWritable(host)) return [];
-  const member = latest.member ?? members.voters.find((each) => members.hostOf(each) === latest.host)?.name ?? null;
-  const record = { ...latest, identity: latest.identity ?? members.identity, member };
-  const own = host.recovery.record;
-  const isClean = host.isHealthyVoter || !(host.hasServerData || host.isUp('server'));
-  const belongs = host.desiredRole !== 'nobody' && record.identity === (members.identity ?? record.identity);
-  const steps: Step[] = [];
-  if (isClean && belongs && (own?.id !== record.id || own.identity !== record.identity || own.member !== member))
-    steps.push(
-      step(
-        host,
-        { action: 'record-recovery', record },
-        own?.id === record.id
-          ? "The survivor's new member name is added."
-          : 'The record tells the recovered cluster from the old one.',
-      ),
-    );
-  return [...steps, ...(pending.length === 0 ? planMarkerRemoval([host]) : [])];
-}
-
-/** A marker outlives an uninstall of k3s, so the host need not have a service. */
-export function planMarkerRemoval(hosts: readonly HostFacts[]): readonly Step[] {
-  return hosts
-    .filter(
-      (host) => host.recovery.marker !== null && host.current?.obstacle === null && host.service('server') !== null,
-    )
-    .map((host) => step(host, { action: 'unmark-recovery' }, 'The recovery has ended.'));
 }

@@ -1,43 +1,56 @@
 import { adviseOutage, hostsWithLeftoverGuards } from '../../diagnosis/advice/outage.js';
 import { isUninstalled } from '../../diagnosis/host/installation.js';
-import type { ClusterConcern } from '../../diagnosis/views/blockers.js';
-import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
+import { type ClusterConcern, clusterBlockersOf } from '../../diagnosis/views/blockers.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { inline, withCause } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import { isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
+import { namesOf } from '../../text/lists.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './host-blockers.js';
 import { checkPolicies } from './policy.js';
 import { checkWithdrawal } from './withdrawal.js';
 
-// Why a run may change nothing in a cluster. The etcd membership rules are in membership.ts.
+// Why a run may change nothing in a cluster. The rules for a single change of etcd's membership are in membership.ts.
+//
+// Only the first check that refuses is reported, because each relies on what the earlier ones have established: which
+// host is which node, that the servers belong to one cluster, that its API responds, and then that the edit may be applied.
+// For example, if two clusters respond, that is reported, and not that their member lists differ.
 
 type Check = (facts: Facts) => readonly Refusal[];
 
-function firstOf(facts: Facts, ...checks: readonly Check[]): readonly Refusal[] {
-  return checks.reduce<readonly Refusal[]>((found, check) => (found.length > 0 ? found : check(facts)), []);
+function runUntilRefused(facts: Facts, checks: readonly Check[]): readonly Refusal[] {
+  for (const check of checks) {
+    const refusals = check(facts);
+    if (refusals.length > 0) return refusals;
+  }
+  return [];
 }
 
-const diagnosed =
-  (concern: ClusterConcern): Check =>
-  (facts) =>
-    clusterBlockersOf(facts, concern);
+/** A check that refuses if the diagnosis finds a fault of this kind. */
+function diagnosed(concern: ClusterConcern): Check {
+  return (facts) => clusterBlockersOf(facts, concern);
+}
 
-/** A rejoin that is to end a second cluster needs the right commit and member list too, so their fixes come first. */
+/** The servers must belong to one cluster. */
 function checkIdentity(facts: Facts): readonly Refusal[] {
-  const found = clusterBlockersOf(facts, 'identity');
-  if (found[0]?.remedy?.actions[0]?.kind !== 'rejoin') return found;
-  return firstOf(facts, diagnosed('readiness'), diagnosed('commit'), diagnosed('lists'), () => found);
+  const refusals = clusterBlockersOf(facts, 'identity');
+  const advisesRejoin = refusals[0]?.remedy?.actions[0]?.kind === 'rejoin';
+  if (!advisesRejoin) return refusals;
+  // The rejoin that ends a second cluster would itself be refused by these checks, so their fixes come first.
+  const blockersOfRejoin = runUntilRefused(facts, [diagnosed('readiness'), diagnosed('commit'), diagnosed('lists')]);
+  return blockersOfRejoin.length > 0 ? blockersOfRejoin : refusals;
 }
 
+/** Whether the servers can be queried, and which cluster they belong to. */
 const SERVER_CHECKS: readonly Check[] = [
   diagnosed('layout'),
   diagnosed('kubectl'),
   checkIdentity,
   diagnosed('readiness'),
 ];
+/** Whether this commit may be applied to the cluster that responds. */
 const CHANGE_CHECKS: readonly Check[] = [
   diagnosed('commit'),
   diagnosed('lists'),
@@ -48,7 +61,7 @@ const CHANGE_CHECKS: readonly Check[] = [
 ];
 
 export function clusterBlockers(facts: Facts): readonly Refusal[] {
-  return firstOf(facts, checkNames, ...SERVER_CHECKS, checkApi, ...CHANGE_CHECKS, checkUnseenHosts);
+  return runUntilRefused(facts, [checkNames, ...SERVER_CHECKS, checkApi, ...CHANGE_CHECKS, checkUnseenHosts]);
 }
 
 /**
@@ -63,13 +76,13 @@ function checkNames(facts: Facts): readonly Refusal[] {
   });
 }
 
-/** For a status, which has more evidence about an outage and gives its own advice on it. */
+/** The blockers for a status, which has more evidence about an outage and gives its own advice on it. */
 export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
-  // Each of those hosts has an error of its own.
+  // A status reports each host that is mistaken for another by itself, and the other checks would only be misled.
   if (checkNames(facts).length > 0) return [];
+  if (facts.members.identity === null) return runUntilRefused(facts, SERVER_CHECKS);
   // A stale commit leaves a cluster healthy, so it must not hide a member list that cannot be trusted.
-  const withApi = [diagnosed('lists'), ...CHANGE_CHECKS];
-  return firstOf(facts, ...SERVER_CHECKS, ...(facts.members.identity === null ? [] : withApi));
+  return runUntilRefused(facts, [...SERVER_CHECKS, diagnosed('lists'), ...CHANGE_CHECKS]);
 }
 
 /**
@@ -88,36 +101,46 @@ function checkUnseenHosts(facts: Facts): readonly Refusal[] {
     .flatMap((host) => accessBlocker(facts, host) ?? []);
 }
 
+/** If no API server responds, says why: the servers could not be observed, or etcd has lost quorum. */
 function checkApi(facts: Facts): readonly Refusal[] {
   const { hosts, members, state } = facts;
   if (!state.observed.isLive || members.identity !== null) return [];
-  const { cluster } = state.desired;
-  // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key.
-  const { expected } = membershipOf(facts);
-  const unobserved = hosts.filter(
-    (host) =>
-      host.observation !== null && (host.service('server') === null || (expected.includes(host) && !isObserved(host))),
-  );
-  const unreached = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
-  // Quorum is reported as lost only if a server's API was queried, or every server was observed.
-  const isUnproven = state.observed.servers.size === 0 && expected.some((host) => unobserved.includes(host));
-  if (isUnproven && unreached.length > 0) return unreached;
-  // The provisioning tool bootstraps a new cluster; fleet-role never does.
+  const expectedVoters = membershipOf(facts).expected;
+  const unobserved = hosts.filter((host) => {
+    if (host.observation === null) return false;
+    return host.service('server') === null || (expectedVoters.includes(host) && !isObserved(host));
+  });
+  const hostRefusals = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
+  // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key. Quorum is
+  // therefore reported as lost only if a server's API was queried, or every server was observed.
+  const isOutageUnproven =
+    state.observed.servers.size === 0 && expectedVoters.some((host) => unobserved.includes(host));
+  if (isOutageUnproven && hostRefusals.length > 0) return hostRefusals;
+  // A cluster that has not been created yet has no outage. The provisioning tool bootstraps it; fleet-role never does.
   if (isUninstalled(facts) && hostsWithLeftoverGuards(facts).length === 0) return [];
+  return [...hostRefusals, refuseOutage(facts)];
+}
+
+function refuseOutage(facts: Facts): Refusal {
+  const { hosts, state } = facts;
   const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) =>
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const cause = `No server of ${cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
-  const problem = inline(withCause(cause, adviseOutage(facts)));
-  const retryable = hosts.some((host) => host.did('start-service')) && ({ retryable: true } as const);
-  return [...unreached, { code: 'no-majority', ...problem, hosts: hosts.map(({ name }) => name), ...retryable }];
+  const cause = `No server of ${state.desired.cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
+  const refusal: Refusal = {
+    code: 'no-majority',
+    ...inline(withCause(cause, adviseOutage(facts))),
+    hosts: namesOf(hosts),
+  };
+  // A server that this run has started may be about to respond.
+  return hosts.some((host) => host.did('start-service')) ? { ...refusal, retryable: true } : refusal;
 }
 
-/** For a cluster on whose hosts k3s is not installed. A plan has no end state to miss. */
-export function checkClusterExists({ state: { desired, intent, observed } }: Facts): readonly Refusal[] {
-  if (!observed.isLive || COMMANDS[intent.mode].report === 'proposal') return [];
-  const { name, servers } = desired.cluster;
+/** For a cluster on whose hosts k3s is not installed. A run that only proposes changes is not refused for that. */
+export function checkClusterExists({ state }: Facts): readonly Refusal[] {
+  if (!state.observed.isLive || COMMANDS[state.intent.mode].report === 'proposal') return [];
+  const { name, servers } = state.desired.cluster;
   const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. Create it with your provisioning tool, then run this again.`;
   return [{ code: 'not-provisioned', message, hosts: servers }];
 }

@@ -8,28 +8,40 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
+//
+// The collection can run Headscale, the control server of the nodes' mesh network, on a k3s server. It also has a role
+// controller, which can swap the roles of two eligible hosts by itself.
 
 export function checkHeadscale(facts: Facts): readonly Refusal[] {
   const refusals = checkHeadscaleServer(facts);
   return refusals.length > 0 ? refusals : checkHeadscalePlacement(facts);
 }
 
-/** By default the playbook sets Headscale up on whichever server bootstraps the cluster, and moves no data there. */
+/**
+ * Unless the inventory names a host for Headscale, the playbook sets it up on whichever server bootstraps the cluster, and
+ * moves no data there. An edit that changes the bootstrap server is therefore refused.
+ */
 function checkHeadscalePlacement(facts: Facts): readonly Refusal[] {
   const { hosts, state } = facts;
-  const next = hosts.find(({ host, entry }) => host.bootstrap && !entry.leaving);
-  const former = state.desired.base?.hosts.find(({ bootstrap }) => bootstrap);
-  const [from, to] = [former?.headscale, next?.host.headscale];
-  if (!former || !next || !from || !to || to.host !== null || from.isInCluster !== to.isInCluster) return [];
-  const oldName = from.host ?? former.name;
-  const owner = hosts.find(({ entry }) => entry.before?.name === oldName);
-  const isLost = owner !== undefined && absenceOf(facts, owner)?.reason === 'lost';
-  if (owner === next || next.current?.hostsHeadscale || isLost) return [];
-  const name = owner?.name ?? oldName;
-  const fix = to.isInCluster
+  const oldBootstrap = state.desired.base?.hosts.find(({ bootstrap }) => bootstrap);
+  const newBootstrap = hosts.find(({ host, entry }) => host.bootstrap && !entry.leaving);
+  if (!oldBootstrap?.headscale || !newBootstrap?.host.headscale) return [];
+  const before = oldBootstrap.headscale;
+  const after = newBootstrap.host.headscale;
+  // An edit that names a host, or moves Headscale into or out of the cluster, places it on purpose.
+  if (after.host !== null || before.isInCluster !== after.isInCluster) return [];
+
+  const nameAtBase = before.host ?? oldBootstrap.name;
+  const currentHost = hosts.find(({ entry }) => entry.before?.name === nameAtBase);
+  if (currentHost === newBootstrap || newBootstrap.current?.hostsHeadscale) return [];
+  // The data on a lost machine is gone, whatever the edit does.
+  if (currentHost !== undefined && absenceOf(facts, currentHost)?.reason === 'lost') return [];
+
+  const name = currentHost?.name ?? nameAtBase;
+  const fix = after.isInCluster
     ? `Set ${PREFIX}bootstrap: true for ${name} only`
     : `Keep ${name} in the inventory, and set ${PREFIX}headscale_host: ${name} for the whole cluster`;
-  const message = `${name} runs Headscale, but the next playbook run would set Headscale up on the bootstrap server ${next.name}, away from its data and its DNS name. ${fix}.`;
+  const message = `${name} runs Headscale, but the next playbook run would set Headscale up on the bootstrap server ${newBootstrap.name}, away from its data and its DNS name. ${fix}.`;
   return [{ code: 'hosts-headscale', message, hosts: [name] }];
 }
 
@@ -38,14 +50,15 @@ function checkHeadscaleServer(facts: Facts): readonly Refusal[] {
   const { hosts, state } = facts;
   return hosts.flatMap((host): readonly Refusal[] => {
     const { name, current, entry, desiredRole } = host;
-    const isHost = entry.before?.hostsHeadscale === true || current?.hostsHeadscale === true;
+    const wasDeclaredThere = entry.before?.hostsHeadscale === true;
+    const runsHeadscale = wasDeclaredThere || current?.hostsHeadscale === true;
+    // An unreachable host is assumed to be a server still, unless it has been given up.
     const isServer =
       current === null ? absenceOf(facts, host)?.reason !== 'lost' : host.isMember || host.isUp('server');
-    if (!isHost || !isServer || desiredRole === 'server') return [];
-    const isMoved =
-      entry.before?.hostsHeadscale === true &&
-      !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);
-    const fix = isMoved
+    if (!runsHeadscale || !isServer || desiredRole === 'server') return [];
+    const editMovesHeadscale =
+      wasDeclaredThere && !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);
+    const fix = editMovesHeadscale
       ? `Merge the change of ${PREFIX}mesh first, as a separate commit in which ${name} stays a server, and complete that move`
       : `Keep it a server, or first move Headscale elsewhere (${PREFIX}mesh) and apply that in a separate commit`;
     const message = `${name} runs the in-cluster Headscale, and the mesh would lose its control server if ${name} stopped being a k3s server. ${fix}.`;
@@ -61,12 +74,14 @@ export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal
     return role === null ? [] : [{ host: host.host, role }];
   });
   // A rejoin changes the role of no host but its target.
-  if (!swapped.some(({ host }) => target === null || host.name === target)) return [];
+  const wouldUndoSwap = swapped.some(({ host }) => target === null || host.name === target);
+  if (!wouldUndoSwap) return [];
   const roles = swapped.map(({ host, role }) => `${host.name} is ${withArticle(role)}`);
   const edits = swapped.map(({ host, role }) => {
     const { file, line, text } = roleEdit(state.desired.cluster, host, role);
     const bootstrap = host.declaredBootstrap === true ? `, and move ${PREFIX}bootstrap to a server` : '';
-    return `${host.name}${file === null ? '' : ` (${file}:${line})`}: ${text}${bootstrap}`;
+    const location = file === null ? '' : ` (${file}:${line})`;
+    return `${host.name}${location}: ${text}${bootstrap}`;
   });
   const message = `Roles were swapped outside fleet-role, probably by the collection's role controller: ${roles.join(' and ')}. To accept the swap, commit this edit: ${edits.join('; ')}. To undo the swap, apply that commit and then revert it.`;
   return [{ code: 'swapped', message, hosts: swapped.map(({ host }) => host.name) }];
@@ -76,5 +91,6 @@ export function checkSwaps({ hosts, state, isAdopted }: Facts): readonly Refusal
 function swappedRole({ host, entry, current, desiredRole, runningRole }: HostFacts): Role | null {
   if (host.eligible !== true || current === null || runningRole === desiredRole) return null;
   const isUnedited = (entry.before?.role ?? current.appliedRole) === desiredRole;
-  return isUnedited && current.roleFile === runningRole && current.appliedRole !== runningRole ? runningRole : null;
+  const wasAssignedByOthers = current.roleFile === runningRole && current.appliedRole !== runningRole;
+  return isUnedited && wasAssignedByOthers ? runningRole : null;
 }

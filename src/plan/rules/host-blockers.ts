@@ -24,25 +24,25 @@ function refuse(code: RefusalCode, { name }: HostFacts, text: string, ...actions
   return { code, hosts: [name], ...inline(advise(text, ...actions)) };
 }
 
-/** Kubernetes identifies a node by name, so a registered node cannot be renamed. */
-export const renameBlocker: HostCheck = ({ members, state }, subject) => {
-  const { host, before, leaving, movedAcross } = subject.entry;
+/** Kubernetes identifies a node by name, so a registered node can neither be renamed nor move to another cluster. */
+export const renameBlocker: HostCheck = ({ members, state }, hostFacts) => {
+  const { host, before, leaving, movedAcross } = hostFacts.entry;
   if (movedAcross !== null) {
     const message = leaving
       ? `${host.name} cannot move to cluster ${movedAcross} in a single edit. Remove it from this cluster and apply, then add it to ${movedAcross} in a separate commit.`
       : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster in a separate commit.`;
-    return refuse('renamed', subject, message);
+    return refuse('renamed', hostFacts, message);
   }
   if (before === null || keepsNodeName(before, host)) return null;
-  // The operator has renamed the machine and deleted its old Node, so the edit only records that.
-  const isInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
-  if (state.observed.isLive && subject.node?.ready && !isInUse) return null;
+  // If the operator has renamed the machine and deleted its old Node, the edit only records that.
+  const isOldNameInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
+  if (state.observed.isLive && hostFacts.node?.ready && !isOldNameInUse) return null;
   const isOnlyServer = host.role === 'server' && state.desired.cluster.servers.length === 1;
   const replace = isOnlyServer
     ? ''
     : ` To replace the node, remove ${before.name} and apply, then add ${host.name} in a separate commit.`;
   const message = `Node ${before.nodeName ?? before.name} cannot be renamed to ${host.nodeName ?? host.name}. To keep the node name, set github_runner_cluster_node_name to ${before.nodeName} for ${host.name}.${replace}`;
-  return refuse('renamed', subject, message);
+  return refuse('renamed', hostFacts, message);
 };
 
 /** A run would terminate itself by stopping the node that hosts it. */
@@ -60,39 +60,53 @@ const checkRunnerNode: HostCheck = ({ state }, host) => {
 
 /** Roles cannot change until an inventory that matches the running cluster has been applied once. */
 const checkAdoption: HostCheck = (facts, host) => {
-  const { name, runningRole: runs } = host;
+  const { intent } = facts.state;
+  if (facts.isAdopted || rejoinTarget(intent) !== null || !host.isProvisioned) return null;
   // A recovery has installed the guards, and the lost servers must be replaced next.
-  const isExempt = rejoinTarget(facts.state.intent) !== null || facts.members.recoveries.lastReset !== null;
-  if (facts.isAdopted || isExempt || !host.isProvisioned) return null;
-  if (runs === host.desiredRole || (runs === null && host.desiredRole !== 'server')) return null;
-  const replacesLostServer = host.desiredRole === 'server' && refillsCluster(facts);
+  if (facts.members.recoveries.lastReset !== null) return null;
+  const { runningRole, desiredRole } = host;
+  const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
+  if (needsNoRoleChange) return null;
+  // A server that the operator has given up may be replaced at once.
+  const replacesLostServer = desiredRole === 'server' && refillsCluster(facts);
   const isLost = (each: HostFacts): boolean => absenceOf(facts, each)?.reason === 'lost';
-  if (replacesLostServer && (facts.state.intent.forceUnreachable || facts.hosts.some(isLost))) return null;
-  const status = runs === null ? 'is not running k3s' : `runs as ${withArticle(runs)}`;
+  if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
+  return refuseBeforeAdoption(facts, host, replacesLostServer);
+};
+
+/** The refusal of `checkAdoption`, with the first fix that fits the host. */
+function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer: boolean): Refusal {
+  const { name, runningRole } = host;
+  const status = runningRole === null ? 'is not running k3s' : `runs as ${withArticle(runningRole)}`;
   const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
-  if (runs !== null && replacesLostServer) {
+  if (runningRole !== null && replacesLostServer) {
     const forced = { ...APPLY, forceUnreachable: true };
     return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
   }
+
   const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);
   if (fix !== null) return reportOf('adoption', { cause, fix: withCosts(facts, fix), hosts: [name] });
-  const role = runs ?? (joinsAfterAdoption(facts, host) ? 'agent' : null);
-  if (role !== null) {
+
+  if (runningRole !== null || joinsAfterAdoption(facts, host)) {
+    const role = runningRole ?? 'agent';
     const edit = `Leave this change to a later commit. Declare ${name} as ${withArticle(role)} for now, and run:`;
     return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, APPLY);
   }
-  // Without its datastore and its guards, a server could bootstrap a second cluster.
-  const isIntact = host.hasEtcdDatastore && host.isMember && !isForeign(facts, host);
-  const start = isIntact ? startService(host, 'server') : APPLY;
-  return start === APPLY
-    ? refuse('adoption', host, `${cause} To join it first, run:`, rejoin(name))
-    : refuse('adoption', host, `${cause} Start k3s there:`, start, APPLY);
-};
+
+  // The host is a stopped server. Without its datastore and its guards, a start could bootstrap a second cluster.
+  if (host.hasEtcdDatastore && host.isMember && !isForeign(facts, host)) {
+    const start = startService(host, 'server');
+    // For a service that is fenced or has no container, `startService` advises an apply, which is what is being refused.
+    if (start !== APPLY) return refuse('adoption', host, `${cause} Start k3s there:`, start, APPLY);
+  }
+  return refuse('adoption', host, `${cause} To join it first, run:`, rejoin(name));
+}
 
 /** A SQLite server can pass its data on only by migrating to etcd and replicating to other servers. */
 const checkSqliteMove: HostCheck = ({ sqliteServer: owner, state }, host) => {
-  if (owner === undefined || owner.desiredRole === 'server' || (host !== owner && host.desiredRole !== 'server'))
-    return null;
+  if (owner === undefined || owner.desiredRole === 'server') return null;
+  const isPartOfMove = host === owner || host.desiredRole === 'server';
+  if (!isPartOfMove) return null;
   const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
   const message = `${cause}${datastoreHint(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
   return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, APPLY);
@@ -106,11 +120,18 @@ export const versionBlocker: HostCheck = (_facts, host) => {
   return refuse('old-k3s', host, message);
 };
 
+/** Combines checks into one, which gives the first refusal and skips the remaining checks. */
 function firstOf(...checks: readonly HostCheck[]): HostCheck {
-  return (facts, host) => checks.reduce<Refusal | null>((found, check) => found ?? check(facts, host), null);
+  return (facts, host) => {
+    for (const check of checks) {
+      const refusal = check(facts, host);
+      if (refusal !== null) return refusal;
+    }
+    return null;
+  };
 }
 
-/** Why no step may run on this host; null if nothing blocks it. */
+/** Why no step may run on this host; null if nothing blocks it. `hostBlockerOf` asks the diagnosis for such faults. */
 export const hostBlocker = firstOf(
   hostBlockerOf('access', 'installation'),
   renameBlocker,

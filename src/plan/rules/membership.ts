@@ -21,14 +21,20 @@ import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
 import { rolloutOf } from '../../state/rollout.js';
 import { isObserved } from '../../state/voters.js';
+import { listOf, namesOf } from '../../text/lists.js';
 import { requireNoServerOut, requireNotTakenOut } from './taken-out.js';
 
-// The rules that keep etcd available during membership changes. They are checked immediately before each change.
+// The rules that keep etcd available during membership changes. They are checked immediately before each change, in the
+// order of `SAFETY_RULES`, and the first refusal is reported. A run waits for a `retryable` refusal to end.
+//
+// For example, an edit replaces the server n3 with n4. `requireReplacementFirst` keeps n3 in etcd until n4 has joined.
+// If n2 fails meanwhile, `requireHealthyVoters` holds both changes back.
 
 const ROLLOUT = remedyOf({ ...APPLY, rollout: true });
 
 function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Remedy, retryable = false): Refusal {
-  return { code, message, hosts: [host.name], remedy, ...(retryable && { retryable }) };
+  const refusal = { code, message, hosts: [host.name], remedy };
+  return retryable ? { ...refusal, retryable } : refusal;
 }
 
 /** A refusal for `host` that ends when the problem of `other` does, and so has that problem's fix. */
@@ -43,8 +49,9 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
     const cause = `${host.name} cannot join until the cluster has migrated from SQLite to etcd.`;
     return reportOf('no-quorum', { ...finding(cause, 'To migrate it, run:', APPLY), hosts: [host.name] });
   }
-  const [healthy, all] = [members.healthyVoters.length, members.voters.length];
-  const unobserved = hosts.filter((each) => each.member === 'voter' && !isObserved(each)).map(({ name }) => name);
+  const healthy = members.healthyVoters.length;
+  const all = members.voters.length;
+  const unobserved = namesOf(hosts.filter((each) => each.member === 'voter' && !isObserved(each)));
   const count = `${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'}`;
   const cause =
     unobserved.length === 0
@@ -56,20 +63,27 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
 };
 
 /** Concurrent membership changes can leave the members without a common majority. */
-const requireNoPendingChange: SafetyRule = ({ members, hosts }, host) => {
-  const own = members.memberOf(host.host);
-  const pending = members.all.find((member) => member !== own && (member.learner || member.name === ''));
-  const leaving = hosts.find((other) => other !== host && other.isMember && other.node?.removalRequested === true);
-  // A server that runs and is not listed yet may join at any moment.
-  const joining = hosts.find(
-    (other) => other !== host && other.member === 'none' && other.isUp('server') && !other.isFenceEnforced,
-  );
-  const changing =
-    pending === undefined ? (leaving ?? joining)?.name : (members.hostOf(pending) ?? pending.addresses.join());
+const requireNoPendingChange: SafetyRule = (facts, host) => {
+  const changing = findOtherMemberInTransition(facts, host);
   if (changing === undefined) return null;
   const message = `${host.name} cannot be changed while ${changing} is joining or leaving etcd. Wait for that change to finish, then run this again. If it does not finish, run ${quoteCommands(STATUS)}.`;
   return refuse('pending-change', host, message, { actions: [{ kind: 'wait' }], fallback: [STATUS] }, true);
 };
+
+/** The name, or failing that the addresses, of another server that is joining or leaving etcd. */
+function findOtherMemberInTransition({ members, hosts }: Facts, host: HostFacts): string | undefined {
+  const own = members.memberOf(host.host);
+  // A member has no name until its server has started.
+  const learner = members.all.find((member) => member !== own && (member.learner || member.name === ''));
+  if (learner !== undefined) return members.hostOf(learner) ?? learner.addresses.join();
+  const leaving = hosts.find((other) => other !== host && other.isMember && other.node?.removalRequested === true);
+  if (leaving !== undefined) return leaving.name;
+  // A server that runs and is not listed yet may join at any moment.
+  const joining = hosts.find(
+    (other) => other !== host && other.member === 'none' && other.isUp('server') && !other.isFenceEnforced,
+  );
+  return joining?.name;
+}
 
 /** An unhealthy voter must be repaired or removed before any other membership change. */
 const requireHealthyVoters: SafetyRule = (facts, host) => {
@@ -85,23 +99,25 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
     const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }
-  // An edit that demotes a dead server is usually meant to replace it, so a wait would only delay that advice.
-  // A run that has drained a node has more to lose by stopping.
-  const hasBegun = facts.hosts.some((each) => each.did('drain'));
-  const isReplaced = voter.desiredRole === 'agent' && isDeadVoter(facts, voter) && !hasBegun;
-  const isGivenUp = voter.desiredRole === 'nobody' || isReplaced || (voter.isDeclaredLost && voter.answersSsh);
-  // A disk that has turned read-only does not recover by itself, whereas Docker may be about to start.
-  const hasLastingFault = voter.unknownState === null && voter.current !== null && isDeadVoter(facts, voter);
-  const mayRecover =
-    !isGivenUp &&
-    !hasLastingFault &&
-    !voter.isTakenOut &&
-    (voter.current === null || voter.unknownState !== null || voter.hasEtcdDatastore);
   const refusal = refuseBecauseOf(facts, 'unhealthy-voter', host, cause, voter);
-  return mayRecover ? { ...refusal, retryable: true } : refusal;
+  return isWorthWaitingFor(facts, voter) ? { ...refusal, retryable: true } : refusal;
 };
 
-/** A server that is down adds nothing to quorum, so it may leave or rejoin while another is taken out. */
+/** Whether an unhealthy voter may recover by itself, and the operator still wants it to. */
+function isWorthWaitingFor(facts: Facts, voter: HostFacts): boolean {
+  if (voter.desiredRole === 'nobody' || voter.isTakenOut) return false;
+  if (voter.isDeclaredLost && voter.answersSsh) return false;
+  // An edit that demotes a dead server is usually meant to replace it, so a wait would only delay that advice. But a run
+  // that has drained a node has more to lose by stopping, so it waits.
+  const hasDrained = facts.hosts.some((each) => each.did('drain'));
+  if (voter.desiredRole === 'agent' && isDeadVoter(facts, voter) && !hasDrained) return false;
+  // The cause of an unknown state may pass: Docker may be about to start, for example.
+  if (voter.current === null || voter.unknownState !== null) return true;
+  // A fault that was observed, such as a disk that has turned read-only or a missing datastore, does not.
+  return voter.hasEtcdDatastore && !isDeadVoter(facts, voter);
+}
+
+/** A healthy voter may not stop while another server is taken out. One that is down adds nothing to quorum, so it may. */
 const requireSpareVoter: SafetyRule = (facts, host) => (host.isHealthyVoter ? requireNoServerOut(facts, host) : null);
 
 /** A server may rejoin while it is taken out, as after a new disk. An agent that is taken out is not promoted. */
@@ -115,7 +131,10 @@ const requireToken: SafetyRule = (_facts, host) => {
   return refuse('no-token', host, message, MANUAL);
 };
 
-/** An unhealthy voter leaves before its replacement joins. If none can, the voter is worth keeping: it may only be asleep. */
+/**
+ * An unhealthy voter leaves before its replacement joins. If the replacement cannot be reached, the voter is worth
+ * keeping, because it may only be asleep.
+ */
 const requireReachableReplacement: SafetyRule = (facts, host) => {
   const mayReturn = host.current === null || host.hasEtcdDatastore;
   if (!mayReturn || !isFailedLeavingVoter(facts, host)) return null;
@@ -155,7 +174,7 @@ const requireFencing: SafetyRule = (facts, host) => {
 /** A host whose join URL points to a removed server could not join at its next start. */
 const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
   // A voter with a datastore does not use its join URL. On a host without k3s, the URL is corrected once it has k3s,
-  // and on one that is down for work, at its uncordon.
+  // and on one that is taken out and down, at its uncordon.
   const needsJoinUrl = (other: HostFacts): boolean =>
     other.desiredRole !== 'nobody' &&
     absenceOf(facts, other)?.reason !== 'taken-out' &&
@@ -163,22 +182,18 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
     !(other.member === 'voter' && other.hasEtcdDatastore);
   const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);
   if (others.length === 0) return null;
-  const names = others.map(({ name }) => name).join(', ');
-  const fixed = others
-    .find((other) => other.host.serverUrl !== null)
-    ?.host.sources.get('github_runner_cluster_server_url');
-  const at = fixed?.file == null ? '' : ` (${fixed.file}:${fixed.line})`;
-  const fix =
-    fixed === undefined
-      ? 'Run this again once those hosts are reachable.'
-      : `Change github_runner_cluster_server_url${at}.`;
-  return refuse(
-    'joins-leaving',
-    host,
-    `${host.name} cannot leave etcd because the join URL of ${names} points to it. ${fix}`,
-    MANUAL,
-  );
+  const message = `${host.name} cannot leave etcd because the join URL of ${listOf(others)} points to it. ${adviseOnJoinUrls(others)}`;
+  return refuse('joins-leaving', host, message, MANUAL);
 };
+
+/** An apply rewrites every join URL that it can. One remains if the inventory sets it, or if its host is unreachable. */
+function adviseOnJoinUrls(hosts: readonly HostFacts[]): string {
+  const withFixedUrl = hosts.find(({ host }) => host.serverUrl !== null);
+  const source = withFixedUrl?.host.sources.get('github_runner_cluster_server_url');
+  if (source === undefined) return 'Run this again once those hosts are reachable.';
+  const location = source.file == null ? '' : ` (${source.file}:${source.line})`;
+  return `Change github_runner_cluster_server_url${location}.`;
+}
 
 export const SAFETY_RULES: SafetyRules = {
   join: [requireAvailableAgent, requireToken, requireQuorum, requireNoPendingChange, requireHealthyVoters],
@@ -218,10 +233,11 @@ export function checkVoterRestart(facts: Facts, host: HostFacts): Refusal | null
 
 /** Why this server may not restart now to activate its guards; null if it may. */
 export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | null {
-  const { length } = facts.members.voters;
   if (!host.isHealthyVoter) return null;
-  if (length > 2 || rolloutOf(facts.state) !== 'none') return checkVoterRestart(facts, host);
-  const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${length === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
+  const voterCount = facts.members.voters.length;
+  // With fewer than three voters, the restart is an outage. The operator accepts that by asking for a rollout.
+  if (voterCount > 2 || rolloutOf(facts.state) !== 'none') return checkVoterRestart(facts, host);
+  const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
   return refuse('guards', host, message, ROLLOUT);
 }
 

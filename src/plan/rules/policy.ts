@@ -7,25 +7,36 @@ import type { HostFacts } from '../../state/host-facts.js';
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
 export function checkPolicies(facts: Facts): readonly Refusal[] {
   const { state, hosts, members } = facts;
-  const { review, skipGuards } = state.intent;
-  if (review === undefined && !skipGuards) return [];
+  if (state.intent.review === undefined && !state.intent.skipGuards) return [];
   if (!state.observed.isLive || members.identity === null) return [];
-  return hosts.filter(changesRoleOrMembership).flatMap((host): readonly Refusal[] => {
-    const { name, desiredRole } = host;
-    const change = `${name} would ${desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`}`;
-    const reliesOnLoss = host.isMember && absenceOf(facts, host)?.reason === 'lost' && !state.intent.forceUnreachable;
-    const isShown = (what: typeof desiredRole | 'lost'): boolean =>
-      review?.includes(state.desired.cluster.name, name, what) === true;
-    if (review !== undefined && !(isShown(desiredRole) && (!reliesOnLoss || isShown('lost')))) {
-      const message = `${change}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
-      return [{ code: 'plan-differs', message, hosts: [name] }];
-    }
-    if (skipGuards && lacksGuards(host)) {
-      const message = `${change}, but its guards are not active and ${bareOption('install-guards')} is never. Activate the guards, or remove that ${optionNoun()}.`;
-      return [{ code: 'guards', message, hosts: [name] }];
-    }
-    return [];
-  });
+  return hosts
+    .filter(changesRoleOrMembership)
+    .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);
+}
+
+/** The plan of the merged pull request must have shown the change, and that the host is treated as lost if it is. */
+function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
+  const { desired, intent } = facts.state;
+  const { review } = intent;
+  if (review === undefined) return null;
+  const reliesOnLoss = host.isMember && absenceOf(facts, host)?.reason === 'lost' && !intent.forceUnreachable;
+  const wasShown = (what: HostFacts['desiredRole'] | 'lost'): boolean =>
+    review.includes(desired.cluster.name, host.name, what);
+  if (wasShown(host.desiredRole) && (!reliesOnLoss || wasShown('lost'))) return null;
+  const message = `${describeChange(host)}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
+  return { code: 'plan-differs', message, hosts: [host.name] };
+}
+
+/** A role change needs the guards. If fleet-role may not install them, they must be active already. */
+function checkGuardsActive({ state }: Facts, host: HostFacts): Refusal | null {
+  if (!state.intent.skipGuards || !lacksGuards(host)) return null;
+  const message = `${describeChange(host)}, but its guards are not active and ${bareOption('install-guards')} is never. Activate the guards, or remove that ${optionNoun()}.`;
+  return { code: 'guards', message, hosts: [host.name] };
+}
+
+function describeChange({ name, desiredRole }: HostFacts): string {
+  const change = desiredRole === 'nobody' ? 'leave the cluster' : `get the ${desiredRole} role`;
+  return `${name} would ${change}`;
 }
 
 /** Based on observed state, because an apply also makes changes that no inventory diff contains. */
@@ -34,10 +45,13 @@ function changesRoleOrMembership(host: HostFacts): boolean {
   if (host.needsMemberRemoval) return true;
   if (desiredRole === 'nobody') return node !== null || host.isUp('server') || host.isUp('agent');
   if (!host.isProvisioned) return false;
-  if (desiredRole === 'agent')
-    return host.isUp('server') || (!host.isUp('agent') && (node === null || node.hasServerMetadata));
+  if (desiredRole === 'agent') {
+    const startsAsNewAgent = !host.isUp('agent') && (node === null || node.hasServerMetadata);
+    return host.isUp('server') || startsAsNewAgent;
+  }
   // A running server is not listed as a member on SQLite, or while the member list is unavailable.
-  return !host.isMember && !(host.isUp('server') && (host.isOnSqlite || host.member === 'unknown'));
+  const isUnlistedServer = host.isUp('server') && (host.isOnSqlite || host.member === 'unknown');
+  return !host.isMember && !isUnlistedServer;
 }
 
 function lacksGuards(host: HostFacts): boolean {

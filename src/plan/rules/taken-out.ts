@@ -7,6 +7,7 @@ import { takenOutHosts } from '../../state/taken-out.js';
 
 // A node that is taken out may look healthy, but the operator can turn it off at any moment.
 
+/** Refuses the change of `host` because `out` is taken out. The fix is to return `out` to service. */
 function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Refusal {
   const { cause, fix } = takenOutFinding(facts, out);
   return { ...reportOf('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] }), causedBy: out.name };
@@ -15,7 +16,10 @@ function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Re
 export const requireNotTakenOut: SafetyRule = (facts, host) =>
   host.isTakenOut ? refuse(facts, host, host, 'The node must be in service first') : null;
 
-/** A server that is taken out and no longer declared gets the first turn, so it has left etcd before any other stops. */
+/**
+ * No server stops while another is taken out. One that is no longer declared a server does not count: it is first in the
+ * queue, so it has left etcd before any other stops.
+ */
 export const requireNoServerOut: SafetyRule = (facts, host) => {
   const out = takenOutHosts(facts).find((each) => each !== host && each.isMember && each.desiredRole === 'server');
   return out === undefined ? null : refuse(facts, host, out, `The cluster cannot spare the server ${host.name}`);

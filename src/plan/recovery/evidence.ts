@@ -1,0 +1,50 @@
+import type { RecoveryMarker } from '../../operations/host-files.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { unknown, valueOr } from '../../state/observation.js';
+import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
+import { membershipOf } from '../../state/voters.js';
+
+// Reads what a recovery found in the servers' datastores before its first step.
+
+export const NOT_INSPECTED = unknown('it was not inspected');
+
+/** What the inspection of the host's datastore found; null if it failed, or was not made. */
+export function inspectionOf({ evidence }: RecoveryRequest, { name }: HostFacts): SourceEvidence | null {
+  return valueOr(evidence.datastores.get(name) ?? NOT_INSPECTED, null);
+}
+
+/** The hosts that are certainly voters, without those whose database turned out to be damaged or another cluster's. */
+export function listIntactVoters(facts: Facts, request: RecoveryRequest): readonly HostFacts[] {
+  return membershipOf(facts).certain.filter((host) => {
+    if (hasDamagedDatabase(request.evidence, host.name)) return false;
+    // If a snapshot is to be restored, the survivor's `isForeign` describes that snapshot and not its own database.
+    const describesSnapshot = request.snapshot !== null && host.name === facts.state.intent.host;
+    return describesSnapshot || !inspectionOf(request, host)?.isForeign;
+  });
+}
+
+/** k3s names an etcd member after its node and adds a hexadecimal suffix, as in `n1-5f3a9c2e`. */
+export function nodeNameIn(member: string): string {
+  return member.replace(/-[\da-f]+$/, '');
+}
+
+/** The node names of the members in the survivor's database that no inventory host accounts for. */
+export function listUnlistedMembers(facts: Facts, survivor: HostFacts, request: RecoveryRequest): readonly string[] {
+  const members = inspectionOf(request, survivor)?.members ?? [];
+  const names = new Set(members.filter(Boolean).map(nodeNameIn));
+  return [...names].filter((name) => !facts.hosts.some(({ host }) => (host.nodeName ?? host.name) === name));
+}
+
+/**
+ * The operator may exchange or correct two addresses after a recovery has begun, so that the machine on which it began
+ * answers as another inventory host. This finds that host. Every host has the marker, so only the etcd member name in it
+ * identifies the machine.
+ */
+export function findMovedSurvivor(facts: Facts, marker: RecoveryMarker): HostFacts | undefined {
+  if (marker.formerMember === null) return undefined;
+  const originalName = nodeNameIn(marker.formerMember);
+  const reportedName = facts.host(marker.host)?.current?.nodeName;
+  if (reportedName == null || reportedName === originalName) return undefined;
+  return facts.hosts.find(({ current }) => current?.nodeName === originalName);
+}

@@ -1,0 +1,84 @@
+import { reportOf } from '../../diagnosis/finding.js';
+import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
+import type { Refusal } from '../../operations/refusal.js';
+import { MANUAL, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
+import { bareOption, optionNoun } from '../../options.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { hasSignOfServer, isForeign, isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
+import { namesOf } from '../../text/lists.js';
+import { checkAccess } from './access.js';
+import { inspectionOf, listUnlistedMembers, nodeNameIn } from './evidence.js';
+import { addFallback, appendText, forcedRecovery, type ResetCheck, refuseReset } from './refusals.js';
+
+// Servers of the old cluster that run after a reset can form a second cluster. Every one of them must therefore be
+// identified and fenced, or else the operator must confirm with `force-unreachable` that it is powered off.
+
+/** A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node. */
+export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
+  facts.hosts.flatMap((host) => {
+    const member = inspectionOf(request, host)?.member;
+    const { nodeName } = host.host;
+    if (!member || nodeName === null || nodeNameIn(member) === nodeName || isForeign(facts, host)) return [];
+    const found = adviseRenamed(facts, host, nodeName, nodeNameIn(member));
+    return reportOf('unknown-node', { ...found, hosts: [host.name] });
+  });
+
+/** Checks every inventory host that may be a server. */
+export const checkFencing: ResetCheck = (facts, survivor, request) => {
+  const servers = facts.hosts.filter(mayBeServer);
+  // `force-unreachable` covers these hosts only. A known server that can be reached must be fenced, so the option does not
+  // cover it even if it cannot be inspected.
+  const forcible = servers.filter((host) => host.current === null || (!isObserved(host) && !hasSignOfServer(host)));
+  const toPowerOff = [...namesOf(forcible), ...listUnlistedMembers(facts, survivor, request)];
+  const forced = [...toPowerOff.map(powerOff), forcedRecovery(survivor, request)];
+  return servers.flatMap((host) =>
+    forcible.includes(host) ? requireForce(facts, host, forced) : checkCanBeFenced(facts, host),
+  );
+};
+
+/** `forced` is how the operator can continue without the host. */
+function requireForce(facts: Facts, host: HostFacts, forced: readonly RemedyAction[]): readonly Refusal[] {
+  if (facts.state.intent.forceUnreachable) return [];
+  const refusals = checkAccess(facts, host);
+  // A machine that answers SSH is not lost, so its own fix is the only advice.
+  if (host.answersSsh) return refusals;
+  const risk = hasSignOfServer(host)
+    ? 'may still be running behind a network partition. Make sure that it is powered off'
+    : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
+  const fix = `${host.name} cannot be fenced, and ${risk}, then run ${quoteCommands(...forced)}.`;
+  return addFallback(appendText(refusals, ` ${fix}`), ...forced);
+}
+
+function checkCanBeFenced(facts: Facts, host: HostFacts): readonly Refusal[] {
+  if (!host.isProvisioned) return [];
+  if (facts.state.intent.skipGuards && host.service('server')?.guarded === false) {
+    const text = `${host.name} cannot be fenced because ${bareOption('install-guards')} is never. Remove that ${optionNoun()}.`;
+    return refuseReset('guards', [host], text);
+  }
+  return checkAccess(facts, host);
+}
+
+/** Deleting a lost server from the inventory does not remove its member, and fleet-role cannot fence such a server. */
+export const checkUnlistedMembers: ResetCheck = (facts, survivor, request) => {
+  if (facts.state.intent.forceUnreachable) return [];
+  const refuse = (cause: string, actions: readonly RemedyAction[]): readonly Refusal[] => {
+    const text = `${cause} Such servers cannot be fenced, and may still be running behind a network partition. Put them back in the inventory, or make sure that they are powered off and run:`;
+    return refuseReset('unreachable', [survivor], text, ...actions, forcedRecovery(survivor, request));
+  };
+  // The only member of a cluster cannot lose quorum. If the inventory has one server and its member list could not be
+  // read, there are probably others.
+  const isMemberListKnown = Boolean(inspectionOf(request, survivor)?.members?.length);
+  if (!isMemberListKnown && request.snapshot === null && membershipOf(facts).possible.length === 1) {
+    const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
+    return refuse(cause, MANUAL.actions);
+  }
+  const names = listUnlistedMembers(facts, survivor, request);
+  if (names.length === 0) return [];
+  const cause = `The datastore on ${survivor.name} lists ${names.join(', ')} in etcd, but the inventory does not.`;
+  return refuse(cause, names.map(powerOff));
+};
+
+function powerOff(host: string): RemedyAction {
+  return { kind: 'power-off', host };
+}

@@ -1,0 +1,52 @@
+import { type Refusal, type RefusalCode, reworded } from '../../operations/refusal.js';
+import {
+  advise,
+  type FleetRoleCommand,
+  inline,
+  MANUAL,
+  quoteCommands,
+  type RemedyAction,
+  STATUS,
+} from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import type { RecoveryRequest } from '../../state/recovery-request.js';
+import { namesOf } from '../../text/lists.js';
+import { abandonRecoveryCommand } from './superseded.js';
+
+// What the checks before a reset share: their type, and the functions that build their refusals.
+
+/** Why the cluster must not be reset from `survivor`; empty if this check has no objection. */
+export type ResetCheck = (facts: Facts, survivor: HostFacts, request: RecoveryRequest) => readonly Refusal[];
+
+/** One refusal, whose `text` is followed by the commands among `actions`. */
+export function refuseReset(
+  code: RefusalCode,
+  hosts: readonly HostFacts[],
+  text: string,
+  ...actions: readonly RemedyAction[]
+): readonly Refusal[] {
+  return [{ code, hosts: namesOf(hosts), ...inline(advise(text, ...actions)) }];
+}
+
+/** Gives each refusal a `fallback`: what the operator can do if its own fix is impossible. */
+export function addFallback(refusals: readonly Refusal[], ...fallback: readonly RemedyAction[]): readonly Refusal[] {
+  return refusals.map((each) => ({ ...each, remedy: { ...(each.remedy ?? MANUAL), fallback } }));
+}
+
+export function appendText(refusals: readonly Refusal[], text: string): readonly Refusal[] {
+  return refusals.map((each) => reworded(each, each.message + text));
+}
+
+/** For refusals that may need another survivor. No other recovery can begin until a pending one is given up. */
+export function offerAbandonment(facts: Facts, survivor: HostFacts, refusals: readonly Refusal[]): readonly Refusal[] {
+  const isPending = facts.members.recoveries.pending.length > 0;
+  const exit = isPending ? [abandonRecoveryCommand(facts, survivor.name)] : [];
+  const advice = isPending ? ` To give up this recovery first, run ${quoteCommands(...exit)}.` : '';
+  return addFallback(appendText(refusals, advice), ...exit, STATUS);
+}
+
+/** The same `recover` command, with `force-unreachable`. */
+export function forcedRecovery({ name }: HostFacts, { snapshot }: RecoveryRequest): FleetRoleCommand {
+  return { kind: 'recover', host: name, ...(snapshot !== null && { snapshot }), forceUnreachable: true };
+}

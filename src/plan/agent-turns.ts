@@ -83,9 +83,9 @@ function simulateRestart(start: ClusterState, agent: HostFacts, successor: HostF
 }
 
 /**
- * Whether the steps are a part of this host's restart, which an update of its files is not. Those files can depend on the
- * other agents: a join URL follows their spelling, for example. The files are written before the first restart, so a
- * write in a subset only shows that the subset lacks those agents.
+ * Whether the steps are a part of this host's restart, which an update of its files is not. Those files can depend on
+ * the other agents: a join URL follows their spelling, for example. The files are written before the first restart, so
+ * a write in a subset only shows that the subset lacks those agents.
  */
 function areRestartSteps({ name }: HostFacts, steps: readonly Step[]): boolean {
   const belongsToRestart = (step: Step): boolean => step.action === 'record-maintenance' || !isPrerequisite(step);

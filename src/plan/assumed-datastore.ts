@@ -1,15 +1,19 @@
-// A single server counts as SQLite unless the inventory says otherwise, but its playbook may start it with etcd. An
-// offline plan lets the edit that moves that server correct the guess. An apply goes only by the datastore that it finds.
-
 import { DATASTORE, isSqliteAssumed, setsDatastore } from '../fleet/topology/assumptions.js';
 import type { Note } from '../operations/refusal.js';
 import type { ClusterState, Desired } from '../state/state.js';
+
+// An offline plan has to guess the datastore. It assumes SQLite for a single server unless the inventory says
+// otherwise, but the playbook may have started that server with etcd. A SQLite server cannot be moved, so the edit that
+// moves the server may correct the guess by declaring etcd. An apply goes only by the datastore that it finds.
 
 function declaresEtcd({ cluster }: Desired): boolean {
   return cluster.datastore === 'etcd' && setsDatastore(cluster);
 }
 
-/** If the server stays, the same setting may ask for a migration, whose restart the plan must show. */
+/**
+ * Whether the edit declares etcd in order to correct the guess, which it does if it also demotes or removes the server.
+ * If the server stays, the same setting may ask for a migration, whose restart the plan must show.
+ */
 export function correctsDatastore(desired: Desired): boolean {
   if (desired.base === null || !isSqliteAssumed(desired.base) || !declaresEtcd(desired)) return false;
   return desired.hosts.some(
@@ -24,12 +28,12 @@ export function assumedDatastoreNotes({ desired, observed }: ClusterState): read
   return [{ code: 'sqlite-moves', message, hosts }];
 }
 
-/** How to tell an offline plan that the server runs etcd. Empty, or sentences after a space. */
+/** How to tell an offline plan that the server runs etcd. The result is empty or begins with a space. */
 export function datastoreHint({ desired, observed }: ClusterState): string {
   if (observed.isLive || desired.base === null) return '';
-  if (isSqliteAssumed(desired.base))
+  if (isSqliteAssumed(desired.base)) {
     return ` An offline plan assumes SQLite for a single server; if it already runs etcd, set ${DATASTORE}: etcd in this edit.`;
-  return declaresEtcd(desired)
-    ? ` The base commit declares SQLite. If the server already runs etcd, merge the change of ${DATASTORE} first, as a separate commit.`
-    : '';
+  }
+  if (!declaresEtcd(desired)) return '';
+  return ` The base commit declares SQLite. If the server already runs etcd, merge the change of ${DATASTORE} first, as a separate commit.`;
 }

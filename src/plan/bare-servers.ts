@@ -2,20 +2,21 @@ import { canFenceBeforeInstallation } from '../diagnosis/host/installation.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import { isBareServer } from '../state/host-facts.js';
+import { step } from './host-plan.js';
 
-// A declared server without k3s. Provisioning tools start k3s as they install it, which bootstraps a second cluster on
-// the first server, and joins any other without the safety rules. The host is therefore fenced before the installation.
+// Provisioning tools start k3s as soon as they install it. On the first server in the inventory, that bootstraps a
+// second cluster, and any other server joins etcd without the safety rules. A host that is declared a server and has no
+// k3s yet is therefore fenced before the installation. A later apply lets it join.
 
-/** Fences the bare servers of a cluster that responds. Nothing runs on them, so this needs no preflight check. */
+/** Fences such hosts if their cluster responds. Nothing runs on them, so this needs no preflight check. */
 export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
   if (facts.members.identity === null) return [];
-  return facts.hosts
-    .filter((host) => isBareServer(host) && canFenceBeforeInstallation(facts, host))
-    .flatMap(({ name, current, hasFenceFile }) => {
-      const common = { host: name, why: 'k3s must not start when the provisioning tool installs it.' };
-      const steps: Step[] = [];
-      if (!current?.hasGuards) steps.push({ ...common, action: 'install-guards' });
-      if (!hasFenceFile) steps.push({ ...common, action: 'write-role', role: 'nobody' });
-      return steps;
-    });
+  const why = 'k3s must not start when the provisioning tool installs it.';
+  const uninstalled = facts.hosts.filter((host) => isBareServer(host) && canFenceBeforeInstallation(facts, host));
+  const steps: Step[] = [];
+  for (const host of uninstalled) {
+    if (!host.current?.hasGuards) steps.push(step(host, { action: 'install-guards' }, why));
+    if (!host.hasFenceFile) steps.push(step(host, { action: 'write-role', role: 'nobody' }, why));
+  }
+  return steps;
 }

@@ -18,7 +18,9 @@ import type { PlanInput } from './plan-inputs.js';
 export interface UnappliedChange {
   /** The differences between the last applied commit and the inventory. */
   readonly changes: readonly Change[];
-  /** The hosts on which an unfinished apply has begun. After a revert, there can be such hosts without any `changes`. */
+  /**
+   * The hosts on which an unfinished apply has begun. After a revert, there can be such hosts without any `changes`.
+   */
   readonly halfChanged: readonly HostFacts[];
   /** The names of the hosts that change role or are half changed. */
   readonly involved: readonly string[];

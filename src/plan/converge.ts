@@ -33,8 +33,8 @@ export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
   if (first !== null) return first;
   const leftDown = hostsLeftDown(facts);
   if (leftDown.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
-  // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the apply
-  // that replaces or reaches that server.
+  // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the
+  // apply that replaces or reaches that server.
   const intent = { ...facts.state.intent, skipsRollout: true };
   const withoutRollout = new Facts({ ...facts.state, intent }, facts.rules);
   const others = hosts

@@ -3,18 +3,30 @@ import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
-/** What the steps correct on a host whose inventory entry has not changed, as clauses. An update of the guards is none. */
+/**
+ * Describes the drift of a host whose inventory entry has not changed, by what the steps correct there. The result is a
+ * list of clauses, such as "the role file is missing". An update of the guards to this release is not drift.
+ */
 export function differencesOf(facts: Facts, host: HostFacts, steps: readonly Step[]): readonly string[] {
-  const unmet = unmetEndState(facts, host)?.cause.replace(/^The /, 'the ').replace(/\.$/, '');
-  // A restart takes the host through other states, which the later steps only undo.
-  const restart = steps.findIndex(({ action }) => action === 'drain');
-  const own = steps.filter(
-    ({ action }, index) => restart < 0 || index < restart || !['uncordon', 'write-role'].includes(action),
-  );
-  return [...new Set([unmet ?? [], ...own.map((step) => differenceOf(host, step))].flat())];
+  const clauses = new Set<string>();
+  const unmet = unmetEndState(facts, host);
+  if (unmet !== null) clauses.add(asClause(unmet.cause));
+  let hasDrained = false;
+  for (const step of steps) {
+    hasDrained ||= step.action === 'drain';
+    // After a drain, these steps only undo the run's own cordon and fence.
+    if (hasDrained && (step.action === 'uncordon' || step.action === 'write-role')) continue;
+    for (const clause of [describeCorrection(host, step)].flat()) clauses.add(clause);
+  }
+  return [...clauses];
 }
 
-function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
+function asClause(sentence: string): string {
+  return sentence.replace(/^The /, 'the ').replace(/\.$/, '');
+}
+
+/** What one step corrects, as one clause, several or none. */
+function describeCorrection(host: HostFacts, step: Step): string | readonly string[] {
   const { current, desiredRole } = host;
   if (current === null) return [];
   switch (step.action) {
@@ -36,19 +48,18 @@ function differenceOf(host: HostFacts, step: Step): string | readonly string[] {
         ? 'a promotion was not finished'
         : "this cluster's identity is not recorded";
     case 'clean-agent':
-      return host.isSteady
-        ? []
-        : (current.serverLeftovers ?? []).map((each) => `a server's configuration remains (${each})`);
+      if (host.isSteady) return [];
+      return (current.serverLeftovers ?? []).map((each) => `a server's configuration remains (${each})`);
     case 'protect-secrets':
       return `other users can read a secret in ${step.paths.join(', ')}`;
     case 'stop-service':
       if (step.role === desiredRole) return [];
       return step.isIdle ? `the ${step.role} container is up and idle` : `the k3s ${step.role} has been started`;
-    case 'restart-service':
+    case 'restart-service': {
       if (!host.service(step.role)?.guarded) return 'the guards are not active';
-      return [...host.staleSettings, ...(current.hasStaleJoinUrl ? ['join URL'] : [])].map(
-        (each) => `k3s runs with an earlier ${each}`,
-      );
+      const outdated = current.hasStaleJoinUrl ? [...host.staleSettings, 'join URL'] : host.staleSettings;
+      return outdated.map((setting) => `k3s runs with an earlier ${setting}`);
+    }
     case 'sync-taints':
       // Before a role starts, its taints are set whatever the Node has.
       if (host.runningRole !== desiredRole) return [];

@@ -1,27 +1,38 @@
-import type { Remedy, RemedyAction } from '../operations/remedy.js';
+import type { Remedy } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 
-/**
- * A command that changes etcd's membership is refused while another member is stopped or cannot be inspected, and while
- * one host is mistaken for another. If a problem asks for such a command, those problems therefore move to the front.
- */
-export function withObstaclesFirst<T extends { readonly code: string; readonly hosts: readonly string[] }>(
+// Orders problems so that an operator who follows their fixes from the top is not refused on the way.
+//
+// A command that changes etcd's membership is refused while another member is stopped or cannot be inspected, and while
+// one host is mistaken for another. If a problem's fix is such a command, those other problems move to the front.
+// For example, if n2 needs a rejoin and n3 is stopped, the advice to start n3 comes first.
+
+interface HostProblem {
+  readonly code: string;
+  /** The first is the host that has the problem. */
+  readonly hosts: readonly string[];
+}
+
+export function withObstaclesFirst<T extends HostProblem>(
   facts: Facts,
   problems: readonly T[],
   remedyOf: (problem: T) => Remedy | undefined,
 ): readonly T[] {
-  const waiting = problems.filter((problem) => remedyOf(problem)?.actions.slice(0, 1).some(changesMembership));
+  const waiting = problems.filter((problem) => beginsWithMembershipChange(remedyOf(problem)));
   if (waiting.length === 0) return problems;
   const isOtherMember = (name: string): boolean =>
     facts.host(name)?.isMember === true && !waiting.some(({ hosts }) => hosts[0] === name);
-  // Any other problem may be why too few members are known to be healthy, such as a server that the inventory has lost.
+  // A rejoin needs quorum. Without it, any other problem may be why too few members are known to be healthy, such as a
+  // server that is missing from the inventory.
   const awaitsQuorum = !facts.members.hasQuorum && waiting.some(({ code }) => code === 'needs-rejoin');
-  const isObstacle = ({ code, hosts: [name = ''] }: T): boolean =>
-    awaitsQuorum || code === 'unknown-node' || isOtherMember(name);
-  const obstacles = problems.filter((problem) => !waiting.includes(problem) && isObstacle(problem));
-  return [...obstacles, ...problems.filter((problem) => !obstacles.includes(problem))];
+  const blocksMembershipChange = ({ code, hosts }: T): boolean =>
+    awaitsQuorum || code === 'unknown-node' || isOtherMember(hosts[0] ?? '');
+  const first = problems.filter((problem) => !waiting.includes(problem) && blocksMembershipChange(problem));
+  return [...first, ...problems.filter((problem) => !first.includes(problem))];
 }
 
-function changesMembership(action: RemedyAction): boolean {
-  return action.kind === 'apply' ? action.forceUnreachable === true : ['rejoin', 'recover'].includes(action.kind);
+function beginsWithMembershipChange(remedy: Remedy | undefined): boolean {
+  const action = remedy?.actions[0];
+  if (action?.kind === 'apply') return action.forceUnreachable === true;
+  return action?.kind === 'rejoin' || action?.kind === 'recover';
 }

@@ -5,10 +5,14 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { DesiredHost } from '../state/state.js';
 import { trustsForeignCa } from '../state/trust.js';
+import { namesOf } from '../text/lists.js';
 import { clusterIn, type PlanInput } from './plan-inputs.js';
 
-// Hosts that neither the base nor the head lists, but that may still be in the cluster: those of a commit in between,
-// and those that were unreachable when they were removed.
+// A former host is one that neither the base nor the head lists, but that may still be in the cluster. Either a commit
+// in between listed it, or it was unreachable when it was removed. It is planned as a host that leaves.
+//
+// For example, one commit adds n5, its apply fails half way, and the next commit reverts it. The inventory is as
+// before, but n5 may be running k3s.
 
 export interface EarlierCommit {
   readonly commit: string;
@@ -17,26 +21,25 @@ export interface EarlierCommit {
   readonly host?: string;
 }
 
-/** Adds the hosts of an earlier commit as leaving, unless some cluster lists their machine now. */
-export function withFormerHosts(
-  input: PlanInput,
-  head: Fleet,
-  { commit, fleet, host: only }: EarlierCommit,
-): PlanInput {
+/** Adds the hosts of an earlier commit as leaving, unless some cluster lists their machine at the head. */
+export function withFormerHosts(input: PlanInput, head: Fleet, earlier: EarlierCommit): PlanInput {
   const { desired } = input;
-  const earlier = clusterIn(fleet, desired.cluster, head);
-  if (earlier === null || ![earlier, desired.cluster].every(({ valid, isEnabled }) => valid && isEnabled)) return input;
+  const earlierCluster = clusterIn(earlier.fleet, desired.cluster, head);
+  if (earlierCluster === null) return input;
+  if (![earlierCluster, desired.cluster].every(({ valid, isEnabled }) => valid && isEnabled)) return input;
+
   const planned = desired.hosts.map(({ host }) => host);
-  const machines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(projectOf));
-  const { leaving, changes } = compareClusters(earlier, desired.cluster);
+  const listedMachines = new Set([...planned, ...head.clusters.flatMap(({ hosts }) => hosts)].map(projectOf));
+  const { leaving, changes } = compareClusters(earlierCluster, desired.cluster);
   const former = leaving
-    .filter(({ name }) => name === (only ?? name) && !planned.some((other) => other.name === name))
-    .filter((host) => !machines.has(projectOf(host)))
-    .map((host): DesiredHost => ({ host, leaving: true, before: host, movedAcross: null, listedAt: commit }));
+    .filter(({ name }) => earlier.host === undefined || name === earlier.host)
+    .filter((host) => !planned.some(({ name }) => name === host.name) && !listedMachines.has(projectOf(host)))
+    .map((host): DesiredHost => ({ host, leaving: true, before: host, movedAcross: null, listedAt: earlier.commit }));
   if (former.length === 0) return input;
+
   const removals = changes
     .filter((change) => former.some(({ host }) => host.name === change.host))
-    // The line is in neither of the commits that a report refers to.
+    // The host's line is in neither of the commits that a report refers to.
     .map((change) => ({ ...change, cause: { ...change.cause, line: null } }));
   return {
     ...input,
@@ -47,9 +50,9 @@ export function withFormerHosts(
 
 /** Drops the former hosts that show no sign of being this cluster's. Such a machine may have another use by now. */
 export function withoutStrangers(input: PlanInput, facts: Facts): PlanInput {
-  const strangers = facts.hosts.filter((host) => host.entry.listedAt !== undefined && !mayBelong(facts, host));
-  if (strangers.length === 0) return input;
-  const names = new Set(strangers.map(({ name }) => name));
+  const unrelated = facts.hosts.filter((host) => host.entry.listedAt !== undefined && !mayBelongToCluster(facts, host));
+  if (unrelated.length === 0) return input;
+  const names = new Set(namesOf(unrelated));
   const hosts = input.desired.hosts.filter(({ host }) => !names.has(host.name));
   return {
     ...input,
@@ -58,17 +61,27 @@ export function withoutStrangers(input: PlanInput, facts: Facts): PlanInput {
   };
 }
 
-function mayBelong(facts: Facts, host: HostFacts): boolean {
+/**
+ * The strongest evidence decides: the etcd member, then the CA and the Node, then the host's files, then the record.
+ */
+function mayBelongToCluster(facts: Facts, host: HostFacts): boolean {
   const { nodeName } = host.host;
-  const isNameTaken = facts.hosts.some(
-    (other) => other.entry.listedAt === undefined && other.host.nodeName === nodeName,
-  );
-  // A machine that has another use by now may report any name.
-  if ((nodeName !== null && isNameTaken) || facts.ties.conflicts.get(host.name)?.other) return false;
+  // A machine that has another use by now may report any node name. If a listed host has that name, the member and the
+  // Node of that name are the listed host's.
+  const isNameTaken =
+    nodeName !== null &&
+    facts.hosts.some((other) => other.entry.listedAt === undefined && other.host.nodeName === nodeName);
+  if (isNameTaken || facts.ties.conflicts.get(host.name)?.other) return false;
+
   if (host.isMember) return true;
   if (trustsForeignCa(facts, host) || facts.members.servesForeignCluster(host.name)) return false;
   if (host.node !== null) return true;
-  if (host.service('agent') !== null) return host.runningRole !== null && host.current?.roleFile !== null;
+
+  // A host that could be inspected counts only if it runs k3s, and has a role file.
+  const wasInspected = host.service('agent') !== null;
+  if (wasInspected) return host.runningRole !== null && host.current?.roleFile !== null;
+
+  // Any other counts if an unfinished apply may have changed it, until the operator gives it up.
   const { commits = [], removed = [] } = facts.members.record?.pending ?? {};
   const isOnRecord = commits.includes(host.entry.listedAt ?? '') || removed.some((each) => each.host === host.name);
   return isOnRecord && !facts.state.intent.forceUnreachable;

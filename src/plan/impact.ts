@@ -5,14 +5,15 @@ import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { isJoinUrlAssumed, mayKeepEndpoint } from './join-url-notes.js';
 import { computeOutcome } from './maintenance/outcome.js';
-import type { PlannedStep } from './planned-step.js';
+import type { PlannedStep, Voters } from './planned-step.js';
 
-// What a plan costs. That depends on the state in which each step finds its host.
+// What a plan disrupts: which nodes it drains or restarts, and how many server failures etcd tolerates meanwhile. That
+// depends on the state in which each step finds its host.
 //
 // For example, every demotion stops the server and starts an agent. On a working server, that is a restart. After a run
 // that was cancelled once the server had left etcd, k3s has exited already, so the same steps only start the node.
 
-/** Hosts are listed by inventory name, in the order of their turns. */
+/** Hosts are listed by inventory name, in the order in which the plan gets to them. */
 export interface Impact {
   readonly drained: readonly string[];
   /** k3s runs there, stops and starts again, in either role. */
@@ -23,7 +24,9 @@ export interface Impact {
   readonly started: readonly string[];
   /** Jobs may be running there, and the plan does not wait for them. */
   readonly interrupted: readonly string[];
-  /** The existing nodes that end with another join URL. */
+  /**
+   * The existing nodes that end with another join URL. `isAssumed` is set if an offline plan had to guess its address.
+   */
   readonly joinUrls: readonly { readonly host: string; readonly url: string; readonly isAssumed: boolean }[];
   /** Null if the voters are unknown. */
   readonly availability: Availability | null;
@@ -34,10 +37,11 @@ export interface Availability {
   readonly sizes: readonly number[];
   /** The servers that stop or restart while they are voters. */
   readonly restartedVoters: readonly string[];
-  /** Those without which the API is unavailable. */
+  /** Those of `restartedVoters` without which the API is unavailable. */
   readonly outages: readonly string[];
   /** The fewest further server failures that etcd tolerates at any step; negative during an outage. */
   readonly lowestTolerance: number;
+  /** The server failures that etcd tolerates after the last step. */
   readonly finalTolerance: number;
   /** The numbers of the steps during which no server may fail. */
   readonly stepsWithoutTolerance: readonly number[];
@@ -55,26 +59,33 @@ export const NO_IMPACT: Impact = {
 
 /** `facts` is the state before the first of `planned`. */
 export function computeImpact(facts: Facts, planned: readonly PlannedStep[]): Impact {
+  // The operator's command has not disrupted a host on which it left k3s running.
   const { unchanged } = computeOutcome(facts, planned);
   const steps = planned.filter(({ action, host }) => action !== 'run-command' || !unchanged.includes(host));
-  const byHost = <T>(selected: readonly PlannedStep[], map: (host: HostFacts, own: readonly PlannedStep[]) => T): T[] =>
-    [...Map.groupBy(selected, ({ host }) => facts.host(host))].flatMap(([host, own]) => (host ? [map(host, own)] : []));
-  const turns = byHost(
-    steps.filter((step) => step.action === 'drain' || stopsService(step) || startsService(step)),
-    computeDisruption,
-  );
-  const where = (test: (turn: Disruption) => boolean): readonly string[] => turns.filter(test).map(({ host }) => host);
+  const disruptiveSteps = steps.filter((step) => step.action === 'drain' || stopsService(step) || startsService(step));
+  const disruptions = groupByHost(facts, disruptiveSteps).map(({ host, own }) => computeDisruption(host, own));
+  const hostsWhere = (test: (each: Disruption) => boolean): readonly string[] =>
+    disruptions.filter(test).map(({ host }) => host);
   return {
-    drained: where(({ drains }) => drains),
-    restarted: where(({ stops, starts }) => stops && starts),
-    stopped: where(({ stops, starts }) => stops && !starts),
-    started: where(({ stops, starts }) => !stops && starts),
-    interrupted: where(({ interrupts }) => interrupts),
-    joinUrls: byHost(steps, (host, own) => (mayKeepEndpoint(facts, host) ? [] : newJoinUrl(facts, host, own))).flat(),
+    drained: hostsWhere(({ drains }) => drains),
+    restarted: hostsWhere(({ stops, starts }) => stops && starts),
+    stopped: hostsWhere(({ stops, starts }) => stops && !starts),
+    started: hostsWhere(({ stops, starts }) => !stops && starts),
+    interrupted: hostsWhere(({ interrupts }) => interrupts),
+    joinUrls: groupByHost(facts, steps).flatMap(({ host, own }) => findNewJoinUrl(facts, host, own)),
     availability: computeAvailability(facts, steps),
   };
 }
 
+function groupByHost(
+  facts: Facts,
+  steps: readonly PlannedStep[],
+): readonly { readonly host: HostFacts; readonly own: readonly PlannedStep[] }[] {
+  const groups = Map.groupBy(steps, (step) => facts.host(step.host));
+  return [...groups].flatMap(([host, own]) => (host === undefined ? [] : { host, own }));
+}
+
+/** What the plan does to one host. */
 interface Disruption {
   readonly host: string;
   readonly drains: boolean;
@@ -84,52 +95,54 @@ interface Disruption {
 }
 
 function computeDisruption(host: HostFacts, steps: readonly PlannedStep[]): Disruption {
-  const stops = steps.some((step, index) => {
-    if (!stopsService(step) || stopsIdleService(step)) return false;
-    // Under systemd, pods outlive k3s. A removal ends them, and so may the operator's command.
-    const endsPods = 'stopsPods' in step || (step.action === 'run-command' && host.current?.hasPods === true);
-    const isUp = host.service('server') === null || host.isUp(isServerStep(step) ? 'server' : 'agent');
-    return endsPods || isUp || steps.slice(0, index).some(startsService);
-  });
-  const drain = steps.find((step) => step.action === 'drain');
+  const stops = steps.some((step, index) => stopsSomething(host, step, steps.slice(0, index)));
+  const starts = steps.some(startsService);
   // A cordon alone may be from a drain that was killed while jobs still ran. The fence is written only after the drain.
-  const wasDrained = host.isCordonedByUs && host.hasFenceFile;
-  return {
-    host: host.name,
-    drains: drain === undefined ? wasDrained && stops : drain.keepsPods !== true,
-    stops,
-    starts: steps.some(startsService),
-    interrupts: !wasDrained && (drain === undefined ? stops : !drain.waits),
-  };
+  const wasDrainedEarlier = host.isCordonedByUs && host.hasFenceFile;
+  const drain = steps.find((step) => step.action === 'drain');
+  const drains = drain === undefined ? wasDrainedEarlier && stops : drain.keepsPods !== true;
+  const endsRunningJobs = drain === undefined ? stops : !drain.waits;
+  return { host: host.name, drains, stops, starts, interrupts: endsRunningJobs && !wasDrainedEarlier };
+}
+
+/** Whether the step stops k3s or pods that are running by then. `earlier` are the steps that precede it on the host. */
+function stopsSomething(host: HostFacts, step: PlannedStep, earlier: readonly PlannedStep[]): boolean {
+  if (!stopsService(step) || stopsIdleService(step)) return false;
+  // Under systemd, pods outlive k3s. A removal ends them, and so may the operator's command.
+  const endsPods = 'stopsPods' in step || (step.action === 'run-command' && host.current?.hasPods === true);
+  const isUnobserved = host.service('server') === null;
+  const mayBeUp = isUnobserved || host.isUp(isServerStep(step) ? 'server' : 'agent');
+  return endsPods || mayBeUp || earlier.some(startsService);
 }
 
 function isServerStep(step: PlannedStep): boolean {
   return 'role' in step && step.role === 'server';
 }
 
-/** A plan may change a URL and later change it back. */
-function newJoinUrl(facts: Facts, host: HostFacts, steps: readonly PlannedStep[]): Impact['joinUrls'] {
-  const { name, current, node } = host;
-  const url = steps.flatMap((step) => ('url' in step ? step.url : 'joinUrl' in step ? step.joinUrl : [])).at(-1);
-  return node === null || !url || url === current?.joinUrl
-    ? []
-    : [{ host: name, url, isAssumed: isJoinUrlAssumed(facts, host) }];
+/** A plan may change a URL and later change it back, so only the last one counts. */
+function findNewJoinUrl(facts: Facts, host: HostFacts, steps: readonly PlannedStep[]): Impact['joinUrls'] {
+  if (host.node === null || mayKeepEndpoint(facts, host)) return [];
+  let url = '';
+  for (const step of steps) {
+    if ('url' in step) url = step.url;
+    else if ('joinUrl' in step) url = step.joinUrl;
+  }
+  if (url === '' || url === host.current?.joinUrl) return [];
+  return [{ host: host.name, url, isAssumed: isJoinUrlAssumed(facts, host) }];
 }
 
 function computeAvailability(facts: Facts, steps: readonly PlannedStep[]): Availability | null {
-  const counted = steps.flatMap((step) => (step.voters === null ? [] : [{ step, ...step.voters }]));
-  const moments = counted.map(({ step, before, after, healthy }, index) => {
-    const { host, number } = step;
-    const stopsVoter = stopsService(step) && !stopsIdleService(step) && isServerStep(step) && before.includes(host);
-    // A step counts the voters at its end, when a restarted server may be back.
-    const wasHealthy = facts.members.isSqlite || facts.host(host)?.isHealthyVoter === true;
-    const healthyBefore = counted[index - 1]?.healthy ?? Math.max(1, facts.members.healthyVoters.length);
-    const fewest = stopsVoter && wasHealthy ? Math.min(healthy, healthyBefore - 1) : healthy;
-    return { host, number, stopsVoter, tolerance: fewest - quorumOf(after.length) };
-  });
+  const moments: Moment[] = [];
+  const sizes: number[] = [];
+  let healthyBefore = Math.max(1, facts.members.healthyVoters.length);
+  for (const step of steps) {
+    if (step.voters === null) continue;
+    moments.push(assessStep(facts, step, step.voters, healthyBefore));
+    sizes.push(step.voters.before.length, step.voters.after.length);
+    healthyBefore = step.voters.healthy;
+  }
   const last = moments.at(-1);
   if (last === undefined) return null;
-  const sizes = counted.flatMap(({ before, after }) => [before.length, after.length]);
   const stops = moments.filter(({ stopsVoter }) => stopsVoter);
   return {
     sizes: sizes.filter((size, index) => size !== sizes[index - 1]),
@@ -139,4 +152,24 @@ function computeAvailability(facts: Facts, steps: readonly PlannedStep[]): Avail
     finalTolerance: last.tolerance,
     stepsWithoutTolerance: moments.filter(({ tolerance }) => tolerance < 1).map(({ number }) => number),
   };
+}
+
+/** The state of etcd during one step. */
+interface Moment {
+  readonly host: string;
+  readonly number: number;
+  readonly stopsVoter: boolean;
+  /** The further server failures that etcd tolerates at the worst point of the step. */
+  readonly tolerance: number;
+}
+
+function assessStep(facts: Facts, step: PlannedStep, voters: Voters, healthyBefore: number): Moment {
+  const { host, number } = step;
+  const stopsVoter =
+    stopsService(step) && !stopsIdleService(step) && isServerStep(step) && voters.before.includes(host);
+  // `voters.healthy` is counted at the end of the step, when a restarted server may be back. During the step, there is
+  // one healthy voter fewer than before it.
+  const wasHealthy = facts.members.isSqlite || facts.host(host)?.isHealthyVoter === true;
+  const fewestHealthy = stopsVoter && wasHealthy ? Math.min(voters.healthy, healthyBefore - 1) : voters.healthy;
+  return { host, number, stopsVoter, tolerance: fewestHealthy - quorumOf(voters.after.length) };
 }

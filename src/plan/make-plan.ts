@@ -2,6 +2,7 @@ import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { withoutRolloutAdvice } from '../fleet/diff/playbook-effects.js';
 import type { Note, Refusal } from '../operations/refusal.js';
+import type { Step } from '../operations/step.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
 import { evaluate } from '../preflight/evaluate.js';
@@ -10,7 +11,7 @@ import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observation.js';
 import { rolloutOf } from '../state/rollout.js';
 import { isMaintenance, rejoinTarget } from '../state/run.js';
-import type { Intent } from '../state/state.js';
+import type { ClusterState, Intent } from '../state/state.js';
 import { assumedDatastoreNotes } from './assumed-datastore.js';
 import { computeImpact } from './impact.js';
 import { assumedJoinNotes } from './join-url-notes.js';
@@ -19,7 +20,8 @@ import { maintenanceNotes } from './maintenance/unfinished.js';
 import { withObstaclesOfApply } from './next-apply.js';
 import { demotionNotes, notesOf } from './notes.js';
 import { observedChanges } from './observed-changes.js';
-import { assumeBase, offlineRefusals } from './offline.js';
+import { assumeBase } from './offline.js';
+import { offlineRefusals } from './offline-refusals.js';
 import { pendingNotes } from './pending-notes.js';
 import { type ClusterPlan, emptyPlan, planSteps } from './plan.js';
 import type { PlanInput } from './plan-inputs.js';
@@ -36,49 +38,60 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   // A preview is planned as enabled, but reports the declared setting.
   const cluster = input.preview ? { ...desired.cluster, isEnabled: false } : desired.cluster;
   if (!cluster.valid) return { ...emptyPlan(cluster), base, notes: input.notes };
+
+  const isOffline = observed === null;
   const rollout = rolloutOf({ desired, intent });
   const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
-  // Without a base commit or an observation, the current state is unknown.
-  const isStateUnknown = observed === null && desired.base === null;
-  const offline = observed === null ? offlineRefusals(state) : [];
-  const { steps, refused, end } =
-    isStateUnknown || offline.length > 0 ? { steps: [], refused: offline, end: state } : planSteps(state);
+  const { steps, refused, end } = isOffline ? planOffline(state) : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
-  const atEnd = new Facts(end);
-  const notes = [
-    ...input.notes,
-    ...lostHostNotes(scope.facts),
-    ...assumedDatastoreNotes(state),
-    ...assumedJoinNotes(scope.facts, steps),
-    ...notesOf(state),
-    ...maintenanceNotes(scope.facts),
-    ...skippedServerNotes(atEnd),
-    ...pendingNotes(atEnd),
-    ...provisioningNotes(scope.facts),
-    ...demotionNotes(scope.facts, steps),
-  ];
-  const target = scope.facts.host(rejoinTarget(intent) ?? '');
+  const { facts } = scope;
+
+  const notes = [...input.notes, ...collectNotes(state, facts, steps, new Facts(end))];
+  const warnings = cluster.warnings.filter((each) => (isOffline ? !each.isLiveOnly : !each.isOfflineOnly));
   const isNewlyPinned = cluster.hasExplicitGroups === true && desired.base !== null && !desired.base.hasExplicitGroups;
-  const declared = [...input.changes, ...rejoinOf(input, intent)];
-  const changes =
-    intent.recovery !== undefined || isMaintenance(intent)
-      ? []
-      : observed === null
-        ? declared
-        : observedChanges(declared, scope);
-  const warnings = cluster.warnings.filter((each) => !(observed === null ? each.isLiveOnly : each.isOfflineOnly));
+  const rejoinHost = isOffline ? undefined : facts.host(rejoinTarget(intent) ?? '');
   return {
-    cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), scope.facts),
+    cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), facts),
     preview: input.preview && steps.length > 0,
-    mayAdopt: observed === null && isNewlyPinned && cluster.isEnabled === true,
-    ...(observed !== null && target?.isHealthyVoter && { healthyRejoinTarget: target.name }),
+    mayAdopt: isOffline && isNewlyPinned && cluster.isEnabled === true,
+    ...(rejoinHost?.isHealthyVoter && { healthyRejoinTarget: rejoinHost.name }),
     base,
-    ...outlineOf(scope.facts, changes, steps),
-    refusals: endsOutage(scope.facts, steps, refused) ? [] : withObstaclesOfApply(end, refused),
+    ...outlineOf(facts, listChanges(input, intent, scope, isOffline), steps),
+    refusals: endsOutage(facts, steps, refused) ? [] : withObstaclesOfApply(end, refused),
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
-    preflight: observed === null ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
+    // One preflight check needs only the inventory. The caller runs the others, for a plan that has observed the hosts.
+    preflight: isOffline ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
+}
+
+function planOffline(state: ClusterState): ReturnType<typeof planSteps> {
+  const refused = offlineRefusals(state);
+  // Without a base commit or an observation, the current state is unknown.
+  const canPlan = state.desired.base !== null && refused.length === 0;
+  return canPlan ? planSteps(state) : { steps: [], refused, end: state };
+}
+
+/** `atStart` and `atEnd` are the facts before and after the steps. */
+function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[], atEnd: Facts): readonly Note[] {
+  return [
+    ...lostHostNotes(atStart),
+    ...assumedDatastoreNotes(state),
+    ...assumedJoinNotes(atStart, steps),
+    ...notesOf(state),
+    ...maintenanceNotes(atStart),
+    ...skippedServerNotes(atEnd),
+    ...pendingNotes(atEnd),
+    ...provisioningNotes(atStart),
+    ...demotionNotes(atStart, steps),
+  ];
+}
+
+function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: boolean): readonly Change[] {
+  // A recovery, a restart, an upgrade, a drain and an uncordon apply no edit.
+  if (intent.recovery !== undefined || isMaintenance(intent)) return [];
+  const declared = [...input.changes, ...rejoinAsChange(input, intent)];
+  return isOffline ? declared : observedChanges(declared, scope);
 }
 
 function isSameCondition(note: Note, refusal: Refusal): boolean {
@@ -95,7 +108,8 @@ export function outlineOf(
   return { purpose: computePurpose(start, changes, steps), impact: computeImpact(start, steps), changes, steps };
 }
 
-function rejoinOf({ desired }: PlanInput, intent: Intent): readonly Change[] {
+/** A rejoin has no edit, so it is reported as a change that keeps the host's role and join URL. */
+function rejoinAsChange({ desired }: PlanInput, intent: Intent): readonly Change[] {
   const host = desired.hosts.find((entry) => entry.host.name === rejoinTarget(intent))?.host;
   if (host === undefined) return [];
   const same = { role: { from: host.role, to: host.role }, joinUrl: { from: host.joinUrl, to: host.joinUrl } };

@@ -68,7 +68,9 @@ function planGuardActivation(facts: Facts, host: HostFacts): HostPlan {
   return proceed([...snapshotFirst(facts), fence(host), restart]);
 }
 
-/** Lifts the fence of a healthy voter whose removal is refused. Quorum may depend on it, so it must survive a reboot. */
+/**
+ * Lifts the fence of a healthy voter whose removal is refused. Quorum may depend on it, so it must survive a reboot.
+ */
 export function planUnfencing(host: HostFacts): readonly Step[] {
   const isWaiting = host.needsMemberRemoval && host.isHealthyVoter && host.node?.removalRequested !== true;
   if (!isWaiting || !host.hasFenceFile) return [];
@@ -82,7 +84,8 @@ export function planUnfencing(host: HostFacts): readonly Step[] {
 export function planJoinPause(facts: Facts, host: HostFacts): readonly Step[] {
   if (host.isSteady && !host.isDrained) return [step(host, host.drainAction)];
   const why = 'The server cannot join until an unhealthy member has been removed.';
-  // The fence and the stop are separate rounds, so membership is observed again in case the server has joined after all.
+  // The fence and the stop are separate rounds, so membership is observed again in case the server has joined after
+  // all.
   if (host.hasFenceFile) return [step(host, { action: 'stop-service', role: 'server' }, why)];
   const steps = [...planFileUpdates(facts, host)];
   if (!host.hasServerData) steps.push(...recordIdentity(facts, host));

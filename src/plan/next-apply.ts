@@ -23,8 +23,8 @@ import type { PlanInput } from './plan-inputs.js';
 import { checkRecoveries } from './recovery/superseded.js';
 import { clusterBlockers } from './rules/blockers.js';
 
-// A status and a drift check change nothing, but most of their fixes end in an apply. They therefore ask the planner what
-// a plain apply of this commit would do, and repeat its answer instead of forming an opinion of their own.
+// A status and a drift check change nothing, but most of their fixes end in an apply. They therefore ask the planner
+// what a plain apply of this commit would do, and repeat its answer instead of forming an opinion of their own.
 //
 // For example, an edit promotes n4, which has no join token. A status does not advise an apply, which would be refused.
 // It reports that the change cannot be applied yet, and gives the fix of that refusal.
@@ -41,7 +41,9 @@ export interface NextApply {
   readonly end: Facts;
 }
 
-/** The same state as a plain apply sees it: without this run's options and steps, and on a runner outside the cluster. */
+/**
+ * The same state as a plain apply sees it: without this run's options and steps, and on a runner outside the cluster.
+ */
 export function asPlainApply({ desired, observed, intent }: ClusterState): ClusterState {
   const { maintenance: _, ...withoutMaintenance } = intent;
   const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
@@ -79,8 +81,8 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
 }
 
 /**
- * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply would
- * be refused too, the advice is replaced with the fix of the apply's refusal.
+ * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply
+ * would be refused too, the advice is replaced with the fix of the apply's refusal.
  */
 export function withObstaclesOfApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
   const advisesApply = ({ code, remedy }: Refusal): boolean =>

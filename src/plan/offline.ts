@@ -1,9 +1,5 @@
 import { isOverrideListedByPlaybook } from '../fleet/collection-override.js';
-import { keepsNodeName } from '../fleet/diff/host-pairs.js';
-import { addsLostHost } from '../fleet/diff/lost-hosts.js';
 import type { Host, Role } from '../fleet/fleet.js';
-import type { Refusal } from '../operations/refusal.js';
-import { Facts } from '../state/facts.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
 import { quorumOf } from '../state/members.js';
 import { assumedNodeName } from '../state/node-names.js';
@@ -16,12 +12,16 @@ import {
   type ReachedHost,
   type ServerObservation,
   type ServiceObservation,
+  type Unreachable,
   unknown,
 } from '../state/observation.js';
-import { type ClusterState, type Desired, type DesiredHost, withoutAddress } from '../state/state.js';
+import { type Desired, type DesiredHost, withoutAddress } from '../state/state.js';
 import { correctsDatastore } from './assumed-datastore.js';
 import { assumedSettings } from './container-settings.js';
-import { renameBlocker } from './rules/host-blockers.js';
+
+// An offline plan contacts no host, so it plans from an assumed observation: the base commit was applied, every host is
+// reachable and runs its role with active guards, and every server is a healthy member. The hosts that the edit
+// declares lost are off.
 
 /** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';
@@ -30,108 +30,85 @@ const LOST = { kind: 'unreachable', message: 'The edit declares it lost.' } as c
 
 const memberNameOf = (host: Host): string => `${assumedNodeName(host)}-assumed`;
 
-/**
- * The state that an offline plan assumes: the base commit was applied, every host is reachable and runs its role with
- * active guards, and every server is a healthy member. The hosts that the edit declares lost are off. For a run that
- * `rollsOut`, it also tells which containers are outdated.
- */
+/** For a run that `rollsOut`, the observation also tells which containers are outdated. */
 export function assumeBase(desired: Desired, rollsOut = false): Observation {
   const { base, hosts } = desired;
-  // Keep the base commit's order, but use the plan's host names.
-  const all = new Map(hosts.map(({ before }) => [before?.connection, before]));
-  const baseHosts = (base?.hosts ?? []).flatMap((host) => all.get(host.connection) ?? []);
-  const servers = baseHosts.filter(({ role }) => role === 'server');
-  const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
+  // The hosts keep the base commit's order, but have the names that the plan uses.
+  const byConnection = new Map(hosts.map(({ before }) => [before?.connection, before]));
+  const baseHosts = (base?.hosts ?? []).flatMap((host) => byConnection.get(host.connection) ?? []);
+  const baseServers = baseHosts.filter(({ role }) => role === 'server');
+
   const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
   // The machine of a deleted host is gone if another host has its address.
-  const gone = new Set(hosts.flatMap(({ host, addressTakenBy }) => (addressTakenBy === undefined ? [] : host.name)));
+  const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
   const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name);
-  // Without a majority, a recovery comes first, and leaves the lost servers out.
-  const survivors = servers.filter(({ name }) => !lost.has(name));
-  const members = (survivors.length < quorumOf(servers.length) ? survivors : servers).map((host): Member => {
-    return { name: memberNameOf(host), nodeName: assumedNodeName(host), addresses: [], learner: false };
-  });
-  const nodes = new Map(baseHosts.map((host) => [assumedNodeName(host), { ...nodeOf(host.role), ready: isUp(host) }]));
+
+  const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
+  const isManaged = base?.isEnabled === true;
+  const nodes = baseHosts.map((host) => [assumedNodeName(host), assumeNode(host.role, isUp(host))] as const);
   const response: ServerObservation = {
     identity: known(ASSUMED),
-    members: isEtcd ? known(members) : unknown('a SQLite cluster has no etcd members'),
+    members: isEtcd ? known(assumeMembers(baseServers, lost)) : unknown('a SQLite cluster has no etcd members'),
     ready: known(true),
-    nodes: known(nodes),
+    nodes: known(new Map(nodes)),
     // A cluster has no apply record until fleet-role is enabled.
-    record: known(base?.isEnabled === true ? { commit: ASSUMED, repository: '' } : null),
+    record: known(isManaged ? { commit: ASSUMED, repository: '' } : null),
   };
+
+  const observe = (entry: DesiredHost): ReachedHost | Unreachable =>
+    withoutAddress(entry) ?? (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }) : LOST);
+  const responding = hosts.filter(({ host, before }) => before?.role === 'server' && isUp(host));
   return {
     isLive: false,
-    hosts: new Map(
-      hosts.map((entry) => [
-        entry.host.name,
-        withoutAddress(entry) ??
-          (isUp(entry.host) ? assumeHost(entry, isEtcd, base?.isEnabled === true, rollsOut) : LOST),
-      ]),
-    ),
-    servers: new Map(
-      hosts.flatMap(({ host, before }) =>
-        before?.role === 'server' && isUp(host) ? [[host.name, response] as const] : [],
-      ),
-    ),
-    activity: new Map(servers.map((host) => [memberNameOf(host), isUp(host) ? 'active' : 'silent'])),
+    hosts: new Map(hosts.map((entry) => [entry.host.name, observe(entry)])),
+    servers: new Map(responding.map(({ host }) => [host.name, response])),
+    activity: new Map(baseServers.map((host) => [memberNameOf(host), isUp(host) ? 'active' : 'silent'])),
     done: [],
   };
 }
 
-/** The refusals of an edit that cannot be planned from the assumed state. */
-export function offlineRefusals(state: ClusterState): readonly Refusal[] {
-  return [...serverRenameRefusals(state), ...totalLossRefusals(state)];
+function assumeMembers(servers: readonly Host[], lost: ReadonlySet<string>): readonly Member[] {
+  // If a majority is lost, a recovery has to precede the apply, and it leaves the lost servers out.
+  const survivors = servers.filter(({ name }) => !lost.has(name));
+  const members = survivors.length < quorumOf(servers.length) ? survivors : servers;
+  return members.map((host) => ({
+    name: memberNameOf(host),
+    nodeName: assumedNodeName(host),
+    addresses: [],
+    learner: false,
+  }));
 }
 
-/** An apply does not go by the base commit here, because an unfinished or refused run leaves other servers. */
-function totalLossRefusals({ desired: { base, cluster } }: ClusterState): readonly Refusal[] {
-  if (!base?.valid) return [];
-  const hosts = base.servers;
-  if (hosts.length === 0 || !hosts.every((name) => addsLostHost(base, cluster, name))) return [];
-  const message = `Every server of ${cluster.name} is declared lost, so none could pass on the cluster's data. Bring one back, or restore a snapshot: see docs/recovery.md#restore-a-snapshot. If the previous commit was never applied, revert it first, in a separate commit.`;
-  return [{ code: 'no-majority', message, hosts }];
+function assumeNode(role: Role, ready: boolean): NodeObservation {
+  const node = { ...PLAIN_NODE, ready };
+  return role === 'server' ? { ...node, isVoter: true, hasServerMetadata: true } : node;
 }
 
-/**
- * The refusals of an edit that takes a node name from a server or gives it to another host; empty for any other edit.
- * The assumed members then match the wrong hosts, so the planner would find faults in a cluster that it has not seen.
- */
-function serverRenameRefusals(state: ClusterState): readonly Refusal[] {
-  const { hosts, base, cluster } = state.desired;
-  const members = new Set(base?.hosts.filter(({ role }) => role === 'server').map(assumedNodeName));
-  const renamesMember = ({ host, before }: DesiredHost): boolean =>
-    before !== null &&
-    !keepsNodeName(before, host) &&
-    [before, host].some((each) => members.has(assumedNodeName(each)));
-  if (cluster.isEnabled !== true || !hosts.some(renamesMember)) return [];
-  const facts = new Facts(state);
-  return facts.hosts.flatMap((host) => renameBlocker(facts, host) ?? []);
+interface Assumptions {
+  readonly isEtcd: boolean;
+  /** fleet-role is enabled at the base commit, so its files are on the hosts. */
+  readonly isManaged: boolean;
+  readonly rollsOut: boolean;
 }
 
-function nodeOf(role: Role): NodeObservation {
-  return role === 'server' ? { ...PLAIN_NODE, isVoter: true, hasServerMetadata: true } : PLAIN_NODE;
-}
-
-function assumeHost(
-  { host, before }: DesiredHost,
-  isEtcd: boolean,
-  isManaged: boolean,
-  rollsOut: boolean,
-): ReachedHost {
+function assumeHost({ host, before }: DesiredHost, { isEtcd, isManaged, rollsOut }: Assumptions): ReachedHost {
   const runningRole = before?.role ?? null;
+  const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
+  // Only a rollout acts on an outdated container, so any other plan assumes that it is current.
   const container = rollsOut && before?.runtime === 'compose' ? before : null;
+  // A container has its guards if the playbook created it with them. In a managed cluster, an earlier apply is assumed
+  // to have activated them, unless the inventory itself lists the Compose override that adds them.
   const lacksGuards =
     container !== null && !isOverrideListedByPlaybook(container) && (!isManaged || host.declaresOverride);
-  const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
   const service = (role: Role): ServiceObservation => ({
-    // An added host is assumed to be provisioned but stopped.
-    state: runningRole === role ? 'running' : runningRole === null && role === host.role ? 'stopped' : 'absent',
+    state: assumeServiceState(role, runningRole, host.role),
     name: role === 'server' ? 'k3s' : 'k3s-agent',
     guarded: !(lacksGuards && role === runningRole),
     restarts: 0,
     instance: '',
   });
+  const settings = container === null ? { joinUrl } : assumedSettings(host, container, joinUrl);
+  const serverDatastore = isEtcd ? 'etcd' : 'sqlite';
   return {
     kind: 'reached',
     services: known({ server: service('server'), agent: service('agent') }),
@@ -140,13 +117,19 @@ function assumeHost(
     managedFiles: isManaged ? 'own' : 'none',
     // The collection installs the server configuration on eligible hosts in advance.
     needsServerPeer: host.runtime === 'native' && runningRole === 'agent' && before?.eligible !== true,
-    ...(container === null ? { joinUrl } : assumedSettings(host, container, joinUrl)),
+    ...settings,
     clusterId: runningRole === 'server' ? ASSUMED : null,
     nodeName: null,
-    datastore: known(runningRole !== 'server' ? 'none' : isEtcd ? 'etcd' : 'sqlite'),
+    datastore: known(runningRole === 'server' ? serverDatastore : 'none'),
     tombstone: known(false),
     token: known(true),
     dataDir: host.dataDir,
     obstacle: null,
   };
+}
+
+function assumeServiceState(role: Role, runningRole: Role | null, declaredRole: Role): ServiceObservation['state'] {
+  if (role === runningRole) return 'running';
+  // An added host is assumed to be provisioned for its declared role, but stopped.
+  return runningRole === null && role === declaredRole ? 'stopped' : 'absent';
 }

@@ -7,6 +7,7 @@ import { absenceOf } from '../state/absence.js';
 import { hasDeferredWork, wasServer } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import type { Unreachable } from '../state/observation.js';
 import { isMaintenance, rejoinTarget } from '../state/run.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
@@ -22,58 +23,73 @@ export function pendingNotes(facts: Facts): readonly Note[] {
 }
 
 function hostNote(facts: Facts, host: HostFacts): Note | null {
-  // These have notes of their own.
   const absence = absenceOf(facts, host);
+  // A host that is taken out, and a server that is left down, have notes of their own.
   if (absence?.reason === 'taken-out' || absence?.treatment === 'left-down') return null;
   const { name, observation } = host;
   const { intent } = facts.state;
-  const note = (code: Note['code'], message: string): Note => ({ code, message, hosts: [name] });
   const isSkipped = absence?.treatment === 'deferred';
-  // The result speaks of the named host itself, unless that was lost as a server while its turn was open.
-  if (isMaintenance(intent) && intent.host === name && !(isSkipped && wasServer(host))) return null;
+  // The result of a node operation describes the host that the operator has named. The exception is a server that was
+  // lost and demoted while its restart was unfinished.
+  const isDescribedByResult = isMaintenance(intent) && intent.host === name && !(isSkipped && wasServer(host));
+  if (isDescribedByResult) return null;
+
   if (observation?.kind === 'unreachable' && isSkipped) {
-    if (wasServer(host)) {
-      const state = host.answersSsh
-        ? `${describeUnreachable(name, observation)} ${name} stays set up as a server.`
-        : `${name} stays set up as a server while it is away.`;
-      const fix = `When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`;
-      return note('unreachable', `${state} ${fix}`);
-    }
-    const work = hasDeferredWork(facts, host)
-      ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
-      : 'The inventory asks for no change there.';
-    const rollout = intent.rollout ? ' Repeat the rollout when it is back.' : '';
-    return note('unreachable', `${describeUnreachable(name, observation)} The agent is skipped. ${work}${rollout}`);
+    const message = wasServer(host)
+      ? describeSkippedFormerServer(host, observation)
+      : describeSkippedAgent(facts, host, observation);
+    return { code: 'unreachable', message, hosts: [name] };
   }
   const unmet = unmetEndState(facts, host);
-  if (unmet === null) {
-    if (observation?.kind !== 'unreachable' || intent.forceUnreachable || host.entry.addressTakenBy) return null;
-    // A forced apply would be refused while a member that matches no host may be this one's.
-    if (!host.cannotBeMember) return null;
-    const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
-    return note(
-      'pending-change',
-      `The first apply that reaches ${name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`,
-    );
+  if (unmet === null) return unreachedRemovalNote(facts, host);
+  if (isTolerated(facts, host, unmet)) {
+    if (unmet.row.code !== 'not-ready') return null;
+    return { code: 'not-ready', message: refuseUnmet(facts, host, unmet).message, hosts: [name] };
   }
-  if (isTolerated(facts, host, unmet))
-    return unmet.row.code === 'not-ready' ? note('not-ready', refuseUnmet(facts, host, unmet).message) : null;
-  if (
-    changesHosts(intent.mode) &&
-    rejoinTarget(intent) === null &&
-    observation?.kind === 'unreachable' &&
-    host.isAffected &&
-    !host.isMember
-  )
-    return {
-      ...note('pending-change', `The change to ${name} is pending. Run ${quoteCommands(APPLY)} when it is back.`),
-      causedBy: name,
-    };
-  if (rejoinTarget(intent) === null || intent.host === name) return null;
-  return note(
-    'pending-change',
-    `${unmet.cause} The rejoin of ${intent.host} does not change that. Run ${quoteCommands(STATUS)} afterwards.`,
-  );
+  return rejoinTarget(intent) === null ? pendingChangeNote(facts, host) : outsideRejoinNote(facts, host, unmet.cause);
+}
+
+function describeSkippedFormerServer({ name, answersSsh }: HostFacts, observation: Unreachable): string {
+  const state = answersSsh
+    ? `${describeUnreachable(name, observation)} ${name} stays set up as a server.`
+    : `${name} stays set up as a server while it is away.`;
+  const fix = `When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`;
+  return `${state} ${fix}`;
+}
+
+function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreachable): string {
+  const work = hasDeferredWork(facts, host)
+    ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
+    : 'The inventory asks for no change there.';
+  const rollout = facts.state.intent.rollout ? ' Repeat the rollout when it is back.' : '';
+  return `${describeUnreachable(host.name, observation)} The agent is skipped. ${work}${rollout}`;
+}
+
+/** An unreachable host can meet its end state only by having left the cluster. k3s has yet to be stopped there. */
+function unreachedRemovalNote({ state }: Facts, host: HostFacts): Note | null {
+  const isForgotten = state.intent.forceUnreachable || host.entry.addressTakenBy;
+  if (host.observation?.kind !== 'unreachable' || isForgotten) return null;
+  // The note advises a forced apply, which would be refused while a member that matches no host may be this one's.
+  if (!host.cannotBeMember) return null;
+  const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
+  const message = `The first apply that reaches ${host.name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`;
+  return { code: 'pending-change', message, hosts: [host.name] };
+}
+
+/** For a host that the run should have changed, but could not reach. */
+function pendingChangeNote({ state }: Facts, host: HostFacts): Note | null {
+  const isPending = host.observation?.kind === 'unreachable' && host.isAffected && !host.isMember;
+  if (!changesHosts(state.intent.mode) || !isPending) return null;
+  const message = `The change to ${host.name} is pending. Run ${quoteCommands(APPLY)} when it is back.`;
+  return { code: 'pending-change', message, hosts: [host.name], causedBy: host.name };
+}
+
+/** A rejoin repairs only its own host, so it merely mentions the problem of another. */
+function outsideRejoinNote({ state }: Facts, { name }: HostFacts, cause: string): Note | null {
+  const target = state.intent.host;
+  if (target === name) return null;
+  const message = `${cause} The rejoin of ${target} does not change that. Run ${quoteCommands(STATUS)} afterwards.`;
+  return { code: 'pending-change', message, hosts: [name] };
 }
 
 function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
@@ -83,7 +99,10 @@ function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
   return [{ code: 'guards-outdated', message, hosts: names }];
 }
 
-/** A repair cannot undo the exposure, so the operator has to decide on a rotation. */
+/**
+ * The run has corrected the mode of a secret file. That cannot undo the exposure, so the operator must decide on a
+ * rotation.
+ */
 function protectedSecrets({ hosts }: Facts): readonly Note[] {
   const names = hosts.filter((host) => host.did('protect-secrets')).map(({ name }) => name);
   if (names.length === 0) return [];

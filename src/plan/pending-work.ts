@@ -10,8 +10,7 @@ import {
 import { isDeferred } from '../state/absence.js';
 import { hasDeferredWork } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
-import type { PendingWork } from '../state/observation.js';
-import { NO_PENDING_WORK } from '../state/observation.js';
+import { NO_PENDING_WORK, type PendingWork } from '../state/observation.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 
@@ -19,22 +18,27 @@ export function storedWork({ members }: Facts): PendingWork {
   return members.record?.pending ?? NO_PENDING_WORK;
 }
 
-/** Stored before the steps run, because a killed run stores nothing afterwards. */
+/** What to store before the steps run, because a run that is killed can store nothing afterwards. */
 export function workBefore(facts: Facts, steps: readonly Step[]): PendingWork {
   const stored = storedWork(facts);
   const { head } = facts.state.intent;
-  const begun = head === facts.members.record?.commit ? null : head;
-  const hostsOf = (...tests: readonly StepTest[]): readonly string[] =>
+  // A run that only repairs the last applied commit begins no new one.
+  const newCommit = head === facts.members.record?.commit ? null : head;
+  const hostsWith = (...tests: readonly StepTest[]): readonly string[] =>
     steps.filter((step) => tests.some((test) => test(step)) && !stopsIdleService(step)).map(({ host }) => host);
+  const changesRole = hostsWith(startsOrStopsService, joinsOrLeaves).length > 0;
   return {
     ...stored,
-    commits: begun === null ? stored.commits : [...new Set([...stored.commits, begun])],
-    latest: hostsOf(startsOrStopsService, joinsOrLeaves).length > 0 ? begun : stored.latest,
-    unverified: [...new Set([...stored.unverified, ...hostsOf(startsService, stopsService)])],
+    commits: newCommit === null ? stored.commits : [...new Set([...stored.commits, newCommit])],
+    latest: changesRole ? newCommit : stored.latest,
+    unverified: [...new Set([...stored.unverified, ...hostsWith(startsService, stopsService)])],
   };
 }
 
-/** After an incomplete run. The Node of a `failed` host may still be Ready from before the failure. */
+/**
+ * What to store after an incomplete run: the hosts that it has seen working are no longer unverified. A `failed` host
+ * stays so, because its Node may still be Ready from before the failure.
+ */
 export function workAfterPartialRun(facts: Facts, failed: readonly string[]): PendingWork {
   const stored = storedWork(facts);
   const isVerified = (name: string): boolean => {

@@ -26,9 +26,9 @@ export interface PlanInput {
   readonly baseCommit: string | null;
   readonly changes: readonly Change[];
   readonly notes: readonly Note[];
-  /** Only for a status, which reads the working tree: that has role or address edits which no commit has. */
+  /** Set only by a status, which reads the working tree, if that has role or address edits which are not committed. */
   readonly isUncommitted?: boolean;
-  /** Only for a status, which observes the hosts regardless: why an apply would reject the edit. */
+  /** Why an apply would reject the edit. Set only by a status, which observes the hosts regardless. */
   readonly editProblem?: Problem;
 }
 
@@ -46,65 +46,106 @@ export function planInputs(
 ): readonly PlanInput[] {
   const compared = head.clusters.map((declared) => {
     const base = typeof baseOf === 'function' ? baseOf(declared.name) : baseOf;
-    const found = clusterIn(base.fleet, declared, head);
-    const why = base.unreadable ?? unreadableBaseReason(found, base.commit);
-    const usable = why === null ? found : null;
-    const isPreview = preview && declared.isEnabled === false && usable?.isEnabled !== true;
-    const wanted = isPreview ? asEnabled(declared) : declared;
-    const before = isPreview && usable !== null ? asEnabled(usable) : usable;
-    const caveat =
-      why === null
-        ? invalidBaseReason(usable)
-        : `${why} Every host of ${declared.name} is treated as added, and removed hosts cannot be detected.`;
-    // An invalid cluster is not planned, so it needs no note.
-    const notes: Note[] =
-      caveat === null || !wanted.valid ? [] : [{ code: 'base-unreadable', message: caveat, hosts: [] }];
-    const isNew = base.fleet !== null && found === null;
-    const comparison: Comparison = wanted.valid
-      ? compareClusters(before, wanted, isNew ? 'the base does not have this cluster' : undefined)
-      : { changes: [], warnings: [], leaving: [], pairs: new Map() };
-    const cluster = before === null ? wanted : validateEdit(before, wanted, comparison);
-    const added = cluster.hosts.filter((host) => !comparison.pairs.has(host.name));
-    return {
-      cluster,
-      found,
-      preview: isPreview,
-      commit: why === null ? base.commit : null,
-      before,
-      notes,
-      comparison,
-      added,
-    };
+    return compareWithBase(head, declared, base, preview);
   });
-  // Detect hosts that move between clusters. They are matched by inventory name, node name or machine.
-  const removedFrom = new Map<string, string>();
-  const addedTo = new Map<string, string>();
-  const kept = new Set(compared.map(({ found }) => found));
-  const bases = new Set(head.clusters.map(({ name }) => (typeof baseOf === 'function' ? baseOf(name) : baseOf).fleet));
-  for (const gone of [...bases].flatMap((fleet) => fleet?.clusters ?? []).filter((each) => !kept.has(each))) {
-    for (const key of gone.hosts.flatMap(identitiesOf)) removedFrom.set(key, gone.name);
-  }
-  for (const { cluster, found, comparison, added } of compared) {
-    // The former hosts of an invalid cluster may still be running in it.
-    const left = cluster.valid ? comparison.leaving : (found?.hosts ?? []);
-    for (const key of left.flatMap(identitiesOf)) removedFrom.set(key, cluster.name);
-    for (const key of added.flatMap(identitiesOf)) addedTo.set(key, cluster.name);
-  }
-  return compared.map(({ cluster, preview, commit, before, notes, comparison }) => {
-    const elsewhere = (host: Host): string | null => {
-      const others = identitiesOf(host).flatMap((key) => [removedFrom.get(key), addedTo.get(key)]);
-      return others.find((name) => name !== undefined && name !== cluster.name) ?? null;
-    };
-    // A summary shows only the first warning, and unread files are reported in every run.
-    const warnings = [...cluster.warnings, ...comparison.warnings].sort(
-      (a, b) => Number(a.code === 'encrypted-file') - Number(b.code === 'encrypted-file'),
-    );
-    const warned: Cluster = { ...cluster, warnings };
-    const desired: Desired = desiredState(warned, before, comparison.pairs, comparison.leaving, elsewhere);
-    return { desired, preview, baseCommit: commit, changes: comparison.changes, notes };
-  });
+  const transfers = indexTransfers(compared);
+  return compared.map((each) => buildInput(each, transfers));
 }
 
+/** One cluster of the head, and what the base has for it. */
+interface ComparedCluster {
+  /** The cluster at the head, marked invalid if the edit is unsafe. */
+  readonly cluster: Cluster;
+  readonly baseFleet: Fleet | null;
+  /** The cluster in `baseFleet`, whether or not it is readable. */
+  readonly atBase: Cluster | null;
+  /** The same as the plan uses it: null if the base is unreadable, and enabled in a preview. */
+  readonly before: Cluster | null;
+  readonly baseCommit: string | null;
+  readonly isPreview: boolean;
+  readonly comparison: Comparison;
+  readonly notes: readonly Note[];
+}
+
+function compareWithBase(head: Fleet, declared: Cluster, base: Base, preview: boolean): ComparedCluster {
+  const atBase = clusterIn(base.fleet, declared, head);
+  const whyUnreadable = base.unreadable ?? unreadableBaseReason(atBase, base.commit);
+  const readable = whyUnreadable === null ? atBase : null;
+
+  const isPreview = preview && declared.isEnabled === false && readable?.isEnabled !== true;
+  const after = isPreview ? asEnabled(declared) : declared;
+  const before = isPreview && readable !== null ? asEnabled(readable) : readable;
+
+  let comparison: Comparison = { changes: [], warnings: [], leaving: [], pairs: new Map() };
+  const notes: Note[] = [];
+  // An invalid cluster is not planned, so it needs neither a comparison nor a note.
+  if (after.valid) {
+    const isNew = base.fleet !== null && atBase === null;
+    comparison = compareClusters(before, after, isNew ? 'the base does not have this cluster' : undefined);
+    const message =
+      whyUnreadable === null
+        ? invalidBaseReason(readable)
+        : `${whyUnreadable} Every host of ${declared.name} is treated as added, and removed hosts cannot be detected.`;
+    if (message !== null) notes.push({ code: 'base-unreadable', message, hosts: [] });
+  }
+  return {
+    cluster: before === null ? after : validateEdit(before, after, comparison),
+    baseFleet: base.fleet,
+    atBase,
+    before,
+    baseCommit: whyUnreadable === null ? base.commit : null,
+    isPreview,
+    comparison,
+    notes,
+  };
+}
+
+/** The cluster that each host has left or joined, by the keys of `identitiesOf`. This shows moves between clusters. */
+interface Transfers {
+  readonly removedFrom: ReadonlyMap<string, string>;
+  readonly addedTo: ReadonlyMap<string, string>;
+}
+
+function indexTransfers(compared: readonly ComparedCluster[]): Transfers {
+  const removedFrom = new Map<string, string>();
+  const addedTo = new Map<string, string>();
+  const kept = new Set(compared.map(({ atBase }) => atBase));
+  const baseFleets = new Set(compared.map(({ baseFleet }) => baseFleet));
+  const deleted = [...baseFleets].flatMap((fleet) => fleet?.clusters ?? []).filter((cluster) => !kept.has(cluster));
+  for (const cluster of deleted) {
+    for (const key of cluster.hosts.flatMap(identitiesOf)) removedFrom.set(key, cluster.name);
+  }
+  for (const { cluster, atBase, comparison } of compared) {
+    // The former hosts of an invalid cluster may still be running in it.
+    const removed = cluster.valid ? comparison.leaving : (atBase?.hosts ?? []);
+    const added = cluster.hosts.filter((host) => !comparison.pairs.has(host.name));
+    for (const key of removed.flatMap(identitiesOf)) removedFrom.set(key, cluster.name);
+    for (const key of added.flatMap(identitiesOf)) addedTo.set(key, cluster.name);
+  }
+  return { removedFrom, addedTo };
+}
+
+function buildInput(compared: ComparedCluster, { removedFrom, addedTo }: Transfers): PlanInput {
+  const { cluster, before, comparison, baseCommit, notes } = compared;
+  const findOtherCluster = (host: Host): string | null => {
+    const clusters = identitiesOf(host).flatMap((key) => [removedFrom.get(key), addedTo.get(key)]);
+    return clusters.find((name) => name !== undefined && name !== cluster.name) ?? null;
+  };
+  // A summary shows only the first warning. Encrypted files are reported in every run, so they come last.
+  const warnings = [...cluster.warnings, ...comparison.warnings].sort(
+    (a, b) => Number(a.code === 'encrypted-file') - Number(b.code === 'encrypted-file'),
+  );
+  const desired = desiredState(
+    { ...cluster, warnings },
+    before,
+    comparison.pairs,
+    comparison.leaving,
+    findOtherCluster,
+  );
+  return { desired, preview: compared.isPreview, baseCommit, changes: comparison.changes, notes };
+}
+
+/** A host is recognized in another cluster by its inventory name, its machine or its node name. */
 function identitiesOf(host: Host): readonly string[] {
   const names = [`host ${host.name}`, `machine ${projectOf(host)}`];
   return host.nodeName === null ? names : [...names, `node ${host.nodeName}`];
@@ -124,9 +165,9 @@ function invalidBaseReason(base: Cluster | null): string | null {
 
 /** Finds the cluster at the base. If each commit has exactly one cluster, they match regardless of name. */
 export function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
-  const [only, ...others] = fleet?.clusters ?? [];
-  const isOnly = head.clusters.length === 1 && others.length === 0;
-  const same = findBaseCluster(cluster, head, fleet) ?? (isOnly ? (only ?? null) : null);
+  const baseClusters = fleet?.clusters ?? [];
+  const onlyCluster = head.clusters.length === 1 && baseClusters.length === 1 ? baseClusters[0] : undefined;
+  const same = findBaseCluster(cluster, head, fleet) ?? onlyCluster ?? null;
   const isMissing = same?.problems.some(({ code }) => code === 'no-such-group' || code === 'no-inventory') ?? false;
   // The hosts of a sample never existed, so the first real inventory does not remove them.
   const wasSample = isExample(fleet?.inventory ?? '') && !isExample(head.inventory ?? '') && same?.isEnabled !== true;

@@ -33,8 +33,8 @@ export interface ClusterPlan {
   /** The base commit; null if there is none. */
   readonly base: string | null;
   /**
-   * Set in an offline plan whose edit names the groups of a cluster that was enabled before, as `init` does. The apply may
-   * then be an adoption, but only the hosts can show that.
+   * Set in an offline plan whose edit names the groups of a cluster that was enabled before, as `init` does. The apply
+   * may then be an adoption, but only the hosts can show that.
    */
   readonly mayAdopt?: boolean;
   /** The host of a rejoin, if it is a healthy voter and so gets no step. */

@@ -4,7 +4,9 @@ import { inline, type Remedy, type RemedyAction, withCause } from '../operations
 import { optionValue } from '../options.js';
 import { type CheckCode, type CheckOutcome, IGNORABLE_CHECKS, type Preflight } from '../preflight/check.js';
 
-/** A refusal for each result that blocks the plan. Those for which the API gave no evidence share one. */
+/**
+ * A refusal for each result that blocks the plan. The checks that failed only because the API did not answer share one.
+ */
 export function preflightRefusals(preflight: Preflight): readonly Refusal[] {
   // The membership check reports refusals that the plan already has.
   const blocking = preflight.results.filter(({ effect, code }) => effect === 'blocks' && code !== 'membership');

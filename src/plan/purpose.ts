@@ -2,8 +2,8 @@ import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import type { Outcome } from './maintenance/outcome.js';
 
-// A plan's purpose is a list of goals, such as "promote n4" and "demote n3", from which the reports word their summaries.
-// This file defines the goals, and derives those of an edit alone. `computePurpose` derives those of a run.
+// A plan's purpose is a list of goals, such as "promote n4" and "demote n3", from which the reports word their
+// summaries. This file defines the goals, and derives those of an edit alone. `computePurpose` derives those of a run.
 
 export type Goal = ApplyGoal | MaintenanceGoal | TakeOutGoal | RecoveryGoal | PurgeGoal;
 
@@ -42,7 +42,9 @@ export interface TakeOutGoal extends GoalOf<'drain' | 'uncordon'> {
   readonly node: string;
   /** The node was taken out before this run. */
   readonly wasTakenOut: boolean;
-  /** The further server failures that etcd tolerates while the host is off; null for an agent, negative for an outage. */
+  /**
+   * The further server failures that etcd tolerates while the host is off; null for an agent, negative for an outage.
+   */
   readonly tolerance: number | null;
 }
 

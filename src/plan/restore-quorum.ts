@@ -9,27 +9,27 @@ import { step } from './host-plan.js';
 
 /**
  * Starts stopped servers that still have their datastore, because an interrupted run may have fenced a server that
- * quorum now depends on. A removed member cannot reach quorum alone, so it cannot form a second cluster. This also
- * starts a SQLite server that was stopped for its migration to etcd.
+ * quorum has come to depend on. A removed member cannot reach quorum alone, so it cannot form a second cluster. This
+ * also starts a SQLite server that was stopped for its migration to etcd.
  */
 export function restoreQuorum(facts: Facts): readonly Step[] {
+  // While any API responds, even that of a second cluster, nothing is started.
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
   const { certain } = membershipOf(facts);
   const advised = votersToStart(facts);
+  const isSafeVoter = (host: HostFacts): boolean => {
+    const wasMember = host.current?.clusterId != null || host.recovery.record !== null || advised.includes(host);
+    const hasRoleFile = host.current?.roleFile !== null;
+    return certain.includes(host) && wasMember && hasRoleFile && !isDisputed(facts, host);
+  };
+  const why = 'The cluster needs this server to regain quorum.';
   return facts.hosts
-    .filter((host) => {
-      const wasMember = host.current?.clusterId != null || host.recovery.record !== null || advised.includes(host);
-      const isRestartable =
-        certain.includes(host) && wasMember && host.current?.roleFile !== null && !isDisputed(facts, host);
-      return (isRestartable || isOnlySqliteServer(facts, host)) && host.unknownState === null && !host.isUp('server');
-    })
-    .flatMap((host) => {
-      const why = 'The cluster needs this server to regain quorum.';
-      return [
-        step(host, { action: 'write-role', role: 'server' }, why),
-        step(host, { action: 'start-service', role: 'server', restoresApi: true }, why),
-      ];
-    });
+    .filter((host) => host.unknownState === null && !host.isUp('server'))
+    .filter((host) => isSafeVoter(host) || isOnlySqliteServer(facts, host))
+    .flatMap((host) => [
+      step(host, { action: 'write-role', role: 'server' }, why),
+      step(host, { action: 'start-service', role: 'server', restoresApi: true }, why),
+    ]);
 }
 
 /**
@@ -48,8 +48,8 @@ export function endsOutage(facts: Facts, steps: readonly Step[], refused: readon
 }
 
 /**
- * The host has a SQLite datastore, and no other host shows any sign of being a server. Its role file decides and not the
- * inventory, because a demotion that was committed cannot be applied, or even refused, without the API.
+ * The host has a SQLite datastore, and no other host shows any sign of being a server. Its role file decides and not
+ * the inventory, because a demotion that was committed cannot be applied, or even refused, without the API.
  */
 function isOnlySqliteServer({ hosts, members }: Facts, host: HostFacts): boolean {
   const mayBeServer = (other: HostFacts): boolean =>

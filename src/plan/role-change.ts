@@ -17,7 +17,8 @@ import { snapshotFirst } from './snapshot.js';
 // member to give up, `planMemberRemoval` has removed it already.
 //
 // In each round, the `PHASES` are asked in order, and the first one that has something to do supplies the steps. Once
-// none has, `switchRole` makes the change itself. A phase decides only by what is observed, so a run can resume anywhere.
+// none has, `switchRole` makes the change itself. A phase decides only by what is observed, so a run can resume
+// anywhere.
 //
 // For example, the promotion of a running agent takes two rounds. In the first, `requireSafeJoin` has no objection, and
 // `drainNode` drains it. In the second, no phase has anything to do, so `switchRole` stops the agent, starts the server

@@ -11,7 +11,7 @@ import { hasRoleKey } from '../state/taint.js';
 // promotion removes that label and a demotion adds it. A label that the inventory gives to only some agents describes
 // those machines, so it stays, as does one that the inventory does not know.
 
-/** With another value, k3s would be another node, or would not find its data. */
+/** With another value for one of these flags, k3s would be another node, or would not find its data. */
 const IDENTITY = /^(?:data-dir|node-name|with-node-id|rootless|vpn-auth(?:-file)?)$/;
 const ADDRESS = /^(?:node-(?:external-)?ip|node-(?:in|ex)ternal-dns|bind-address)$/;
 
@@ -24,7 +24,7 @@ export interface RoleFlags extends FlagChange {
   readonly unknown: readonly DeclaredFlag[];
 }
 
-/** The role's own taints come from the peer. */
+/** Whether this file decides on the flag. The taints that belong to a role itself are copied from the peer instead. */
 const isNodeFlag = ({ flag, value }: DeclaredFlag): boolean =>
   flag === ANY_FLAG || (NODE_FLAGS.has(flag) && !hasRoleKey(value));
 
@@ -42,46 +42,76 @@ const roleWideFlags = memoize((hosts: readonly Host[]) => {
   return { server: of('server'), agent: of('agent') };
 });
 
-/** The changes to a host that takes `role` after the other one. */
-export function roleFlags({ cluster, base, hosts }: Desired, name: string, role: Role): RoleFlags {
-  const formerRole = role === 'server' ? 'agent' : 'server';
-  const before = hosts.find(({ host }) => host.name === name)?.before;
-  // A rollback changes the roles in `hosts`, whereas the cluster has those of the inventory.
-  const declared = cluster.hosts.find((host) => host.name === name);
-  const flagsAs = (wanted: Role): Record<'all' | 'roleWide', readonly DeclaredFlag[]> => {
-    if (base !== null && before?.role === wanted && declared?.role !== wanted)
-      return { all: flagsOf(before, wanted), roleWide: roleWideFlags(base.hosts)[wanted] };
-    const roleWide = roleWideFlags(cluster.hosts)[wanted];
-    const own = declared === undefined ? [] : flagsOf(declared, wanted);
-    // After an unfinished change was reverted, neither commit has the host in the group of the role that it leaves.
-    return { all: wanted === role || declared?.role === wanted ? own : [...own, ...roleWide], roleWide };
-  };
-  const [from, { all: to }] = [flagsAs(formerRole), flagsAs(role)];
-  const [lost, gained] = [from.all.filter((each) => !hasFlag(to, each)), to.filter((each) => !hasFlag(from.all, each))];
-
-  const isShared = (flag: DeclaredFlag): boolean =>
-    [...cluster.hosts, ...(base?.hosts ?? [])].some(
-      (other) => other !== declared && other !== before && hasFlag(flagsOf(other, role), flag),
-    );
-  const withheld = gained.filter(
-    (each) => each.isKnown && (IDENTITY.test(each.flag) || (isAddress(each) && isShared(each))),
-  );
-  const add = gained.filter((each) => each.isKnown && !withheld.includes(each));
-
-  const mayRemain = ({ flag }: DeclaredFlag): boolean =>
-    gained.some((each) => !each.isKnown && [flag, ANY_FLAG].includes(each.flag));
-  const stillDeclared = declared === undefined ? [] : flagsOf(declared, formerRole);
-  const isOwn = (each: DeclaredFlag): boolean =>
-    !add.some((added) => replaces(added, each)) &&
-    (IDENTITY.test(each.flag) || isAddress(each) || (hasFlag(stillDeclared, each) && !hasFlag(from.roleWide, each)));
-  const { kept = [], remove = [] } = Object.groupBy(
-    lost.filter((each) => each.isKnown && !mayRemain(each)),
-    (each) => (isOwn(each) ? 'kept' : 'remove'),
-  );
-  return { add, remove, order: to, kept, withheld, unknown: [...lost, ...gained].filter(({ isKnown }) => !isKnown) };
+/** The flags that a host has in one role. */
+interface FlagsInRole {
+  readonly all: readonly DeclaredFlag[];
+  /** The flags that all hosts in this role inherit. */
+  readonly roleWide: readonly DeclaredFlag[];
 }
 
-/** The part of a step that changes the host's configuration. */
+/** One host's entries in the two commits. Either may be missing. */
+interface Entries {
+  readonly before: Host | null | undefined;
+  readonly declared: Host | undefined;
+}
+
+/** The changes to a host that takes `role` after the other one. */
+export function roleFlags(desired: Desired, name: string, role: Role): RoleFlags {
+  const formerRole = role === 'server' ? 'agent' : 'server';
+  const entries: Entries = {
+    before: desired.hosts.find(({ host }) => host.name === name)?.before,
+    // A rollback changes the roles in `desired.hosts`, whereas the cluster has those of the inventory.
+    declared: desired.cluster.hosts.find((host) => host.name === name),
+  };
+  const from = findFlagsInRole(desired, entries, formerRole, true);
+  const to = findFlagsInRole(desired, entries, role, false).all;
+  const lost = from.all.filter((each) => !hasFlag(to, each));
+  const gained = to.filter((each) => !hasFlag(from.all, each));
+
+  const knownGained = gained.filter(({ isKnown }) => isKnown);
+  const withheld = knownGained.filter(
+    (each) => IDENTITY.test(each.flag) || (isAddress(each) && isSharedWithOtherHost(desired, entries, role, each)),
+  );
+  const add = knownGained.filter((each) => !withheld.includes(each));
+
+  // A flag of the new role whose value is unknown may set a lost flag again, so that one is left alone.
+  const mayRemain = ({ flag }: DeclaredFlag): boolean =>
+    gained.some((each) => !each.isKnown && (each.flag === flag || each.flag === ANY_FLAG));
+  const certainlyLost = lost.filter((each) => each.isKnown && !mayRemain(each));
+  const stillDeclared = entries.declared === undefined ? [] : flagsOf(entries.declared, formerRole);
+  const describesMachine = (each: DeclaredFlag): boolean =>
+    IDENTITY.test(each.flag) || isAddress(each) || (hasFlag(stillDeclared, each) && !hasFlag(from.roleWide, each));
+  const kept = certainlyLost.filter((each) => !add.some((added) => replaces(added, each)) && describesMachine(each));
+  const remove = certainlyLost.filter((each) => !kept.includes(each));
+
+  const unknown = [...lost, ...gained].filter(({ isKnown }) => !isKnown);
+  return { add, remove, order: to, kept, withheld, unknown };
+}
+
+/** Takes the flags from the commit that gives the host this role, preferring the head. */
+function findFlagsInRole({ cluster, base }: Desired, entries: Entries, role: Role, isFormerRole: boolean): FlagsInRole {
+  const { before, declared } = entries;
+  const isDeclaredInRole = declared?.role === role;
+  if (!isDeclaredInRole && base !== null && before?.role === role) {
+    return { all: flagsOf(before, role), roleWide: roleWideFlags(base.hosts)[role] };
+  }
+  const roleWide = roleWideFlags(cluster.hosts)[role];
+  const own = declared === undefined ? [] : flagsOf(declared, role);
+  // After an unfinished change was reverted, neither commit has the host in the group of the role that it leaves. It is
+  // assumed to have had that group's flags.
+  if (isFormerRole && !isDeclaredInRole) return { all: [...own, ...roleWide], roleWide };
+  return { all: own, roleWide };
+}
+
+function isSharedWithOtherHost({ cluster, base }: Desired, entries: Entries, role: Role, flag: DeclaredFlag): boolean {
+  return [...cluster.hosts, ...(base?.hosts ?? [])].some(
+    (other) => other !== entries.declared && other !== entries.before && hasFlag(flagsOf(other, role), flag),
+  );
+}
+
+/**
+ * The `flags` field of a step that configures the host, for spreading into that step. It is absent if nothing changes.
+ */
 export function asStepFlags({ add, remove, order }: FlagChange): { readonly flags?: FlagChange } {
   return add.length + remove.length === 0 ? {} : { flags: { add, remove, order } };
 }

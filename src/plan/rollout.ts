@@ -28,8 +28,9 @@ function needsRolloutRestart(host: HostFacts): boolean {
 }
 
 /**
- * Whether the node's restart is what comes next for it. A rollout waits until all servers have joined or left etcd. A node
- * that is cordoned meanwhile, as after its own promotion, returns to service first instead of waiting under its cordon.
+ * Whether the node's restart is what comes next for it. A rollout waits until all servers have joined or left etcd. A
+ * node that is cordoned meanwhile, as after its own promotion, returns to service first instead of waiting under its
+ * cordon.
  */
 export function isRolloutDue(facts: Facts, host: HostFacts): boolean {
   if (!needsRolloutRestart(host)) return false;

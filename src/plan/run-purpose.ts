@@ -25,10 +25,11 @@ import {
 } from './purpose.js';
 
 // Works out what a plan is for. Its steps alone do not show that: the same two steps start a server in an outage, in an
-// adoption and at the end of a promotion. An apply, a rejoin and a drift check can have several goals, and any other run
-// has one.
+// adoption and at the end of a promotion. An apply, a rejoin and a drift check can have several goals, and any other
+// run has one.
 //
-// For example, an apply that continues a cancelled move on Compose has two: `demote` n3, resumed, and `roll-out` n1 and n2.
+// For example, an apply that continues a cancelled move on Compose has two: `demote` n3, resumed, and `roll-out` n1 and
+// n2.
 
 /** `facts` is the state before the first of `steps`. */
 export function computePurpose(
@@ -156,7 +157,9 @@ function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[
   return declaredGoal({ ...change, kind }).map((goal) => ({ ...goal, isResumed }));
 }
 
-/** Without a base commit, every host counts as added, although most are nodes already. This finds what really changes. */
+/**
+ * Without a base commit, every host counts as added, although most are nodes already. This finds what really changes.
+ */
 function kindWithoutBase({ members }: Facts, host: HostFacts, steps: readonly PlannedStep[]): ChangeKind | null {
   if (members.nodes !== null) {
     const role = observedRole(host) ?? host.desiredRole;

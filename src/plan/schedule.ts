@@ -15,7 +15,8 @@ import { awaitsWorkloads } from './turn/end.js';
 // Every host's next steps are planned separately. This file selects those that run in the current round.
 //
 // Changes that involve a server, and the restarts of a rollout, form a queue, and only its first host proceeds.
-// `priorities.ts` orders that queue. Other changes run concurrently. Broken agents are repaired once nothing else can run.
+// `priorities.ts` orders that queue. Other changes run concurrently. Broken agents are repaired once nothing else can
+// run.
 //
 // For example, an edit promotes n4, demotes n3 and removes the agent n9. n4 and n3 are queued, and n4 goes first,
 // because a promotion precedes a demotion. The removal of n9 runs alongside.

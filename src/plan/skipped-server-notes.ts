@@ -6,19 +6,24 @@ import { isAddedAgent } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import { namesOf } from '../text/lists.js';
 
-/** Warns of the servers that the apply leaves down, and offers an added agent for each. `facts` is the state at the end. */
+/**
+ * An apply that only adds agents may leave a dead server down. This warns of such servers, and offers to replace each
+ * with one of the added agents. `facts` is the state at the end.
+ */
 export function skippedServerNotes(facts: Facts): readonly Note[] {
-  const hosts = namesOf(hostsLeftDown(facts));
-  const lost = hosts.length === 0 ? null : lostVoters(facts);
-  if (lost === null) return [];
-  const waits = facts.hosts.some((host) => host.pendingActivation !== null) ? ' The rollout has to wait.' : '';
-  const joined = namesOf(facts.hosts.filter((host) => isAddedAgent(host) && host.isInService));
-  return [
-    { code: 'unreachable', message: lost.text + waits, hosts },
-    ...hosts
-      .filter((host) => !facts.host(host)?.isTakenOut)
-      .flatMap((host, index) => (joined[index] === undefined ? [] : offerMove(host, joined[index]))),
-  ];
+  const leftDown = hostsLeftDown(facts);
+  const warning = leftDown.length === 0 ? null : lostVoters(facts);
+  if (warning === null) return [];
+  const rollout = facts.hosts.some((host) => host.pendingActivation !== null) ? ' The rollout has to wait.' : '';
+  const notes: Note[] = [{ code: 'unreachable', message: warning.text + rollout, hosts: namesOf(leftDown) }];
+
+  const addedAgents = facts.hosts.filter((host) => isAddedAgent(host) && host.isInService);
+  const replaceable = leftDown.filter((host) => !host.isTakenOut);
+  for (const [index, server] of replaceable.entries()) {
+    const agent = addedAgents[index];
+    if (agent !== undefined) notes.push(offerMove(server.name, agent.name));
+  }
+  return notes;
 }
 
 function offerMove(host: string, to: string): Note {

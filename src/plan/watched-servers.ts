@@ -3,6 +3,9 @@ import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isMaintenance } from '../state/run.js';
+import { namesOf } from '../text/lists.js';
+
+// Which servers the executor talks to during a step.
 
 /**
  * The servers whose own API a wait step checks. `await-ready` requires only its own host to be ready, and checks the
@@ -10,12 +13,15 @@ import { isMaintenance } from '../state/run.js';
  * then was not harmed by the change, and may be the next one to be removed.
  */
 export function watchedServers({ hosts, state }: Facts, step: Step): readonly HostFacts[] {
+  const awaitsServer = step.action === 'await-ready' && step.role === 'server';
+  if (step.action !== 'settle' && !awaitsServer) return [];
   const own = hosts.filter(({ name }) => name === step.host);
-  const isReadyWait = step.action === 'await-ready' && step.role === 'server';
-  if (step.action !== 'settle' && !isReadyWait) return [];
-  const others = hosts.filter(({ name, isHealthyVoter }) => isHealthyVoter && name !== step.host);
-  if (isMaintenance(state.intent)) return [...others, ...own];
-  return others.length > 0 && !isReadyWait ? others : own;
+  const otherVoters = hosts.filter(({ name, isHealthyVoter }) => isHealthyVoter && name !== step.host);
+  // In a restart, an upgrade or an uncordon, no server leaves, so all of them must stay healthy.
+  if (isMaintenance(state.intent)) return [...otherVoters, ...own];
+  // In any other run, a `settle` may follow the removal of its own host, so it checks that only if there is no other
+  // voter.
+  return awaitsServer || otherVoters.length === 0 ? own : otherVoters;
 }
 
 /** The servers to use for a request about `target`. The target itself is used only if no other server responds. */
@@ -24,11 +30,10 @@ export function apiServersFor({ members: { apiServers } }: Facts, target: string
   return others.length > 0 ? others : apiServers;
 }
 
-/** The hosts whose state may explain why a wait step timed out, with its own host first. */
+/** The hosts whose state may explain why a wait step timed out. */
 export function awaitedHosts(facts: Facts, step: Step): readonly string[] {
-  if (step.action === 'await-ready') return [step.host];
+  if (step.action === 'await-ready' || step.action === 'await-voter') return [step.host];
   // A removal is carried out by the other servers, and the removed one is expected to stop.
-  const servers = step.action === 'confirm-removed' ? apiServersFor(facts, step.host) : watchedServers(facts, step);
-  const own = step.action === 'await-voter' ? [step.host] : [];
-  return [...new Set([...own, ...servers.map(({ name }) => name)])];
+  if (step.action === 'confirm-removed') return namesOf(apiServersFor(facts, step.host));
+  return namesOf(watchedServers(facts, step));
 }

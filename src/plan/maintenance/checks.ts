@@ -18,8 +18,8 @@ import { checkRestartable, refuse, refuseUntilApplied } from '../turn/checks.js'
 import { needsMaintenance, targetVersionOf } from './selection.js';
 import { abandon } from './unfinished.js';
 
-// The checks of `restart` and `upgrade`, beyond those that every node restart has. Each returns its refusals, or none if
-// it passes.
+// The checks of `restart` and `upgrade`, beyond those that every node restart has. Each returns its refusals, or none
+// if it passes.
 
 /** Why `restart`, `upgrade`, `drain` and `uncordon` may touch no node of the cluster. */
 export function nodeOperationBlockers(facts: Facts): readonly Refusal[] {
@@ -50,7 +50,8 @@ function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
  */
 export function checkConverged(facts: Facts, contacted: readonly HostFacts[]): readonly Refusal[] {
   const { steps, refused } = planApply(facts, contacted);
-  // An earlier run may have left a wait for a node's workloads. That needs no apply, because every restart ends with one.
+  // An earlier run may have left a wait for a node's workloads. That needs no apply, because every restart ends with
+  // one.
   const changed = steps.filter(({ action }) => action !== 'await-workloads').map(({ host }) => host);
   return changed.length === 0 ? refused : [refuseUntilApplied([...new Set(changed)])];
 }

@@ -8,8 +8,8 @@ import { beginRestart, recordNode } from '../turn/turn.js';
 import { nodeOperationBlockers } from './checks.js';
 import { describeUnfinished } from './unfinished.js';
 
-// Plans `fleet-role drain HOST`, which is the first half of a node restart. It runs the restart checks, drains the node,
-// marks the Node as taken out and leaves the machine to the operator. `fleet-role uncordon` is the second half.
+// Plans `fleet-role drain HOST`, which is the first half of a node restart. It runs the restart checks, drains the
+// node, marks the Node as taken out and leaves the machine to the operator. `fleet-role uncordon` is the second half.
 //
 // For example, a healthy server takes three rounds: the checks and the drain; the checks, the mark and a wait for the
 // evicted pods; and the checks alone.

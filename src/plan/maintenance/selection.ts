@@ -71,8 +71,8 @@ export function listUnfinishedHosts(facts: Facts, { pending, active }: Maintenan
 }
 
 /**
- * An agent that does not answer or is taken out is left for a later run. The node in progress is not, because its restart
- * may be why it does not answer.
+ * An agent that does not answer or is taken out is left for a later run. The node in progress is not, because its
+ * restart may be why it does not answer.
  */
 export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
   const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');

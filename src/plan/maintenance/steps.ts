@@ -199,8 +199,8 @@ function finishHost(facts: Facts, request: MaintenanceRequest, host: HostFacts, 
 }
 
 /**
- * Without the record, the next run would restart every node again. It therefore stays until the whole cluster is healthy,
- * and no host is `deferred` to a later run.
+ * Without the record, the next run would restart every node again. It therefore stays until the whole cluster is
+ * healthy, and no host is `deferred` to a later run.
  */
 function planEnd(facts: Facts, record: MaintenanceRecord, deferred: readonly HostFacts[]): NextSteps {
   const unhealthy = checkHealth(facts);

@@ -18,9 +18,9 @@ import { describeUnfinished } from './unfinished.js';
 // Plans `fleet-role uncordon HOST`, which is the second half of the node restart that `fleet-role drain` began. It
 // removes the taken-out annotation, starts k3s if necessary, verifies the node and uncordons it.
 //
-// The annotation is removed before the node is verified. For example, a server may come back with an empty disk. Without
-// the annotation, it is an ordinary broken node under fleet-role's cordon, so the usual advice repairs it, and that
-// repair uncordons it.
+// The annotation is removed before the node is verified. For example, a server may come back with an empty disk.
+// Without the annotation, it is an ordinary broken node under fleet-role's cordon, so the usual advice repairs it, and
+// that repair uncordons it.
 
 const WHY = 'An uncordon was requested.';
 
@@ -44,7 +44,8 @@ export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
 function checkBeforeAnyStep(facts: Facts, host: HostFacts): readonly Refusal[] {
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return blockers;
-  // The node in progress of an unfinished restart or upgrade has checks of its own, so only that command may uncordon it.
+  // The node in progress of an unfinished restart or upgrade has checks of its own, so only that command may uncordon
+  // it.
   const record = maintenanceOf(facts);
   if (record?.active?.host === host.name) return [describeUnfinished(facts, record)];
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);

@@ -12,11 +12,11 @@ import { planMarkerRemoval } from './files.js';
 import { addFallback, appendText } from './refusals.js';
 import { isWritable, refusePending } from './superseded.js';
 
-// Plans `fleet-role recover --abandon`, which returns the servers to their state before the recovery. Once the recovered
-// cluster may have started, its reset stands, and only the markers are removed.
+// Plans `fleet-role recover --abandon`, which returns the servers to their state before the recovery. Once the
+// recovered cluster may have started, its reset stands, and only the markers are removed.
 //
-// For example, a recovery has fenced n1 and n2, and its reset of n1 has failed. Abandoning it restores the datastore of n1
-// from its copy, lifts both fences, removes the markers and starts both servers.
+// For example, a recovery has fenced n1 and n2, and its reset of n1 has failed. Abandoning it restores the datastore of
+// n1 from its copy, lifts both fences, removes the markers and starts both servers.
 
 /** The steps of each stage. A round runs the first stage that still has any. */
 type Stages = readonly (readonly Step[])[];
@@ -40,7 +40,9 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(isWritable)), ...ending]);
 }
 
-/** The survivor's reset can be undone only while it is reachable, so the operator has to reconnect it or power it off. */
+/**
+ * The survivor's reset can be undone only while it is reachable, so the operator has to reconnect it or power it off.
+ */
 function checkSurvivorReachable(facts: Facts, survivor: HostFacts): readonly Refusal[] {
   if (survivor.current === null && facts.state.intent.forceUnreachable) return [];
   const hint = `Its reset cannot be undone meanwhile. If the machine is powered off, add ${optionValue('force-unreachable', true)}.`;

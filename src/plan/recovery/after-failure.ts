@@ -11,7 +11,8 @@ export function adviseAfterFailure(facts: Facts, request: RecoveryRequest, { act
   if (request.abandons && action === 'start-service')
     return `The recovery is abandoned, but not every server has started. For the next step, run ${quoteCommands(STATUS)}.`;
   if (action !== 'reset-cluster') return null;
-  // The check before a reset reads only a part of the datastore or snapshot, so the reset may have found damage elsewhere.
+  // The check before a reset reads only a part of the datastore or snapshot, so the reset may have found damage
+  // elsewhere.
   const other = findOtherSurvivor(facts, request);
   const next = other === undefined ? STATUS : ({ kind: 'recover', host: other.name } as const);
   const source = request.snapshot === null ? `the datastore on ${host}` : 'the snapshot';

@@ -18,8 +18,8 @@ import {
   findOtherSurvivor,
 } from './survivor-checks.js';
 
-// The reasons not to reset a cluster from the survivor, which is the server that the operator has named. All are checked
-// before the first write, and again in each round until the reset is done.
+// The reasons not to reset a cluster from the survivor, which is the server that the operator has named. All are
+// checked before the first write, and again in each round until the reset is done.
 //
 // Only the first check that refuses is reported, so they are ordered as the operator should decide: whether a reset is
 // needed at all, whether this server can be its source, and whether the other servers can be kept from interfering.
@@ -27,7 +27,9 @@ import {
 
 const checkLayout: ResetCheck = (facts) => clusterBlockersOf(facts, 'layout');
 
-/** A reset would make the survivor's data the cluster's, and the recovery would then set every other datastore aside. */
+/**
+ * A reset would make the survivor's data the cluster's, and the recovery would then set every other datastore aside.
+ */
 const checkNoConflictingDatastores: ResetCheck = (facts) => clusterBlockersOf(facts, 'identity');
 
 const FIRST_CHECKS = [checkNoQuorum, checkSurvivorAccess, checkLayout, checkNotRestorable];
@@ -54,7 +56,9 @@ function offerOtherSurvivor(facts: Facts, request: RecoveryRequest, refusal: Ref
   return { ...refusal, ...inline(advice) };
 }
 
-/** The identity that the recovered cluster must have: the survivor's, or else another server's. Null if none has one. */
+/**
+ * The identity that the recovered cluster must have: the survivor's, or else another server's. Null if none has one.
+ */
 export function expectedIdentity({ hosts }: Facts, survivor: HostFacts): string | null {
   const candidates = [survivor, ...hosts.filter(mayBeServer)];
   return candidates.find((host) => host.current?.clusterId)?.current?.clusterId ?? null;

@@ -38,8 +38,8 @@ export function listUnlistedMembers(facts: Facts, survivor: HostFacts, request: 
 
 /**
  * The operator may exchange or correct two addresses after a recovery has begun, so that the machine on which it began
- * answers as another inventory host. This finds that host. Every host has the marker, so only the etcd member name in it
- * identifies the machine.
+ * answers as another inventory host. This finds that host. Every host has the marker, so only the etcd member name in
+ * it identifies the machine.
  */
 export function findMovedSurvivor(facts: Facts, marker: RecoveryMarker): HostFacts | undefined {
   if (marker.formerMember === null) return undefined;

@@ -14,7 +14,9 @@ import { addFallback, appendText, forcedRecovery, type ResetCheck, refuseReset }
 // Servers of the old cluster that run after a reset can form a second cluster. Every one of them must therefore be
 // identified and fenced, or else the operator must confirm with `force-unreachable` that it is powered off.
 
-/** A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node. */
+/**
+ * A server whose hostname has changed would be taken for a lost one, and the recovered cluster would not know its Node.
+ */
 export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
   facts.hosts.flatMap((host) => {
     const member = inspectionOf(request, host)?.member;
@@ -27,8 +29,8 @@ export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
 /** Checks every inventory host that may be a server. */
 export const checkFencing: ResetCheck = (facts, survivor, request) => {
   const servers = facts.hosts.filter(mayBeServer);
-  // `force-unreachable` covers these hosts only. A known server that can be reached must be fenced, so the option does not
-  // cover it even if it cannot be inspected.
+  // `force-unreachable` covers these hosts only. A known server that can be reached must be fenced, so the option does
+  // not cover it even if it cannot be inspected.
   const forcible = servers.filter((host) => host.current === null || (!isObserved(host) && !hasSignOfServer(host)));
   const toPowerOff = [...namesOf(forcible), ...listUnlistedMembers(facts, survivor, request)];
   const forced = [...toPowerOff.map(powerOff), forcedRecovery(survivor, request)];

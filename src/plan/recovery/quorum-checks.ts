@@ -97,7 +97,9 @@ export const checkNotRestorable: ResetCheck = (facts, survivor, request) => {
   return refuseReset('quorum-restorable', stopped, `${cause} To start k3s there, run:`, ...startServers(stopped));
 };
 
-/** The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks. */
+/**
+ * The inventory may still list the lost servers after a recovery, so a repeated command would pass the other checks.
+ */
 export const checkNotRepeated: ResetCheck = ({ members }, survivor, { snapshot }) => {
   const record = members.recoveries.lastReset;
   const { name } = survivor;

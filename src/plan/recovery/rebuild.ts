@@ -19,8 +19,8 @@ import { abandonRecoveryCommand, isWritable } from './superseded.js';
 // server, rejoins the other servers one at a time, and verifies every node. Role changes in the inventory are left to
 // the next apply.
 //
-// For example, after a reset of n1, the old datastore of n2 is set aside, n2 joins n1 as a new member, and each agent is
-// restarted if it has not found n1 by itself.
+// For example, after a reset of n1, the old datastore of n2 is set aside, n2 joins n1 as a new member, and each agent
+// is restarted if it has not found n1 by itself.
 
 /** The result is empty when the recovery is complete. */
 export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
@@ -29,8 +29,8 @@ export function planRebuild(facts: Facts, survivor: HostFacts): NextSteps {
 }
 
 /**
- * A refusal's fix may be another fleet-role command, which the recovery's markers would keep out. Each refusal therefore
- * says how to end the recovery. At this stage, abandoning it only removes the markers.
+ * A refusal's fix may be another fleet-role command, which the recovery's markers would keep out. Each refusal
+ * therefore says how to end the recovery. At this stage, abandoning it only removes the markers.
  */
 function offerToEnd(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusal {
   const exit = [abandonRecoveryCommand(facts, survivor.name), STATUS];
@@ -94,8 +94,8 @@ function isAgent(host: HostFacts): boolean {
 }
 
 /**
- * Waits for the node, and restarts an agent first if it needs that. An agent finds the survivor by itself if it knew that
- * server. But a kubelet registers its Node only when it starts, so an agent without a Ready Node is restarted.
+ * Waits for the node, and restarts an agent first if it needs that. An agent finds the survivor by itself if it knew
+ * that server. But a kubelet registers its Node only when it starts, so an agent without a Ready Node is restarted.
  */
 function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   if (host.did('await-ready')) return [];
@@ -105,7 +105,8 @@ function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   // A snapshot may be from a time when the host was a server, or another machine.
   if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));
   if (host.hasOtherNodePassword) steps.push(step(host, { action: 'reset-node-password' }, why));
-  // Only a systemd agent restarts just to load a new join URL, because its pods outlive the restart. A container's do not.
+  // Only a systemd agent restarts just to load a new join URL, because its pods outlive the restart. A container's do
+  // not.
   const loadsJoinUrl = host.runsUnderSystemd && host.did('write-join-url');
   const isWorking = host.node?.ready === true && host.service('agent')?.state === 'running';
   if (loadsJoinUrl || trustsForeignCa(facts, host) || !isWorking) {

@@ -28,8 +28,8 @@ import { checkSurvivorAccess } from './survivor-checks.js';
 //   5. Rejoin the other servers, and verify every node (rebuild.ts).
 //   6. Remove the markers.
 //
-// The stage follows from the hosts' files. For example, a run that finds markers and the record of their reset skips the
-// checks before a reset, and continues with stage 4.
+// The stage follows from the hosts' files. For example, a run that finds markers and the record of their reset skips
+// the checks before a reset, and continues with stage 4.
 
 /** The ID of the recovery that this command continues, or else of a new one. `now` is in seconds since 1970. */
 export function recoveryId({ members, hosts, state }: Facts, snapshot: string | null, now: number): number {
@@ -142,8 +142,8 @@ function planStart(facts: Facts, survivor: HostFacts): NextSteps {
   );
   const steps: Step[] = [];
   for (const host of servers.filter((each) => !each.isUp('server'))) {
-    // The survivor's join URL may name a lost server. k3s would start regardless, but the collection first waits for that
-    // name to resolve, so the URL is cleared on the hosts that the collection may have set up.
+    // The survivor's join URL may name a lost server. k3s would start regardless, but the collection first waits for
+    // that name to resolve, so the URL is cleared on the hosts that the collection may have set up.
     const mayWaitForUrl = !host.runsUnderSystemd || host.current?.keepsRoleFile === true;
     if (host === survivor && mayWaitForUrl && host.current?.joinUrl !== '') {
       steps.push(step(host, { action: 'write-join-url', url: '', like: null }, why));

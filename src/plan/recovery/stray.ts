@@ -56,7 +56,8 @@ function describeCause(facts: Facts, withFiles: readonly HostFacts[], { id, host
 
 function adviseIfDrill(withFiles: readonly HostFacts[], survivor: string): Alternative {
   const removals = withFiles.map(removeRecoveryFiles);
-  // Once its record is removed, the datastore of a drill would look like that of a stopped voter, so it has to go first.
+  // Once its record is removed, the datastore of a drill would look like that of a stopped voter, so it has to go
+  // first.
   const drillHost = withFiles.find((host) => host.hasEtcdDatastore && (host.name === survivor || !host.isHealthyVoter));
   const first = drillHost
     ? `If the datastore on ${drillHost.name} is from a drill, first stop k3s there and move server/db in its data directory aside. `

@@ -74,7 +74,8 @@ export const checkSameCluster: ResetCheck = (facts, survivor, request) => {
     const text = `${survivor.name} belongs to another cluster: the other servers have recorded a different identity. ${CHECK_ADDRESS}`;
     return refuseForeignSurvivor(facts, survivor, text);
   }
-  // Agents follow whichever cluster their join URL leads to, so another server's record outweighs the CA that they trust.
+  // Agents follow whichever cluster their join URL leads to, so another server's record outweighs the CA that they
+  // trust.
   const isConfirmed = identities.includes(own ?? '');
   return isConfirmed || !survivor.hasEtcdDatastore ? [] : checkSameCa(facts, survivor, request);
 };

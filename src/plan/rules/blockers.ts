@@ -15,8 +15,8 @@ import { checkWithdrawal } from './withdrawal.js';
 // Why a run may change nothing in a cluster. The rules for a single change of etcd's membership are in membership.ts.
 //
 // Only the first check that refuses is reported, because each relies on what the earlier ones have established: which
-// host is which node, that the servers belong to one cluster, that its API responds, and then that the edit may be applied.
-// For example, if two clusters respond, that is reported, and not that their member lists differ.
+// host is which node, that the servers belong to one cluster, that its API responds, and then that the edit may be
+// applied. For example, if two clusters respond, that is reported, and not that their member lists differ.
 
 type Check = (facts: Facts) => readonly Refusal[];
 
@@ -86,8 +86,8 @@ export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
 }
 
 /**
- * The first apply records the cluster that responds as the managed one. If that cluster does not know a host which could
- * not be inspected, the host may hold the real cluster whatever its declared role, so nothing is written yet.
+ * The first apply records the cluster that responds as the managed one. If that cluster does not know a host which
+ * could not be inspected, the host may hold the real cluster whatever its declared role, so nothing is written yet.
  */
 function checkUnseenHosts(facts: Facts): readonly Refusal[] {
   const { members, hosts, state } = facts;
@@ -111,8 +111,8 @@ function checkApi(facts: Facts): readonly Refusal[] {
     return host.service('server') === null || (expectedVoters.includes(host) && !isObserved(host));
   });
   const hostRefusals = unobserved.flatMap((host) => hostBlocker(facts, host) ?? []);
-  // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key. Quorum is
-  // therefore reported as lost only if a server's API was queried, or every server was observed.
+  // A server that could not be observed may be healthy. For example, every host may have rejected the SSH key. Quorum
+  // is therefore reported as lost only if a server's API was queried, or every server was observed.
   const isOutageUnproven =
     state.observed.servers.size === 0 && expectedVoters.some((host) => unobserved.includes(host));
   if (isOutageUnproven && hostRefusals.length > 0) return hostRefusals;

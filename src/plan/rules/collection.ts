@@ -18,8 +18,8 @@ export function checkHeadscale(facts: Facts): readonly Refusal[] {
 }
 
 /**
- * Unless the inventory names a host for Headscale, the playbook sets it up on whichever server bootstraps the cluster, and
- * moves no data there. An edit that changes the bootstrap server is therefore refused.
+ * Unless the inventory names a host for Headscale, the playbook sets it up on whichever server bootstraps the cluster,
+ * and moves no data there. An edit that changes the bootstrap server is therefore refused.
  */
 function checkHeadscalePlacement(facts: Facts): readonly Refusal[] {
   const { hosts, state } = facts;

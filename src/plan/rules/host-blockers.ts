@@ -96,7 +96,8 @@ function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer:
   // The host is a stopped server. Without its datastore and its guards, a start could bootstrap a second cluster.
   if (host.hasEtcdDatastore && host.isMember && !isForeign(facts, host)) {
     const start = startService(host, 'server');
-    // For a service that is fenced or has no container, `startService` advises an apply, which is what is being refused.
+    // For a service that is fenced or has no container, `startService` advises an apply, which is what is being
+    // refused.
     if (start !== APPLY) return refuse('adoption', host, `${cause} Start k3s there:`, start, APPLY);
   }
   return refuse('adoption', host, `${cause} To join it first, run:`, rejoin(name));

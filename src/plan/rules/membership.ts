@@ -107,8 +107,8 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
 function isWorthWaitingFor(facts: Facts, voter: HostFacts): boolean {
   if (voter.desiredRole === 'nobody' || voter.isTakenOut) return false;
   if (voter.isDeclaredLost && voter.answersSsh) return false;
-  // An edit that demotes a dead server is usually meant to replace it, so a wait would only delay that advice. But a run
-  // that has drained a node has more to lose by stopping, so it waits.
+  // An edit that demotes a dead server is usually meant to replace it, so a wait would only delay that advice. But a
+  // run that has drained a node has more to lose by stopping, so it waits.
   const hasDrained = facts.hosts.some((each) => each.did('drain'));
   if (voter.desiredRole === 'agent' && isDeadVoter(facts, voter) && !hasDrained) return false;
   // The cause of an unknown state may pass: Docker may be about to start, for example.
@@ -117,7 +117,9 @@ function isWorthWaitingFor(facts: Facts, voter: HostFacts): boolean {
   return voter.hasEtcdDatastore && !isDeadVoter(facts, voter);
 }
 
-/** A healthy voter may not stop while another server is taken out. One that is down adds nothing to quorum, so it may. */
+/**
+ * A healthy voter may not stop while another server is taken out. One that is down adds nothing to quorum, so it may.
+ */
 const requireSpareVoter: SafetyRule = (facts, host) => (host.isHealthyVoter ? requireNoServerOut(facts, host) : null);
 
 /** A server may rejoin while it is taken out, as after a new disk. An agent that is taken out is not promoted. */
@@ -186,7 +188,9 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
   return refuse('joins-leaving', host, message, MANUAL);
 };
 
-/** An apply rewrites every join URL that it can. One remains if the inventory sets it, or if its host is unreachable. */
+/**
+ * An apply rewrites every join URL that it can. One remains if the inventory sets it, or if its host is unreachable.
+ */
 function adviseOnJoinUrls(hosts: readonly HostFacts[]): string {
   const withFixedUrl = hosts.find(({ host }) => host.serverUrl !== null);
   const source = withFixedUrl?.host.sources.get('github_runner_cluster_server_url');

@@ -17,8 +17,8 @@ export const requireNotTakenOut: SafetyRule = (facts, host) =>
   host.isTakenOut ? refuse(facts, host, host, 'The node must be in service first') : null;
 
 /**
- * No server stops while another is taken out. One that is no longer declared a server does not count: it is first in the
- * queue, so it has left etcd before any other stops.
+ * No server stops while another is taken out. One that is no longer declared a server does not count: it is first in
+ * the queue, so it has left etcd before any other stops.
  */
 export const requireNoServerOut: SafetyRule = (facts, host) => {
   const out = takenOutHosts(facts).find((each) => each !== host && each.isMember && each.desiredRole === 'server');

@@ -9,9 +9,9 @@ import { sentence } from '../../text/sentences.js';
 /**
  * Refuses to remove a server as lost if the fleet branch has since withdrawn that declaration.
  *
- * A workflow run applies the commit of its event, however long it was queued and however often it is repeated. Meanwhile,
- * the operator may have found that the server only sleeps, and reverted the edit. The apply of that revert is refused while
- * the server sleeps, so the cluster's record does not show the revert, and only the branch does.
+ * A workflow run applies the commit of its event, however long it was queued and however often it is repeated.
+ * Meanwhile, the operator may have found that the server only sleeps, and reverted the edit. The apply of that revert
+ * is refused while the server sleeps, so the cluster's record does not show the revert, and only the branch does.
  */
 export function checkWithdrawal({ state, hosts }: Facts): readonly Refusal[] {
   const { withdrawal, forceUnreachable } = state.intent;

@@ -90,8 +90,8 @@ export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
 }
 
 /**
- * A server does not restart while another may be about to. kured and system-upgrade-controller ignore fleet-role's lock,
- * but they cordon a node before they restart it.
+ * A server does not restart while another may be about to. kured and system-upgrade-controller ignore fleet-role's
+ * lock, but they cordon a node before they restart it.
  */
 export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (host.desiredRole !== 'server') return [];
@@ -107,8 +107,8 @@ export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): read
 }
 
 /**
- * Refuses if a working node still has fleet-role's cordon. That happens if an apply ran while a restart or an upgrade was
- * interrupted, and was killed during its drain.
+ * Refuses if a working node still has fleet-role's cordon. That happens if an apply ran while a restart or an upgrade
+ * was interrupted, and was killed during its drain.
  */
 export function checkNoCordonLeft(hosts: readonly HostFacts[]): readonly Refusal[] {
   const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);

@@ -15,7 +15,8 @@ import { checkAfterRestart, checkBeforeRestart, checkQuorumKept } from './checks
 //   finishRestart   uncordon, wait for its workloads
 //
 // Each call returns the steps up to the next observation. The caller selects the node, and knows whether it has
-// restarted. `fleet-role drain` and `fleet-role uncordon` are the two halves of a restart that the operator carries out.
+// restarted. `fleet-role drain` and `fleet-role uncordon` are the two halves of a restart that the operator carries
+// out.
 
 /** How k3s is restarted: by fleet-role, by the operator's command, or by the operator while the node is taken out. */
 export type RestartAction = StepAction & {
@@ -57,8 +58,8 @@ export function beginRestart(facts: Facts, restart: NodeRestart): NextSteps {
 }
 
 function buildDrain({ members, hosts }: Facts, { host, action }: NodeRestart): ClusterAction {
-  // Pods outlive the restart of a systemd unit. They do not outlive a container, or a reboot of the host by a command or
-  // by the operator.
+  // Pods outlive the restart of a systemd unit. They do not outlive a container, or a reboot of the host by a command
+  // or by the operator.
   const podsOutliveRestart = action.action === 'restart-service' && host.runsUnderSystemd;
   if (!podsOutliveRestart) return host.drainAction;
   // On the only node, an eviction would stop the pods for nothing.
@@ -70,8 +71,8 @@ function buildDrain({ members, hosts }: Facts, { host, action }: NodeRestart): C
 }
 
 /**
- * Stores the node's state in an annotation, for `verifyRestart` to compare with. `restart` and `upgrade` use their record
- * in the ConfigMap instead. A repeated attempt keeps what the first one stored.
+ * Stores the node's state in an annotation, for `verifyRestart` to compare with. `restart` and `upgrade` use their
+ * record in the ConfigMap instead. A repeated attempt keeps what the first one stored.
  */
 export function recordNode(host: HostFacts): readonly StepAction[] {
   return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: nodeBeforeRestart(host) }] : [];

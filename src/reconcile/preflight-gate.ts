@@ -1,9 +1,9 @@
 // A run checks its whole plan before the first step, so that it does not stop halfway through a change. If a check
 // blocks the plan, the run may still repair hosts that are broken, but nothing more, even if the check passes later.
 //
-// For example, the plan starts the stopped server n2 and promotes n4, and a check fails because n2 is down. The gate
-// lets the start of n2 through. The check then passes, but the promotion is refused: the dry run showed it as blocked,
-// so the operator has to run the apply again.
+// For example, the plan starts the stopped server n2 and promotes n4, which has too little disk space. The gate lets
+// the start of n2 through. Even if n4 has enough space by then, its promotion is refused: a dry run showed it as
+// blocked, so the operator has to run the apply again.
 
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';

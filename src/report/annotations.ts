@@ -6,7 +6,7 @@ import type { SourceLocation } from '../problem.js';
 import { plain, visible } from './escape.js';
 import { truncate } from './markdown.js';
 import { describePurpose } from './purpose.js';
-import { groupOf } from './selection.js';
+import { classifyNote } from './selection.js';
 
 /** A check annotation on a line at the head commit. The title and message are plain text. */
 export interface Annotation {
@@ -21,6 +21,7 @@ export interface Annotation {
 
 export type AnnotationLevel = 'failure' | 'warning' | 'notice';
 
+/** The most severe comes first. */
 const LEVELS: readonly AnnotationLevel[] = ['failure', 'warning', 'notice'];
 /** More annotations would obscure the diff, and the report lists everything anyway. */
 const MAX_ANNOTATIONS = 50;
@@ -33,13 +34,13 @@ const MESSAGE_BYTES = 4_000;
  * line that caused it.
  */
 export function annotationsOf(plan: Plan): readonly Annotation[] {
-  const all = plan.clusters.flatMap((cluster) => [...findings(cluster), ...changes(plan, cluster)]);
+  const all = plan.clusters.flatMap((cluster) => [...annotateFindings(cluster), ...annotateChanges(plan, cluster)]);
   // Several clusters may report the same unreadable file.
   const unique = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
   return unique.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)).slice(0, MAX_ANNOTATIONS);
 }
 
-function findings({ cluster, refusals, notes }: ClusterPlan): readonly Annotation[] {
+function annotateFindings({ cluster, refusals, notes }: ClusterPlan): readonly Annotation[] {
   const atHost = ({ code, message, hosts }: Refusal | Note, level: AnnotationLevel): readonly Annotation[] => {
     const host = cluster.hosts.find(({ name }) => hosts.includes(name));
     return host === undefined ? [] : annotate(host.location, level, code, message);
@@ -47,30 +48,27 @@ function findings({ cluster, refusals, notes }: ClusterPlan): readonly Annotatio
   return [
     ...cluster.problems.flatMap((problem) => annotate(problem, 'failure', problem.code, problem.message)),
     ...refusals.flatMap((refusal) => atHost(refusal, 'failure')),
-    ...notes.filter((note) => groupOf(note) === 'warnings').flatMap((note) => atHost(note, 'warning')),
+    ...notes.filter((note) => classifyNote(note) === 'warnings').flatMap((note) => atHost(note, 'warning')),
     ...cluster.warnings.flatMap((warning) => annotate(warning, 'warning', warning.code, warning.message)),
   ];
 }
 
-function changes(plan: Plan, { cluster, changes: all, base }: ClusterPlan): readonly Annotation[] {
-  // Without a base, every host would be annotated as new. Drift and rejoin are not caused by edits.
-  if (base === null || COMMANDS[plan.mode].report === 'drift' || COMMANDS[plan.mode].report === 'repair') return [];
+function annotateChanges({ mode }: Plan, { cluster, changes, base }: ClusterPlan): readonly Annotation[] {
+  // Without a base, every host would be annotated as new. Drift and repairs, such as a rejoin, are not caused by edits.
+  if (base === null || COMMANDS[mode].report === 'drift' || COMMANDS[mode].report === 'repair') return [];
   // Line numbers from the base commit do not apply to the files that the check run shows.
-  const atHead = all.filter(({ cause }) => cause.commit === 'head');
-  const lines = Map.groupBy(atHead, ({ cause }) => `${cause.file}:${cause.line}`);
-  return [...lines.values()].flatMap((group) => {
+  const atHead = changes.filter(({ cause }) => cause.commit === 'head');
+  const changesByLine = Map.groupBy(atHead, ({ cause }) => `${cause.file}:${cause.line}`);
+  return [...changesByLine.values()].flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
+    const title = describePurpose({ cluster, purpose: declaredGoals(group), changes: group });
     const reasons = [...new Set(group.map(({ cause }) => cause.reason))];
-    return annotate(
-      first.cause,
-      'notice',
-      describePurpose({ cluster, purpose: declaredGoals(group), changes: group }),
-      reasons.join('\n'),
-    );
+    return annotate(first.cause, 'notice', title, reasons.join('\n'));
   });
 }
 
+/** Empty if the location has no file. */
 function annotate(
   { file, line }: SourceLocation,
   level: AnnotationLevel,

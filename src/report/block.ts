@@ -1,56 +1,76 @@
-import type { Remedy } from '../operations/remedy.js';
+// A report is a list of blocks. The check run, job summary, issue and terminal all render the same blocks. Their text
+// is untrusted, so each renderer must escape it.
+//
+// A function whose name ends in `Blocks` returns an empty list if it has nothing to show, so callers can spread it.
+
+import type { FixCommand, Remedy } from '../operations/remedy.js';
 import type { SourceLocation } from '../problem.js';
-import type { FixCommand } from '../status/status.js';
 
-/**
- * A part of a report. The check run, job summary, issue and terminal all render the same blocks. The text is untrusted,
- * so each renderer must escape it.
- */
-export type Block =
-  | { readonly kind: 'heading'; readonly text: string }
-  /** With `hasHeadline`, Markdown has the first line in bold and the others as a list. */
-  | { readonly kind: 'text'; readonly lines: readonly Line[]; readonly hasHeadline?: boolean }
-  /** Preformatted text in a monospace font. A diff is coloured by the first character of each line. Only a terminal shows a title. */
-  | {
-      readonly kind: 'preformatted';
-      readonly lines: readonly string[];
-      readonly isDiff?: boolean;
-      /** Each line is a complete command, which a terminal may continue on further lines. */
-      readonly isCommand?: boolean;
-      readonly title?: string;
-    }
-  | { readonly kind: 'list'; readonly title: string; readonly items: readonly Item[] }
-  /** Details, which are collapsed in Markdown unless `isExpanded` is set. */
-  | {
-      readonly kind: 'table';
-      readonly title: string;
-      readonly isExpanded?: boolean;
-      readonly head: readonly string[];
-      readonly rows: readonly (readonly string[])[];
-      /** The indexes of the rows that a shortened table keeps first. */
-      readonly keyRows?: readonly number[];
-    };
+export type Block = HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock;
 
+export interface HeadingBlock {
+  readonly kind: 'heading';
+  readonly text: string;
+}
+
+export interface TextBlock {
+  readonly kind: 'text';
+  readonly lines: readonly Line[];
+  /** Markdown shows the first line in bold, and the others as a list. */
+  readonly hasHeadline?: boolean;
+}
+
+/** Text in a monospace font. */
+export interface PreformattedBlock {
+  readonly kind: 'preformatted';
+  readonly lines: readonly string[];
+  /** Each line is coloured by its first character. */
+  readonly isDiff?: boolean;
+  /** Each line is a complete command, which a terminal may continue on further lines. */
+  readonly isCommand?: boolean;
+  /** Precedes the lines in a terminal. Markdown omits it. */
+  readonly title?: string;
+}
+
+export interface ListBlock {
+  readonly kind: 'list';
+  readonly title: string;
+  readonly items: readonly Item[];
+}
+
+export interface TableBlock {
+  readonly kind: 'table';
+  readonly title: string;
+  /** Markdown collapses a table unless this is set. */
+  readonly isExpanded?: boolean;
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** The indexes of the rows that Markdown keeps first if it has to shorten the table. */
+  readonly keyRows?: readonly number[];
+}
+
+export type Line = string | Item;
+
+/** A finding, such as a warning, as an entry of a list or a line of a summary. */
 export interface Item {
   /** The message code under which the documentation explains this item; null if there is none. */
   readonly code: string | null;
   /** Such as `Warning`. It precedes the text in a summary. */
   readonly label?: string;
   readonly text: string;
-  /** The commands that get lines of their own. They follow `lead` if `text` quotes them too, and otherwise `text`. */
+  /** The commands that get lines of their own, below the text. */
   readonly commands?: readonly FixCommand[];
+  /** Set if `text` quotes `commands` too. It is the text without them, which is shown wherever they follow it. */
   readonly lead?: string;
   /** Tells a terminal which of the commands that the text quotes are ours. */
   readonly remedy?: Remedy;
-  /** The places that the text names. */
+  /** The places that the text names. Markdown links to them. */
   readonly locations?: readonly ItemLocation[];
 }
 
-/** The comment that says where a command runs. A local command needs one only after a host's command. */
-export function commandHeading(commands: readonly FixCommand[], index: number): readonly string[] {
-  const host = commands[index]?.host ?? null;
-  if (host !== null) return [`# on ${host}`];
-  return (commands[index - 1]?.host ?? null) === null ? [] : ['# in the fleet repository'];
+export interface ItemLocation extends SourceLocation {
+  /** Absent for the commit that the report is about. */
+  readonly commit?: string;
 }
 
 /** The options with which a failed or cancelled run continues. */
@@ -61,35 +81,44 @@ export interface Retry {
   readonly withheld: readonly string[];
 }
 
-/** `lead` starts the sentence, such as `To continue,`. */
-export function retryBlock(
-  lead: string,
-  command: string,
-  { options, withheld }: Retry = { options: '', withheld: [] },
-): Block {
-  const title = `${lead} run${withheld.length === 0 ? '' : ` this with your ${withheld.join(' and ')}`}:`;
+export function textBlocks(lines: readonly Line[]): readonly Block[] {
+  return lines.length === 0 ? [] : [{ kind: 'text', lines }];
+}
+
+export function listBlocks(title: string, items: readonly Item[]): readonly Block[] {
+  return items.length === 0 ? [] : [{ kind: 'list', title, items }];
+}
+
+/** The command with which a run continues. `lead` starts the sentence above it, such as `To continue,`. */
+export function retryBlock(lead: string, command: string, retry: Retry = { options: '', withheld: [] }): Block {
+  const { options, withheld } = retry;
+  const title = withheld.length === 0 ? `${lead} run:` : `${lead} run this with your ${withheld.join(' and ')}:`;
   return { kind: 'preformatted', isCommand: true, title, lines: [`${command} ${options}`.trimEnd()] };
 }
 
-export interface ItemLocation extends SourceLocation {
-  /** Absent for the commit that the report is about. */
-  readonly commit?: string;
+/**
+ * The shell comment that says where the command at `index` runs. A command for the fleet repository needs one only if
+ * it follows a command for a host.
+ */
+export function describeWhereToRun(commands: readonly FixCommand[], index: number): readonly string[] {
+  const host = commands[index]?.host ?? null;
+  if (host !== null) return [`# on ${host}`];
+  const previousHost = commands[index - 1]?.host ?? null;
+  return previousHost === null ? [] : ['# in the fleet repository'];
 }
-
-export type Line = string | Item;
 
 /** A line as plain text, followed by its code if it has one. */
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
-  return labelled(line, line.code === null ? line.text : `${line.text} [${line.code}]`);
+  return prefixLabel(line, line.code === null ? line.text : `${line.text} [${line.code}]`);
 }
 
-export function labelled({ label }: Item, text: string): string {
+export function prefixLabel({ label }: Item, text: string): string {
   return label === undefined ? text : `${label}: ${text}`;
 }
 
-/** The items that are not among `lines` already. */
-export function without(items: readonly Item[], lines: readonly Line[]): readonly Item[] {
-  const shown = lines.filter((line) => typeof line !== 'string');
+/** The items that are not among `shownLines` already. */
+export function omitShownItems(items: readonly Item[], shownLines: readonly Line[]): readonly Item[] {
+  const shown = shownLines.filter((line) => typeof line !== 'string');
   return items.filter(({ code, text }) => !shown.some((line) => line.code === code && line.text === text));
 }

@@ -1,236 +1,176 @@
-import type { Change } from '../fleet/diff/change.js';
-import type { Explanation } from '../fleet/explain.js';
-import { COMMANDS } from '../operations/command-properties.js';
-import { changesMemberList } from '../operations/step-properties.js';
-import { type ClusterPlan, type PlannedStep, toleranceOf } from '../plan/plan.js';
-import { locationOf, withoutNames } from '../problem.js';
+// The full report, for the check run, the job summary and `--verbose`. Each cluster gets a section with its summary,
+// its changed nodes, its findings and its steps. A footer says what was compared.
+
+import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
 import { count, sentence } from '../text/sentences.js';
-import { type Block, type Item, without } from './block.js';
-import { driftHeadline, worstCluster } from './drift.js';
+import { type Block, type Item, type Line, listBlocks, omitShownItems } from './block.js';
+import { listCauses } from './causes.js';
+import { driftHeadlineBlocks, worstCluster } from './drift.js';
+import { describeHostRole, explanationBlocks } from './explain.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
 import { withLegend } from './legend.js';
-import { nodeDiff } from './node-diff.js';
+import { describeUnchangedClusters } from './no-steps.js';
+import { nodeDiffBlocks } from './node-diff.js';
 import { preflightBlocks } from './preflight.js';
-import { purgedPaths } from './purge.js';
+import { purgedPathBlocks } from './purge.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { failuresOf, findingsOf, isUnchanged } from './selection.js';
+import { findingsOf, isUnchanged, listReportedFailures } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
-import { describeUnchanged, headlineOf, summaryOf } from './summary.js';
-import { describeStep } from './text.js';
-import { timelineOf } from './timeline.js';
+import { stepTableBlocks } from './step-table.js';
+import { describeResult, summaryOf } from './summary.js';
+import { timelineBlocks } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */
 export function documentOf(report: RunReport): readonly Block[] {
-  return withLegend(contentOf(report), report.legend);
-}
-
-function contentOf(report: RunReport): readonly Block[] {
-  const { plan, outside, explanation } = report;
-  if (report.status !== undefined) return statusBlocks(report.status);
-  if (explanation !== null) return explanationBlocks(explanation);
-  const isSingleCluster = plan.clusters.length === 1;
-  const unchanged = isSingleCluster ? [] : plan.clusters.filter(isUnchanged);
-  const blocks = plan.clusters
-    .filter((cluster) => !unchanged.includes(cluster))
-    .flatMap((cluster): readonly Block[] => [
-      ...(isSingleCluster ? [] : [{ kind: 'heading', text: cluster.cluster.name } as const]),
-      ...driftHeadline(cluster),
-      ...sectionOf(report, cluster),
-    ]);
-  const footer = [...describeUnchanged(report, unchanged), ...describeMovedBase(report)];
-  const found = plan.clusters.flatMap(({ cluster }) =>
-    cluster.discoverySummary === '' || !cluster.valid ? [] : [cluster.discoverySummary],
-  );
-  footer.push(...found);
-  if (found.length > 0 && outside.length > 0) footer.push(`Other hosts: ${formatList(outside)}.`);
-  footer.push(comparedWith(report));
-  return [...blocks, ...otherFailures(report, blocks), { kind: 'text', lines: [...new Set(footer)] }];
-}
-
-/** A summary has at most the first failure. */
-function otherFailures(report: RunReport, blocks: readonly Block[]): readonly Block[] {
-  const shown = blocks.flatMap((block) => (block.kind === 'text' ? block.lines : []));
-  const failures = failuresOf(report).map(({ reason }) => ({ code: null, text: sentence(reason) }));
-  const items = without(failures, shown);
-  return items.length === 0 ? [] : [{ kind: 'list', title: 'Failures', items }];
-}
-
-export function describeMovedBase({ movedBase }: RunReport): readonly string[] {
-  if (movedBase === null) return [];
-  const { branch, files } = movedBase;
-  return [
-    `${formatList(files)} changed on ${branch} after this branch diverged. Update this branch to see what the merge will do.`,
-  ];
+  return withLegend(buildContent(report), report.legend);
 }
 
 /** A one-line summary for the check run's title and the end of the log. */
 export function titleOf(report: RunReport): string {
   const { plan, failures, explanation } = report;
   if (report.status !== undefined) return statusTitle(report.status);
-  if (explanation !== null) return roleLines(explanation)[0] ?? '';
+  if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
   const [failure] = failures;
-  if (failure !== undefined) return `Failed${failure.step === null ? '' : ` at ${failure.step}`}: ${failure.reason}`;
+  if (failure !== undefined) {
+    return failure.step === null ? `Failed: ${failure.reason}` : `Failed at ${failure.step}: ${failure.reason}`;
+  }
   if (report.cancelled) return 'Cancelled';
-  const changed = plan.clusters.filter((cluster) => !isUnchanged(cluster));
-  const failing = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
-  const first =
-    worstCluster(plan) ?? failing ?? changed.find(({ steps }) => steps.length > 0) ?? changed[0] ?? plan.clusters[0];
-  if (first === undefined) return 'No cluster was found.';
-  const summary = headlineOf(report, first);
-  return changed.length > 1
-    ? `${first.cluster.name}: ${summary} The report covers ${count(changed.length - 1, 'more cluster')}.`
-    : summary;
+
+  // The title has room for one cluster, so it names the one that most needs attention.
+  const changed = plan.clusters.filter((each) => !isUnchanged(each));
+  const refused = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
+  const withSteps = changed.find(({ steps }) => steps.length > 0);
+  const chosen = worstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
+  if (chosen === undefined) return 'No cluster was found.';
+  const result = describeResult(report, chosen);
+  if (changed.length <= 1) return result;
+  return `${chosen.cluster.name}: ${result} The report covers ${count(changed.length - 1, 'more cluster')}.`;
 }
 
-function sectionOf(report: RunReport, plan: ClusterPlan): readonly Block[] {
-  const { cluster, steps } = plan;
-  const { errors, refusals, refusalLabel, warnings, risks, remedies, remarks, leftoverKeys, nodeStates, symptoms } =
-    findingsOf(plan);
+/**
+ * Builds a section for each cluster. If there are several, each section has a heading, and the clusters without
+ * anything to report are returned as `unchanged` instead.
+ */
+export function buildClusterSections(
+  clusters: readonly ClusterPlan[],
+  buildSection: (plan: ClusterPlan) => readonly Block[],
+): { readonly sections: readonly Block[]; readonly unchanged: readonly ClusterPlan[] } {
+  const hasSeveral = clusters.length > 1;
+  const sections: Block[] = [];
+  const unchanged: ClusterPlan[] = [];
+  for (const plan of clusters) {
+    if (hasSeveral && isUnchanged(plan)) {
+      unchanged.push(plan);
+      continue;
+    }
+    if (hasSeveral) sections.push({ kind: 'heading', text: plan.cluster.name });
+    sections.push(...driftHeadlineBlocks(plan), ...buildSection(plan));
+  }
+  return { sections, unchanged };
+}
+
+/** Warns if the inventory has changed on the base branch of a pull request. */
+export function describeMovedBase({ movedBase }: RunReport): readonly string[] {
+  if (movedBase === null) return [];
+  const changed = `${formatList(movedBase.files)} changed on ${movedBase.branch} after this branch diverged.`;
+  return [`${changed} Update this branch to see what the merge will do.`];
+}
+
+function buildContent(report: RunReport): readonly Block[] {
+  if (report.status !== undefined) return statusBlocks(report.status);
+  if (report.explanation !== null) return explanationBlocks(report.explanation);
+  const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
+  return [...sections, ...remainingFailureBlocks(report, sections), buildFooter(report, unchanged)];
+}
+
+function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const summary = summaryOf(report, plan);
-  // The purpose names each renamed host, and only a refusal takes its place in the summary.
-  const unexplained = plan.changes.filter(({ kind }) => kind !== 'renamed' || plan.refusals.length > 0);
-  // Do not repeat a message that the summary already shows.
-  const list = (title: string, items: readonly Item[]): readonly Block[] => {
-    const remaining = without(items, summary);
-    return remaining.length === 0 ? [] : [{ kind: 'list', title, items: remaining }];
-  };
-  // After a failure, the purpose in bold would draw the eye away from the result.
-  const hasHeadline =
-    !executesSteps(report) && report.failures.length === 0 && steps.length > 0 && summary[0] === describePurpose(plan);
-  const picture = timelineOf(plan);
   return [
-    ...(summary.length === 0 ? [] : [{ kind: 'text', lines: summary, hasHeadline } as const]),
-    ...nodeDiff(plan),
-    ...purgedPaths(plan),
-    ...(picture.length === 0 ? [] : [{ kind: 'preformatted', lines: picture } as const]),
-    ...list('Inventory errors', errors),
-    ...list(refusalLabel, refusals),
-    ...list('Symptoms', symptoms),
-    ...list('Causes', cluster.valid && plan.base !== null ? causes(unexplained, plan.base) : []),
-    ...list('Warnings', [...risks, ...warnings]),
-    ...list('Notes', [...groupFindings(nodeStates, cluster), ...remedies, ...remarks, ...leftoverKeys]),
+    ...summaryBlocks(report, plan, summary),
+    ...nodeDiffBlocks(plan, { withCounts: true }),
+    ...purgedPathBlocks(plan),
+    ...timelineBlocks(plan),
+    ...findingBlocks(plan, summary),
     ...preflightBlocks(plan.preflight, summary),
-    ...fitnessBlocks(plan, report.fitness.get(cluster.name) ?? []),
-    ...(steps.length === 0 ? [] : [stepTable(report, steps)]),
+    ...fitnessBlocks(plan, report.fitness.get(plan.cluster.name) ?? []),
+    ...stepTableBlocks(report, plan.steps),
   ];
 }
 
-/** Lists each inventory line that caused a change once, with the affected hosts. */
-export function causes(changes: readonly Change[], base: string): readonly Item[] {
-  const groups = Map.groupBy(changes, ({ host, cause }) =>
-    JSON.stringify([locationOf(cause), cause.subject === host ? withoutNames(cause.reason, [host]) : cause.reason]),
-  );
-  return [...groups.values()].map((group) => {
-    const [first] = group as [Change, ...Change[]];
-    const { commit, reason, subject, file, line } = first.cause;
-    const location = locationOf(first.cause);
-    const at = location === null ? '' : ` (${location}${commit === 'base' ? ', before the edit' : ''})`;
-    const hosts = [...new Set(group.map(({ host }) => host))];
-    const prefix = hosts.length === 1 && subject === first.host ? '' : `${formatList(hosts)}: `;
-    const likewise = hosts.length > 1 && subject === first.host ? '; the same applies to the others' : '';
-    const locations = [{ file, line, ...(commit === 'base' && { commit: base }) }];
-    return { code: null, text: `${prefix}${reason}${likewise}${at}`, locations };
-  });
+/** If the summary of a plan opens with its purpose, that line becomes a bold headline. */
+function summaryBlocks(report: RunReport, plan: ClusterPlan, summary: readonly Line[]): readonly Block[] {
+  if (summary.length === 0) return [];
+  // After a failure, the purpose in bold would draw the eye away from the result.
+  const showsPlan = !executesSteps(report) && report.failures.length === 0 && plan.steps.length > 0;
+  const opensWithPurpose = summary[0] === describePurpose(plan);
+  return [{ kind: 'text', lines: summary, hasHeadline: showsPlan && opensWithPurpose }];
 }
 
-const STATES: { readonly [S in PlannedStep['state']]: string } = {
-  done: 'done',
-  running: 'running',
-  failed: 'failed',
-  'to-come': '',
-};
-
-function stepTable(report: RunReport, steps: readonly PlannedStep[]): Block {
-  const isCounted = steps.some(({ voters }) => voters !== null);
-  const shown = executesSteps(report);
-  const latestReason = new Map<string, string>();
-  const rows = steps.map((step) => {
-    const { number, voters, state, why, host } = step;
-    const isRepeated = latestReason.get(host) === why;
-    latestReason.set(host, why);
-    const cells = [String(number), `${describeStep(step)}.${isRepeated ? '' : ` ${why}`}`];
-    if (shown) cells.push(STATES[state]);
-    if (isCounted)
-      cells.push(...(voters === null ? ['', ''] : [String(voters.after.length), formatTolerance(toleranceOf(voters))]));
-    return cells;
-  });
-  const head = ['', 'step', ...(shown ? ['state'] : []), ...(isCounted ? ['servers', 'fault tolerance'] : [])];
-  const title = COMMANDS[report.plan.mode].report === 'drift' ? 'Steps to correct the drift' : 'Steps';
-  return { kind: 'table', title: `${title}: ${steps.length}`, head, rows, keyRows: keySteps(steps) };
-}
-
-/** What a shortened table keeps, in order of priority. */
-const KEY_STEPS: readonly ((step: PlannedStep) => boolean)[] = [
-  ({ state }) => state === 'failed',
-  changesMemberList,
-  ({ action }) => action === 'snapshot' || action === 'delete-node',
-  ({ action }) =>
-    !['write-join-url', 'write-tls-sans', 'write-role', 'write-identity', 'install-guards'].includes(action),
-];
-
-function keySteps(steps: readonly PlannedStep[]): readonly number[] {
-  return KEY_STEPS.flatMap((isKey) => steps.flatMap((step, index) => (isKey(step) ? index : [])));
-}
-
-function formatTolerance(tolerance: number): string {
-  return tolerance < 1 ? 'none' : String(tolerance);
-}
-
-function comparedWith({ plan, isWorkTree }: RunReport): string {
-  const { inventory, head, base, clusters, observed } = plan;
-  const short = (commit: string): string => commit.slice(0, 12);
-  const bases = new Set(clusters.map((cluster) => cluster.base));
-  const against =
-    base !== null
-      ? ` and compared with ${short(base)}`
-      : bases.size > 1 || clusters.some(({ cluster }) => !cluster.readable)
-        ? ''
-        : ', with no base commit to compare with';
-  const source = isWorkTree ? 'from the working tree' : `at ${short(head)}`;
-  const offline = observed
-    ? ''
-    : ' This plan is offline: hosts were not contacted, and are assumed to be healthy and to match the base commit.';
-  return `${inventory ?? 'The inventory'} was read ${source}${against}.${offline}`;
-}
-
-// --- Explaining a host
-
-const HIDDEN = '(set, not shown)';
-
-function roleLines({ host, cluster, role }: Explanation): readonly string[] {
-  const location = locationOf(host.location);
-  return [...role, `${host.name} is listed in ${cluster.name}${location === null ? '' : ` (${location})`}.`];
-}
-
-function explanationBlocks(explanation: Explanation): readonly Block[] {
-  const { variables, cluster } = explanation;
-  const rows = variables.map(({ name, shown, source, overrides, ...location }) => [
-    name,
-    shown ?? HIDDEN,
-    [source, locationOf(location)].filter((part) => part !== null && part !== '').join(', '),
-    overrides
-      .map((overridden) => `${overridden.shown ?? HIDDEN} from ${locationOf(overridden) ?? overridden.source}`)
-      .join('; '),
-  ]);
-  // Most inventories set a variable once.
-  const width = rows.some(([, , , overridden]) => overridden !== '') ? 4 : 3;
-  const head = ['variable', 'value', 'source', 'overrides'].slice(0, width);
-  const table = {
-    kind: 'table',
-    title: 'Relevant variables',
-    head,
-    rows: rows.map((row) => row.slice(0, width)),
-  } as const;
-  const items = [...cluster.problems, ...cluster.warnings].map(({ code, message, ...location }) => {
-    return { code, text: `${locationOf(location) ?? cluster.name}: ${message}`, locations: [location] };
-  });
+/** Lists the findings under their titles, without repeating the one that the summary shows. */
+function findingBlocks(plan: ClusterPlan, summary: readonly Line[]): readonly Block[] {
+  const findings = findingsOf(plan);
+  const nodeStates = groupFindings(findings.nodeStates, plan.cluster);
+  const list = (title: string, items: readonly Item[]): readonly Block[] =>
+    listBlocks(title, omitShownItems(items, summary));
   return [
-    { kind: 'text', lines: roleLines(explanation) },
-    ...(items.length === 0 ? [] : [{ kind: 'list', title: `Errors and warnings in ${cluster.name}`, items } as const]),
-    ...(rows.length === 0 ? [] : [table]),
+    ...list('Inventory errors', findings.errors),
+    ...list(findings.refusalLabel, findings.refusals),
+    ...list('Symptoms', findings.symptoms),
+    ...list('Causes', listCausesOfPlan(plan)),
+    ...list('Warnings', [...findings.risks, ...findings.warnings]),
+    ...list('Notes', [...nodeStates, ...findings.remedies, ...findings.remarks, ...findings.leftoverKeys]),
   ];
+}
+
+function listCausesOfPlan({ cluster, base, changes, refusals }: ClusterPlan): readonly Item[] {
+  if (!cluster.valid || base === null) return [];
+  // The purpose in the summary explains each renamed host already, unless a refusal has taken its place there.
+  if (refusals.length > 0) return listCauses(changes, base);
+  const withoutRenames = changes.filter(({ kind }) => kind !== 'renamed');
+  return listCauses(withoutRenames, base);
+}
+
+/** A summary shows at most the first failure, so this lists those that no section has shown. */
+function remainingFailureBlocks(report: RunReport, sections: readonly Block[]): readonly Block[] {
+  const shown = sections.flatMap((block) => (block.kind === 'text' ? block.lines : []));
+  const failures = listReportedFailures(report).map(({ reason }) => ({ code: null, text: sentence(reason) }));
+  return listBlocks('Failures', omitShownItems(failures, shown));
+}
+
+function buildFooter(report: RunReport, unchanged: readonly ClusterPlan[]): Block {
+  const discoveries = report.plan.clusters
+    .filter(({ cluster }) => cluster.valid && cluster.discoverySummary !== '')
+    .map(({ cluster }) => cluster.discoverySummary);
+  const lines = [...describeUnchangedClusters(report, unchanged), ...describeMovedBase(report), ...discoveries];
+  if (discoveries.length > 0 && report.outside.length > 0) lines.push(`Other hosts: ${formatList(report.outside)}.`);
+  lines.push(describeComparison(report));
+  return { kind: 'text', lines: [...new Set(lines)] };
+}
+
+/** Such as `hosts.yml was read at c0ffee00c0ff and compared with ba5eba11ba5e.` */
+function describeComparison(report: RunReport): string {
+  const { inventory, head, observed } = report.plan;
+  const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}`;
+  const comparison = `${inventory ?? 'The inventory'} was read ${source}${describeBase(report)}.`;
+  if (observed) return comparison;
+  return (
+    `${comparison} This plan is offline: hosts were not contacted, ` +
+    'and are assumed to be healthy and to match the base commit.'
+  );
+}
+
+function describeBase({ plan: { base, clusters } }: RunReport): string {
+  if (base !== null) return ` and compared with ${shortenCommit(base)}`;
+  // In these two cases a base commit may exist, although the plan as a whole names none.
+  const hasDifferentBases = new Set(clusters.map((each) => each.base)).size > 1;
+  const hasUnreadableCluster = clusters.some(({ cluster }) => !cluster.readable);
+  return hasDifferentBases || hasUnreadableCluster ? '' : ', with no base commit to compare with';
+}
+
+function shortenCommit(commit: string): string {
+  return commit.slice(0, 12);
 }

@@ -32,6 +32,7 @@ export function code(text: string): string {
     .replace(/\\\|/g, '\\\\x7c')
     .replace(/\|/g, '\\|');
   if (shown.trim() === '') return '`""`';
+  // A code span needs more backticks around it than it has in a row, and a space to set those apart.
   const longest = Math.max(0, ...(shown.match(/`+/g) ?? []).map((run) => run.length));
   const fence = '`'.repeat(longest + 1);
   const space = longest > 0 ? ' ' : '';
@@ -51,9 +52,12 @@ export function linkedProse(text: string, links: ReadonlyMap<string, string>): s
   const parts = visible(text).split('`');
   let markdown = '';
   for (const [index, part] of parts.entries()) {
-    const closed = index < parts.length - 1;
-    const piece =
-      index % 2 === 0 ? words(part, markdown === '', links) : closed ? quoted(part) : words(`\`${part}`, false, links);
+    const isAfterOpeningBacktick = index % 2 === 1;
+    const hasClosingBacktick = index < parts.length - 1;
+    let piece: string;
+    if (!isAfterOpeningBacktick) piece = escapeWords(part, markdown === '', links);
+    else if (hasClosingBacktick) piece = part.trim() === '' ? '' : code(part);
+    else piece = escapeWords(`\`${part}`, false, links);
     // Adjacent code spans would be parsed as one span with a longer delimiter.
     markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
   }
@@ -88,44 +92,46 @@ export function logText(text: string): string {
     .join('\n');
 }
 
-function quoted(part: string): string {
-  return part.trim() === '' ? '' : code(part);
-}
-
 /** Splits text into words, but keeps a setting such as `github_runner_cluster_node_role: server` together. */
 const PIECES = /[a-z]+(?:_[a-z]+)+: (?:server|agent|true|false)\b|\S+/g;
 
-function words(part: string, first: boolean, links: ReadonlyMap<string, string>): string {
-  let at = 0;
-  return part.replace(PIECES, (token) => word(token, first && at++ === 0, links));
+function escapeWords(text: string, startsLine: boolean, links: ReadonlyMap<string, string>): string {
+  let index = 0;
+  return text.replace(PIECES, (token) => escapeWord(token, startsLine && index++ === 0, links));
 }
 
 /** Punctuation that has no Markdown meaning before or after a word. */
-const BEFORE = new Set('("\'“‘„«');
-const AFTER = new Set('.,;:!?)"\'”’»…');
+const LEADING_PUNCTUATION = new Set('("\'“‘„«');
+const TRAILING_PUNCTUATION = new Set('.,;:!?)"\'”’»…');
+/** Signs that have no Markdown meaning. The empty string is what remains of a token that is only punctuation. */
 const SIGNS = new Set(['', '–', '—', '→', '←', '≥', '≤', '×', '·']);
 /** A word, optionally hyphenated. A digit after a hyphen is excluded, because `GH-1` would become a link. */
 const PLAIN_WORD = /^\p{L}[\p{L}\p{M}\p{Nd}]*(?:['\u2019-]\p{L}[\p{L}\p{M}\p{Nd}]*)*$/u;
+/** Such as `3`, `30s` or `80%`. */
 const PLAIN_NUMBER = /^\d{1,6}(?:[a-z]{1,2}|%)?$/;
 /** GitHub links such words to commits. */
 const LIKE_A_COMMIT = /^[0-9a-f]{7,}$/i;
 
-function word(token: string, first: boolean, links: ReadonlyMap<string, string>): string {
+/** Leaves a plain word as it is. Any other becomes a link or a code span, with its punctuation outside. */
+function escapeWord(token: string, startsLine: boolean, links: ReadonlyMap<string, string>): string {
   let start = 0;
-  while (start < token.length && BEFORE.has(token.charAt(start))) start++;
+  while (start < token.length && LEADING_PUNCTUATION.has(token.charAt(start))) start++;
   let end = token.length;
-  while (end > start && AFTER.has(token.charAt(end - 1))) end--;
-  const core = token.slice(start, end);
+  while (end > start && TRAILING_PUNCTUATION.has(token.charAt(end - 1))) end--;
+  const before = token.slice(0, start);
+  const word = token.slice(start, end);
   const after = token.slice(end);
-  const url = links.get(core);
-  if (url !== undefined) return `${token.slice(0, start)}[${code(core)}](${url})${after}`;
-  const plainWord =
-    SIGNS.has(core) ||
-    (core === '-' && !first) ||
-    ((PLAIN_WORD.test(core) || PLAIN_NUMBER.test(core)) && !LIKE_A_COMMIT.test(core));
-  // `1.` at the start of a line begins a list.
-  const listMark = first && /^\d+$/.test(core) && /^[.)]/.test(after);
-  return plainWord && !listMark ? token : `${token.slice(0, start)}${code(core)}${after}`;
+
+  const url = links.get(word);
+  if (url !== undefined) return `${before}[${code(word)}](${url})${after}`;
+  // At the start of a line, `-` and `1.` begin a list.
+  const isListMarker = startsLine && (word === '-' || (/^\d+$/.test(word) && /^[.)]/.test(after)));
+  return isPlain(word) && !isListMarker ? token : `${before}${code(word)}${after}`;
+}
+
+function isPlain(word: string): boolean {
+  if (SIGNS.has(word) || word === '-') return true;
+  return (PLAIN_WORD.test(word) || PLAIN_NUMBER.test(word)) && !LIKE_A_COMMIT.test(word);
 }
 
 /** Truncates to `limit` characters and appends `…`, without splitting a surrogate pair. */

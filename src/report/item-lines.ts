@@ -1,19 +1,31 @@
 import { withGivenOptions } from '../options.js';
-import { commandHeading, type Item, labelled } from './block.js';
+import { describeWhereToRun, type Item, prefixLabel } from './block.js';
 import { commandLines } from './command-lines.js';
 import { visible } from './escape.js';
 import { paragraph } from './paragraph.js';
 
-/** A problem on a terminal: its code, its text, and then each command on a line of its own. */
-export function itemLines(item: Item, columns: number, isListed: boolean): readonly string[] {
-  const { code, text, lead = text, commands = [], remedy } = item;
-  const coded = labelled(item, code === null ? lead : `[${code}] ${lead}`);
-  const indent = isListed ? '  ' : '';
+/**
+ * Renders an item for a terminal: its code, its text, and then each command on a line of its own. In a list, the item
+ * gets a bullet and is indented:
+ *
+ *     - [not-running] k3s is stopped on n2. To start it, run:
+ *         # on n2
+ *         docker start k3s
+ */
+export function renderItem(
+  item: Item,
+  columns: number,
+  { isInList }: { readonly isInList: boolean },
+): readonly string[] {
+  const { code, commands = [], remedy } = item;
+  const message = item.lead ?? item.text;
+  const text = prefixLabel(item, code === null ? message : `[${code}] ${message}`);
+  const indent = isInList ? '  ' : '';
   const commandIndent = `${indent}  `;
   return [
-    ...paragraph(isListed ? `- ${coded}` : coded, columns, indent, remedy),
+    ...paragraph(isInList ? `- ${text}` : text, columns, indent, remedy),
     ...commands.flatMap(({ command }, index) => [
-      ...commandHeading(commands, index).map((heading) => commandIndent + visible(heading)),
+      ...describeWhereToRun(commands, index).map((comment) => commandIndent + visible(comment)),
       ...commandLines(withGivenOptions(command), columns, commandIndent),
     ]),
   ];

@@ -1,6 +1,9 @@
-import { type Block, lineText } from './block.js';
+// A report shows a placeholder, such as `HIDDEN_ANSIBLE_USER`, in place of each confidential value. Its legend says
+// what the placeholders stand for.
 
-/** For each placeholder of a confidential value, such as `HIDDEN_ANSIBLE_USER`, a sentence that says what it stands for. */
+import { type Block, lineText, textBlocks } from './block.js';
+
+/** For each placeholder, a sentence that says what it stands for. */
 export type Legend = ReadonlyMap<string, string>;
 
 /** The sentences about the placeholders that occur in a text. */
@@ -10,11 +13,13 @@ export function legendFor(text: string, legend: Legend): readonly string[] {
 
 /** Ends a report with an explanation of the placeholders that it shows. */
 export function withLegend(blocks: readonly Block[], legend: Legend | undefined): readonly Block[] {
-  const lines = legend === undefined || legend.size === 0 ? [] : legendFor(blocks.flatMap(textsOf).join(' '), legend);
-  return lines.length === 0 ? blocks : [...blocks, { kind: 'text', lines }];
+  if (legend === undefined || legend.size === 0) return blocks;
+  const text = blocks.flatMap(listTexts).join(' ');
+  return [...blocks, ...textBlocks(legendFor(text, legend))];
 }
 
-function textsOf(block: Block): readonly string[] {
+/** The texts of a block that can contain a placeholder. */
+function listTexts(block: Block): readonly string[] {
   if (block.kind === 'heading') return [block.text];
   if (block.kind === 'table') return block.rows.flat();
   const lines = block.kind === 'list' ? block.items : block.lines;

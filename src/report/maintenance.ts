@@ -1,61 +1,71 @@
+// The summary of the commands `restart` and `upgrade`.
+
 import type { ClusterPlan } from '../plan/plan.js';
 import type { MaintenanceGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import type { Line } from './block.js';
-import { availability, disruption, minutesOf } from './impact.js';
+import { describeAvailability, disruption, formatTypicalDuration } from './impact.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { despiteRefusals } from './waivers.js';
+import { type FindingLines, NOTHING_CHANGED, type Summary } from './summary-parts.js';
+import { countDoneSteps, describeUnfinishedRun, isUnfinished } from './unfinished-run.js';
+import { describeStepsDespiteRefusals } from './waivers.js';
 
-/** The summary of a restart or an upgrade that has ended without a failed step. `warnings` begins with any refusal. */
-export function maintenanceSummary(
+export function summarizeMaintenance(
   report: RunReport,
   goal: MaintenanceGoal,
   plan: ClusterPlan,
-  warnings: readonly Line[],
-  checks: readonly Line[],
-): readonly Line[] {
-  const { request, hosts } = goal;
-  const outcome = describeOutcome(goal);
-  const { steps, refusals, cluster } = plan;
-  const done = steps.filter(({ state }) => state === 'done').length;
+  findings: FindingLines,
+): Summary {
+  const { steps, refusals } = plan;
+  const { firstFinding } = findings;
+  const outcome = describeRestartedHosts(goal);
+  if (isUnfinished(report)) return { body: [...describeUnfinishedRun(report, plan), ...outcome] };
+
+  // If every refusal only leaves its hosts for a later run, the other hosts are restarted regardless.
   const isPartial = refusals.length > 0 && steps.length > 0 && refusals.every(({ defers }) => defers);
-  if (isPartial && executesSteps(report)) return [`Partly done: ${describePurpose(plan)}`, ...outcome, ...warnings];
-  if (refusals.length > 0 && !isPartial)
-    return [
-      ...warnings,
-      done === 0
-        ? `No node was changed. ${despiteRefusals(report, plan)}`.trimEnd()
-        : `The ${request.mode} stopped after ${count(done, 'step')}.`,
-      ...outcome,
-    ];
-  if (steps.length === 0) {
-    const why = request.abandons
-      ? `${cluster.name} has no unfinished maintenance`
-      : `${request.host ?? 'every node'} runs the declared k3s version`;
-    return [`Nothing to do: ${why}.`, ...warnings];
+  if (refusals.length > 0 && !isPartial) {
+    return { body: [...firstFinding, describeRefused(report, goal, plan)], closing: outcome };
   }
-  const headline = describePurpose(plan);
-  if (executesSteps(report)) return [`Done: ${headline}`, ...outcome, ...warnings];
-  if (hosts.length === 0) return [headline, ...warnings, 'This run has changed nothing.'];
-  return [
-    headline,
-    disruption(plan),
-    ...availability(plan),
-    ...warnings,
-    ...checks,
-    `This run has changed nothing. The ${request.mode} takes about ${minutesOf(steps)}, plus any wait for running jobs. This command is experimental.`,
-  ];
+  if (steps.length === 0) return { body: [describeNothingToDo(goal, plan), ...firstFinding] };
+  if (!executesSteps(report)) return summarizeDryRun(goal, plan, findings);
+  const result = isPartial ? 'Partly done' : 'Done';
+  return { body: [`${result}: ${describePurpose(plan)}`, ...outcome, ...firstFinding] };
 }
 
-/** Which of the finished nodes have restarted. Empty where all of them had to. */
-export function describeOutcome({ request, outcome: { restarted, unchanged } }: MaintenanceGoal): readonly string[] {
+/**
+ * One line that says on which of the finished nodes k3s has restarted. It is omitted if k3s had to restart on all of
+ * them, and did.
+ */
+export function describeRestartedHosts({ request, outcome }: MaintenanceGoal): readonly string[] {
+  const { restarted, unchanged } = outcome;
   if (!request.allowsUnchanged && unchanged.length === 0) return [];
-  const sentences = [
-    ...(restarted.length === 0 ? [] : [`k3s restarted on ${formatList(restarted)}.`]),
-    ...(unchanged.length === 0 ? [] : [`k3s did not restart on ${formatList(unchanged)}.`]),
-  ];
+  const sentences: string[] = [];
+  if (restarted.length > 0) sentences.push(`k3s restarted on ${formatList(restarted)}.`);
+  if (unchanged.length > 0) sentences.push(`k3s did not restart on ${formatList(unchanged)}.`);
   return sentences.length === 0 ? [] : [sentences.join(' ')];
+}
+
+function describeRefused(report: RunReport, { request }: MaintenanceGoal, plan: ClusterPlan): string {
+  const done = countDoneSteps(plan.steps);
+  if (done > 0) return `The ${request.mode} stopped after ${count(done, 'step')}.`;
+  return `No node was changed. ${describeStepsDespiteRefusals(report, plan)}`.trimEnd();
+}
+
+function describeNothingToDo({ request }: MaintenanceGoal, { cluster }: ClusterPlan): string {
+  if (request.abandons) return `Nothing to do: ${cluster.name} has no unfinished maintenance.`;
+  return `Nothing to do: ${request.host ?? 'every node'} runs the declared k3s version.`;
+}
+
+function summarizeDryRun(goal: MaintenanceGoal, plan: ClusterPlan, { firstFinding, preflight }: FindingLines): Summary {
+  const purpose = describePurpose(plan);
+  // A run that only finishes or abandons an earlier one restarts no host, so it has no impact to describe.
+  if (goal.hosts.length === 0) return { body: [purpose, ...firstFinding], closing: [NOTHING_CHANGED] };
+  const minutes = formatTypicalDuration(plan.steps);
+  const duration = `The ${goal.request.mode} takes about ${minutes}, plus any wait for running jobs.`;
+  return {
+    body: [purpose, disruption(plan), ...describeAvailability(plan), ...firstFinding, ...preflight],
+    closing: [`${NOTHING_CHANGED} ${duration} This command is experimental.`],
+  };
 }

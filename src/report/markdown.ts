@@ -1,5 +1,16 @@
 import { locationOf } from '../problem.js';
-import { type Block, commandHeading, type Item, type Line, labelled } from './block.js';
+import {
+  type Block,
+  describeWhereToRun,
+  type Item,
+  type ItemLocation,
+  type Line,
+  type ListBlock,
+  type PreformattedBlock,
+  prefixLabel,
+  type TableBlock,
+  type TextBlock,
+} from './block.js';
 import { code, linkedProse, outsideTable, prose, visible } from './escape.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
@@ -18,7 +29,14 @@ export interface WebSource {
   readonly commit: string;
 }
 
-/** These limits are tried in order until the text fits. */
+/** What the report links to. Null means that there is nothing to link to. */
+interface LinkTargets {
+  /** The URL of the page that explains the message codes. */
+  readonly docs: string | null;
+  readonly source: WebSource | null;
+}
+
+/** The most rows that a list, table or diff may have. These limits are tried in order until the text fits. */
 const ROW_LIMITS = [10_000, 1_000, 200, 50, 10, 3, 0];
 
 /**
@@ -33,7 +51,7 @@ export function toMarkdown(
 ): string {
   let text = '';
   for (const maxRows of ROW_LIMITS) {
-    text = blocks.map((block) => render(block, maxRows, docs, source)).join('\n\n');
+    text = blocks.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
   return truncate(text, bytes);
@@ -52,88 +70,113 @@ export function truncate(text: string, bytes: number): string {
   return words.length > whole.length / 2 ? `${words} …` : `${whole}…`;
 }
 
-function render(block: Block, maxRows: number, docs: string | null, source: WebSource | null): string {
+function renderBlock(block: Block, maxRows: number, targets: LinkTargets): string {
   switch (block.kind) {
     case 'heading':
       return `### ${code(block.text)}`;
-    case 'text': {
-      const lines = block.lines.map((line) => summaryLine(line, docs, source));
-      if (!block.hasHeadline) return lines.join('  \n');
-      return [`**${lines[0]}**`, '', ...lines.slice(1).map((line) => `- ${line}`)].join('\n').trimEnd();
-    }
-    case 'preformatted': {
-      // The first line of a diff has the counts.
-      const shown = block.isDiff ? block.lines.slice(0, maxRows + 1) : block.lines;
-      const lines = shown.map((line) => line.replaceAll('`', "'"));
-      return [
-        block.isDiff ? '```diff' : '```text',
-        ...lines,
-        '```',
-        ...missing(block.lines.length - shown.length),
-      ].join('\n');
-    }
-    case 'list': {
-      const items = block.items
-        .slice(0, maxRows)
-        .map(
-          (item) =>
-            `- ${item.code === null ? '' : `${link(item.code, docs)}: `}${itemText(item, item.lead ?? item.text, source)}${commandsOf(item)}`,
-        );
-      return [`**${block.title}**`, '', ...items, ...missing(block.items.length - maxRows)].join('\n');
-    }
-    case 'table': {
-      const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-      const kept = new Set([...new Set([...(block.keyRows ?? []), ...block.rows.keys()])].slice(0, maxRows));
-      const rows = block.rows.filter((_, index) => kept.has(index)).map((cells) => row(cells.map(prose)));
-      const table = [
-        row(block.head),
-        row(block.head.map(() => '---')),
-        ...rows,
-        '',
-        ...missing(block.rows.length - maxRows),
-      ];
-      return [
-        block.isExpanded ? '<details open>' : '<details>',
-        `<summary>${block.title}</summary>`,
-        '',
-        ...table,
-        '</details>',
-      ].join('\n');
-    }
+    case 'text':
+      return renderText(block, targets);
+    case 'preformatted':
+      return renderPreformatted(block, maxRows);
+    case 'list':
+      return renderList(block, maxRows, targets);
+    case 'table':
+      return renderTable(block, maxRows);
   }
 }
 
-/** No line can close the fence, because each starts with a comment sign or a program. */
-function commandsOf({ commands = [] }: Item): string {
-  const lines = commands.flatMap(({ command }, index) => [...commandHeading(commands, index), command]);
-  return lines.length === 0 ? '' : ['', '```sh', ...lines.map((line) => visible(line)), '```'].join('\n  ');
-}
-
-function missing(rows: number): readonly string[] {
-  return rows > 0 ? [`_and ${rows} more_`] : [];
-}
-
-function link(messageCode: string, docs: string | null): string {
-  return docs === null ? `**${messageCode}**` : `[**${messageCode}**](${docs}#${messageCode})`;
+function renderText(block: TextBlock, targets: LinkTargets): string {
+  const lines = block.lines.map((line) => renderSummaryLine(line, targets));
+  // Two spaces at the end of a line are a line break.
+  if (!block.hasHeadline) return lines.join('  \n');
+  const [headline, ...others] = lines;
+  return [`**${headline}**`, '', ...others.map((line) => `- ${line}`)].join('\n').trimEnd();
 }
 
 /** The code comes last, because the text already starts with a severity and a location. */
-function summaryLine(line: Line, docs: string | null, source: WebSource | null): string {
+function renderSummaryLine(line: Line, { docs, source }: LinkTargets): string {
   if (typeof line === 'string') return outsideTable(prose(line));
-  return `${itemText(line, labelled(line, line.text), source)}${line.code === null ? '' : ` (${link(line.code, docs)})`}`;
+  const text = renderWithLocationLinks(line, prefixLabel(line, line.text), source);
+  return line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`;
 }
 
-function itemText({ locations = [] }: Item, text: string, source: WebSource | null): string {
-  const links = locations.flatMap(({ file, line, commit }): (readonly [label: string, url: string])[] => {
-    if (source === null || file === null) return [];
-    const url = `${source.repositoryUrl}/blob/${commit ?? source.commit}/${encodePath(file)}${line === null ? '' : `#L${line}`}`;
-    const label = locationOf({ file, line }) ?? file;
-    return [[text.includes(label) ? label : file, url]];
+function renderPreformatted({ lines, isDiff }: PreformattedBlock, maxRows: number): string {
+  // Only a diff is shortened. Its first line has the counts, and is always kept.
+  const shown = isDiff ? lines.slice(0, maxRows + 1) : lines;
+  // A backtick in the text could close the fence.
+  const escaped = shown.map((line) => line.replaceAll('`', "'"));
+  const openingFence = isDiff ? '```diff' : '```text';
+  return [openingFence, ...escaped, '```', ...describeOmittedRows(lines.length - shown.length)].join('\n');
+}
+
+function renderList({ title, items }: ListBlock, maxRows: number, { docs, source }: LinkTargets): string {
+  const lines = items.slice(0, maxRows).map((item) => {
+    const prefix = item.code === null ? '' : `${renderMessageCode(item.code, docs)}: `;
+    const text = renderWithLocationLinks(item, item.lead ?? item.text, source);
+    return `- ${prefix}${text}${renderCommands(item)}`;
   });
-  const markdown = outsideTable(linkedProse(text, new Map(links)));
+  return [`**${title}**`, '', ...lines, ...describeOmittedRows(items.length - maxRows)].join('\n');
+}
+
+function renderTable({ title, isExpanded, head, rows, keyRows = [] }: TableBlock, maxRows: number): string {
+  const indexesByPriority = [...new Set([...keyRows, ...rows.keys()])];
+  const keptIndexes = new Set(indexesByPriority.slice(0, maxRows));
+  const keptRows = rows.filter((_, index) => keptIndexes.has(index));
+  return [
+    isExpanded ? '<details open>' : '<details>',
+    `<summary>${title}</summary>`,
+    '',
+    renderRow(head),
+    renderRow(head.map(() => '---')),
+    ...keptRows.map((cells) => renderRow(cells.map(prose))),
+    '',
+    ...describeOmittedRows(rows.length - maxRows),
+    '</details>',
+  ].join('\n');
+}
+
+function renderRow(cells: readonly string[]): string {
+  return `| ${cells.join(' | ')} |`;
+}
+
+/** A code block within a list item. No line can close its fence, because each starts with `#` or a program. */
+function renderCommands({ commands = [] }: Item): string {
+  if (commands.length === 0) return '';
+  const lines = commands.flatMap(({ command }, index) => [...describeWhereToRun(commands, index), command]);
+  return ['', '```sh', ...lines.map((line) => visible(line)), '```'].join('\n  ');
+}
+
+function describeOmittedRows(rows: number): readonly string[] {
+  return rows > 0 ? [`_and ${rows} more_`] : [];
+}
+
+function renderMessageCode(messageCode: string, docs: string | null): string {
+  return docs === null ? `**${messageCode}**` : `[**${messageCode}**](${docs}#${messageCode})`;
+}
+
+/** Renders an item's text. Where it names one of the item's locations, such as `hosts.yml:12`, that word is a link. */
+function renderWithLocationLinks({ locations = [] }: Item, text: string, source: WebSource | null): string {
+  const links = locations.flatMap((location) => buildLink(location, text, source) ?? []);
+  const urlsByLabel = new Map(links.map(({ label, url }) => [label, url]));
+  const markdown = outsideTable(linkedProse(text, urlsByLabel));
+  // Only single words become links, so a path with spaces gets none. The first link is then appended.
   const [first] = links;
-  // A path with spaces is not one word.
-  return first === undefined || markdown.includes(first[1]) ? markdown : `${markdown} [${code(first[0])}](${first[1]})`;
+  if (first === undefined || markdown.includes(first.url)) return markdown;
+  return `${markdown} [${code(first.label)}](${first.url})`;
+}
+
+/** The label is `FILE:LINE` if the text names the location in that form, and otherwise the file. */
+function buildLink(
+  location: ItemLocation,
+  text: string,
+  source: WebSource | null,
+): { readonly label: string; readonly url: string } | null {
+  const { file, line, commit } = location;
+  if (source === null || file === null) return null;
+  const fragment = line === null ? '' : `#L${line}`;
+  const url = `${source.repositoryUrl}/blob/${commit ?? source.commit}/${encodePath(file)}${fragment}`;
+  const fileAndLine = locationOf(location) ?? file;
+  return { label: text.includes(fileAndLine) ? fileAndLine : file, url };
 }
 
 /** Also encodes parentheses, which would end a Markdown link. */

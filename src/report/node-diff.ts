@@ -1,3 +1,9 @@
+// Shows the nodes that leave, change role or join as a diff, which GitHub and the terminal colour:
+//
+//   @@ 1 removal, 1 role change @@
+//   - n3  server → removed from the cluster
+//   ! n4  agent → server
+
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { count } from '../text/sentences.js';
@@ -8,6 +14,7 @@ interface Category {
   readonly kinds: readonly ChangeKind[];
   /** GitHub colours `-` red, `!` orange and `+` green. */
   readonly sign: string;
+  /** What the line of counts calls one such change. */
   readonly noun: string;
   readonly describe: (role: Change['role']) => string;
 }
@@ -19,17 +26,20 @@ const CATEGORIES: readonly Category[] = [
   { kinds: ['added'], sign: '+', noun: 'addition', describe: ({ to }) => `new ${to}` },
 ];
 
-/** The nodes that leave, change role or join, as a diff that starts with their counts. */
-export function nodeDiff({ changes, base, steps }: ClusterPlan, withCounts = true): readonly Block[] {
-  // Without a base, every host counts as added.
-  const known = changes.filter(({ kind }) => base !== null || kind !== 'added');
-  const groups = CATEGORIES.map((each) => ({ ...each, own: known.filter(({ kind }) => each.kinds.includes(kind)) }));
-  const names = groups.flatMap(({ own }) => own.map(({ host }) => visible(host)));
-  if (names.length === 0 || steps.length === 0) return [];
-  const width = Math.max(...names.map(({ length }) => length));
-  const lines = groups.flatMap(({ sign, describe, own }) =>
-    own.map(({ host, role }) => `${sign} ${visible(host).padEnd(width)}  ${describe(role)}`),
+/** Empty if the plan has no steps or no such nodes. `withCounts` adds the first line of the example. */
+export function nodeDiffBlocks(plan: ClusterPlan, { withCounts }: { readonly withCounts: boolean }): readonly Block[] {
+  // Without a base commit, every host counts as added, so additions say nothing.
+  const known = plan.changes.filter(({ kind }) => plan.base !== null || kind !== 'added');
+  const groups = CATEGORIES.map((category) => ({
+    ...category,
+    changes: known.filter(({ kind }) => category.kinds.includes(kind)),
+  })).filter(({ changes }) => changes.length > 0);
+  if (groups.length === 0 || plan.steps.length === 0) return [];
+
+  const nameWidth = Math.max(...groups.flatMap(({ changes }) => changes.map(({ host }) => visible(host).length)));
+  const lines = groups.flatMap(({ sign, describe, changes }) =>
+    changes.map(({ host, role }) => `${sign} ${visible(host).padEnd(nameWidth)}  ${describe(role)}`),
   );
-  const counts = groups.flatMap(({ noun, own }) => (own.length === 0 ? [] : count(own.length, noun))).join(', ');
-  return [{ kind: 'preformatted', isDiff: true, lines: withCounts ? [`@@ ${counts} @@`, ...lines] : lines }];
+  if (withCounts) lines.unshift(`@@ ${groups.map(({ noun, changes }) => count(changes.length, noun)).join(', ')} @@`);
+  return [{ kind: 'preformatted', isDiff: true, lines }];
 }

@@ -39,15 +39,15 @@ function clusterToJson(
     datastore,
     bootstrap,
     servers,
-    problems: problems.map(findingToJson),
-    warnings: warnings.map(findingToJson),
+    problems: problems.map(inventoryProblemToJson),
+    warnings: warnings.map(inventoryProblemToJson),
     hosts: hosts.map((host) => hostToJson(host, isEnabled === true)),
     purpose: purpose.map(({ kind, hosts, isResumed = false }) => ({ kind, hosts, resumed: isResumed })),
     impact: impactToJson(impact),
     changes: changes.map(changeToJson),
     steps: steps.map((step) => stepToJson(step, observed)),
     refusals: refusals.map(refusalToJson),
-    notes: notes.map(reasonToJson),
+    notes: notes.map(noticeToJson),
     ...(drift && { drift: { severity: drift.severity, servers: drift.servers } }),
     preflight: {
       ran: preflight.ran,
@@ -61,13 +61,13 @@ function impactToJson({ drained, restarted, stopped, started, interrupted, avail
   return { drained, restarted, stopped, started, interrupted, lowestTolerance: availability?.lowestTolerance ?? null };
 }
 
-function findingToJson({ code, message, file, line, hosts }: Problem | Warning): object {
+function inventoryProblemToJson({ code, message, file, line, hosts }: Problem | Warning): object {
   return { code, message, file, line, hosts };
 }
 
 function hostToJson(host: Host, isEnabled: boolean): object {
   const { name, nodeName, address, role, bootstrap, joinUrl, tlsSans, eligible, pinned, runtime, directory } = host;
-  const { type, host: to, port, user, become } = host.connection;
+  const { type, host: connectionHost, port, user, become } = host.connection;
   return {
     name,
     nodeName,
@@ -80,7 +80,7 @@ function hostToJson(host: Host, isEnabled: boolean): object {
     pinned,
     runtime,
     // The key file and SSH options are omitted because they describe the runner, not the fleet.
-    connection: { type, host: to, port, user, become },
+    connection: { type, host: connectionHost, port, user, become },
     directory,
     file: host.location.file,
     line: host.location.line,
@@ -98,7 +98,7 @@ function changeToJson({ host, kind, cause, role, joinUrl }: Change): object {
 
 function stepToJson(step: PlannedStep, observed: boolean): object {
   const { number, action, host, state, why, voters } = step;
-  const counted = voters && {
+  const voterCounts = voters && {
     before: voters.before,
     after: voters.after,
     healthy: voters.healthy,
@@ -113,9 +113,9 @@ function stepToJson(step: PlannedStep, observed: boolean): object {
     state,
     words: describeStep(step),
     why,
-    voters: counted,
+    voters: voterCounts,
     service: serviceOf(step),
-    value: stepValue(step, observed),
+    value: findStepValue(step, observed),
     detail: `${describeStep(step)}. ${why}`,
   };
 }
@@ -126,7 +126,7 @@ function serviceOf(step: PlannedStep): Service | null {
 }
 
 /** What the step writes or waits for. A fenced host has an empty role file. */
-function stepValue(step: PlannedStep, observed: boolean): string | null {
+function findStepValue(step: PlannedStep, observed: boolean): string | null {
   if (step.action === 'write-role') return step.role === 'nobody' ? '' : step.role;
   if (step.action === 'clean-node') return step.of === 'removal' ? 'stale' : 'server';
   if (step.action === 'set-datastore-aside') return 'db';
@@ -142,11 +142,11 @@ function checkToJson({ code, status, effect, hosts, evidence, fix }: CheckOutcom
   return { code, status, effect, hosts, evidence, fix };
 }
 
-function reasonToJson({ code, message, hosts }: Refusal | Note): object {
+function noticeToJson({ code, message, hosts }: Refusal | Note): object {
   return { code, message, hosts };
 }
 
 function refusalToJson(refusal: Refusal): object {
   const { remedy = MANUAL } = refusal;
-  return { ...reasonToJson(refusal), commands: commandsOf(remedy.actions), remedy };
+  return { ...noticeToJson(refusal), commands: commandsOf(remedy.actions), remedy };
 }

@@ -1,29 +1,35 @@
+// The report of the command `purge-keys`.
+
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PurgeGoal } from '../plan/purpose.js';
 import type { Block } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { type FindingLines, NOTHING_CHANGED, type Summary } from './summary-parts.js';
+import { describeUnfinishedRun, isUnfinished } from './unfinished-run.js';
 
-/** The summary of a `purge-keys` run that has ended without a failure. */
-export function purgeSummary(report: RunReport, { hosts: [host] }: PurgeGoal, plan: ClusterPlan): readonly string[] {
-  const { steps, refusals } = plan;
-  if (steps.length === 0)
-    return [
-      refusals.length > 0
-        ? 'Nothing was deleted.'
-        : `Nothing to do: ${host} has no files of a former server to delete.`,
-    ];
-  if (executesSteps(report)) return [`Deleted the former server's CA keys, datastores and snapshots on ${host}.`];
-  const server = steps.find(({ action }) => action === 'snapshot')?.host;
-  return [
-    describePurpose(plan),
-    `This cannot be undone. ${server === undefined ? '' : `A new snapshot is saved on ${server} first. `}Nothing restarts.`,
-    'This run has changed nothing.',
-  ];
+export function summarizePurge(report: RunReport, goal: PurgeGoal, plan: ClusterPlan, findings: FindingLines): Summary {
+  if (isUnfinished(report)) return { body: describeUnfinishedRun(report, plan) };
+  const [host] = goal.hosts;
+  const isRefused = plan.refusals.length > 0;
+  const refusal = isRefused ? findings.firstFinding : [];
+  if (plan.steps.length === 0) {
+    if (isRefused) return { body: [...refusal, 'Nothing was deleted.'] };
+    return { body: [`Nothing to do: ${host} has no files of a former server to delete.`] };
+  }
+  if (executesSteps(report)) {
+    return { body: [...refusal, `Deleted the former server's CA keys, datastores and snapshots on ${host}.`] };
+  }
+  const snapshotHost = plan.steps.find(({ action }) => action === 'snapshot')?.host;
+  const snapshot = snapshotHost === undefined ? '' : `A new snapshot is saved on ${snapshotHost} first. `;
+  return {
+    body: [...refusal, describePurpose(plan), `This cannot be undone. ${snapshot}Nothing restarts.`],
+    closing: [NOTHING_CHANGED],
+  };
 }
 
-/** Every path, because the operator confirms this list. */
-export function purgedPaths({ steps }: ClusterPlan): readonly Block[] {
+/** Lists every path that is deleted, because the operator confirms this list. */
+export function purgedPathBlocks({ steps }: ClusterPlan): readonly Block[] {
   return steps.flatMap((step) => (step.action === 'purge-keys' ? { kind: 'preformatted', lines: step.paths } : []));
 }

@@ -1,21 +1,24 @@
+// Words the goals of a plan as one line, such as "Promote n4 to server and demote n3 to agent."
+
 import { roleVariable } from '../fleet/diff/causes.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
-import { sentence } from '../text/sentences.js';
+import { capitalize, sentence } from '../text/sentences.js';
 
-type Described = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'>;
+/** The parts of a plan that its purpose is worded from. */
+type PlanOutline = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'>;
 
 /** Builds an imperative clause from a formatted list of hosts. */
 type Clause = (hosts: string, goal: Goal) => string;
 
-/** These goals share one sentence. */
+/** The goals for single hosts. Their clauses are joined into one sentence. */
 const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
   promote: (hosts, { isResumed }) => `${isResumed ? 'finish promoting' : 'promote'} ${hosts} to server`,
-  demote: (hosts, goal) =>
-    goal.isLost
-      ? `remove the lost server${goal.hosts.length > 1 ? 's' : ''} ${hosts} from etcd`
-      : `${goal.isResumed ? 'finish demoting' : 'demote'} ${hosts} to agent`,
+  demote: (hosts, goal) => {
+    if (goal.isLost) return `remove the lost ${goal.hosts.length > 1 ? 'servers' : 'server'} ${hosts} from etcd`;
+    return `${goal.isResumed ? 'finish demoting' : 'demote'} ${hosts} to agent`;
+  },
   remove: (hosts, { isResumed }) => `${isResumed ? 'finish removing' : 'remove'} ${hosts} from the cluster`,
   'add-server': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'servers' : 'a server'}`,
   'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
@@ -28,23 +31,21 @@ const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
 };
 
 /** What the plan of one cluster is for, in one line. */
-export function describePurpose(plan: Described): string {
+export function describePurpose(plan: PlanOutline): string {
   const renames = plan.changes.filter(({ kind }) => kind === 'renamed').map(({ cause }) => sentence(cause.reason));
+  // All goals in `CLAUSES` yield the same joint sentence, which the set keeps once.
   const sentences = new Set(plan.purpose.map((goal) => describeGoal(goal, plan)));
   return [...renames, ...sentences].join(' ') || 'No host changes.';
 }
 
-function describeGoal(goal: Goal, plan: Described): string {
+function describeGoal(goal: Goal, plan: PlanOutline): string {
   const { name } = plan.cluster;
   const hosts = formatList(goal.hosts);
   switch (goal.kind) {
     case 'restore-quorum':
       return `Start k3s on ${hosts} to restore the API.`;
     case 'adopt':
-      if (goal.isResumed) return `Finish adopting ${name}.`;
-      if (plan.changes.some(({ kind }) => kind === 'controller-on'))
-        return `Start managing ${name}. Inventory edits will change its roles, and guards on every host will prevent removed servers from restarting.`;
-      return `Adopt ${name}${plan.purpose.some(changesRoles) ? '' : ' with its current roles'}.`;
+      return describeAdoption(goal, plan);
     case 'stop-managing':
       return `Stop managing ${name} and remove fleet-role's files from its hosts. k3s keeps running.`;
     case 'roll-out':
@@ -74,28 +75,43 @@ function describeGoal(goal: Goal, plan: Described): string {
   }
 }
 
+function describeAdoption({ isResumed }: Goal, { cluster, purpose, changes }: PlanOutline): string {
+  if (isResumed) return `Finish adopting ${cluster.name}.`;
+  const enablesFleetRole = changes.some(({ kind }) => kind === 'controller-on');
+  if (enablesFleetRole) {
+    return (
+      `Start managing ${cluster.name}. Inventory edits will change its roles, ` +
+      'and guards on every host will prevent removed servers from restarting.'
+    );
+  }
+  return purpose.some(changesRoles) ? `Adopt ${cluster.name}.` : `Adopt ${cluster.name} with its current roles.`;
+}
+
 function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal, cluster: string): string {
   if (hosts.length === 0) return `Finish the ${kind} of ${cluster}.`;
   const order = hosts.length > 1 ? ', in that order' : '';
   if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
-  const subject =
+  const action =
     kind === 'upgrade'
       ? `Upgrade ${formatList(hosts)} to k3s ${formatList(versions)}`
       : `Restart k3s on ${formatList(hosts)}`;
-  return `${subject}${request.usesCommand ? ' with your command' : ''}${order}.`;
+  return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
 }
 
-function describeHostGoals({ cluster, purpose }: Described): string {
+function describeHostGoals({ cluster, purpose }: PlanOutline): string {
   const addsServers = ({ kind }: Goal): boolean => kind === 'promote' || kind === 'add-server';
   const clauses = purpose.flatMap((goal) => {
     // The list of new servers is never shortened.
     const hosts = formatList(goal.hosts, addsServers(goal) ? goal.hosts.length : undefined);
     return goal.kind in CLAUSES ? CLAUSES[goal.kind as HostGoalKind](hosts, goal) : [];
   });
-  const text = `${formatList(clauses, clauses.length).replace(/^./, (letter) => letter.toUpperCase())}.`;
+  const text = `${capitalize(formatList(clauses, clauses.length))}.`;
+
+  // A host without a role variable can become a server merely by its position, which a reviewer could overlook.
   const newServers = new Set(purpose.filter(addsServers).flatMap(({ hosts }) => hosts));
-  const byOrder = cluster.hosts.filter((host) => newServers.has(host.name) && roleVariable(host) === null);
-  return byOrder.length === 0
-    ? text
-    : `${text} The order of hosts assigns the server role to ${formatList(byOrder.map(({ name }) => name))}.`;
+  const assignedByOrder = cluster.hosts
+    .filter((host) => newServers.has(host.name) && roleVariable(host) === null)
+    .map(({ name }) => name);
+  if (assignedByOrder.length === 0) return text;
+  return `${text} The order of hosts assigns the server role to ${formatList(assignedByOrder)}.`;
 }

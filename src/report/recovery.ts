@@ -1,40 +1,47 @@
+// The summary of the command `recover`.
+
 import type { Cluster } from '../fleet/fleet.js';
 import { holdPlaybook } from '../fleet/tools/advice.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { RecoveryGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
-import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 import { findingsOf } from './selection.js';
+import type { FindingLines, Summary } from './summary-parts.js';
+import { describeUnfinishedRun, isUnfinished } from './unfinished-run.js';
 
 export const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
 
-/** The first lines of the report on a recovery that is planned, refused or complete. */
-export function recoverySummary(
+export function summarizeRecovery(
   report: RunReport,
   goal: RecoveryGoal,
   plan: ClusterPlan,
-  refusals: readonly Line[],
-): readonly Line[] {
+  findings: FindingLines,
+): Summary {
+  if (isUnfinished(report)) return { body: describeUnfinishedRun(report, plan) };
   const { cluster, steps } = plan;
-  const abandons = goal.kind === 'abandon-recovery';
   const isRefused = plan.refusals.length > 0;
-  if (steps.length === 0)
-    return isRefused ? refusals : [`Nothing to do: no recovery of ${cluster.name} is in progress.`];
+  const refusal = isRefused ? findings.firstFinding : [];
+  if (steps.length === 0) {
+    if (isRefused) return { body: refusal };
+    return { body: [`Nothing to do: no recovery of ${cluster.name} is in progress.`] };
+  }
+
+  const purpose = describePurpose(plan);
   const { risks } = findingsOf(plan);
-  const voters = abandons ? undefined : steps.at(-1)?.voters?.after;
-  const servers = voters === undefined ? [] : [`etcd members afterwards: ${formatList(voters)}.`];
-  const action = describePurpose(plan);
-  if (!executesSteps(report)) return [...refusals, action, EXPERIMENTAL, ...risks, ...servers];
-  if (isRefused) return [...refusals, `Unfinished: ${action}`];
-  return [`Done: ${action}`, ...servers, ...risks, nextStep(cluster, voters)];
+  const finalVoters = goal.kind === 'recover' ? steps.at(-1)?.voters?.after : undefined;
+  const members = finalVoters === undefined ? [] : [`etcd members afterwards: ${formatList(finalVoters)}.`];
+  if (!executesSteps(report)) return { body: [...refusal, purpose, EXPERIMENTAL, ...risks, ...members] };
+  if (isRefused) return { body: [...refusal, `Unfinished: ${purpose}`] };
+  return { body: [`Done: ${purpose}`, ...members, ...risks, describeNextStep(cluster, finalVoters)] };
 }
 
-function nextStep({ servers, hosts }: Cluster, voters: readonly string[] | undefined): string {
-  const lost = voters === undefined ? [] : servers.filter((name) => !voters.includes(name));
-  if (lost.length === 0) return 'Run "fleet-role status" for the next step.';
-  const remedy = `repair ${formatList(lost)} or replace ${lost.length === 1 ? 'it' : 'them'} in the inventory`;
-  return `Next, ${remedy}, and run "fleet-role apply". ${holdPlaybook(hosts[0])}`;
+/** `finalVoters` is undefined if the voters are unknown, or if the recovery was abandoned. */
+function describeNextStep({ servers, hosts }: Cluster, finalVoters: readonly string[] | undefined): string {
+  const missing = finalVoters === undefined ? [] : servers.filter((name) => !finalVoters.includes(name));
+  if (missing.length === 0) return 'Run "fleet-role status" for the next step.';
+  const fix = `repair ${formatList(missing)} or replace ${missing.length === 1 ? 'it' : 'them'} in the inventory`;
+  return `Next, ${fix}, and run "fleet-role apply". ${holdPlaybook(hosts[0])}`;
 }

@@ -1,5 +1,6 @@
 import { isUnapplied } from '../diagnosis/views/drift.js';
 import { COMMANDS, changesHosts } from '../operations/command-properties.js';
+import type { ClusterPlan } from '../plan/plan.js';
 import type { RunReport } from './run.js';
 
 const RESULTS = ['failed', 'refused', 'drifted', 'applied', 'planned', 'unchanged'] as const;
@@ -23,30 +24,21 @@ export function verdictOf(report: RunReport): Verdict {
       ? { result: 'healthy', changed: false, exitCode: 0, conclusion: 'success' }
       : { result: 'unhealthy', changed: false, exitCode: 1, conclusion: 'failure' };
   }
-  const results = new Set(plan.clusters.map((cluster) => clusterResult(report, cluster)));
+  const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
   const steps = plan.clusters.flatMap((cluster) => cluster.steps);
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
-  return {
-    result,
-    changed: executesSteps(report) ? steps.some(({ state }) => state === 'done') : steps.length > 0,
-    exitCode: isSuccess ? 0 : 1,
-    conclusion: cancelled ? 'cancelled' : isSuccess ? 'success' : 'failure',
-  };
+  const changed = executesSteps(report) ? steps.some(({ state }) => state === 'done') : steps.length > 0;
+  if (isSuccess) return { result, changed, exitCode: 0, conclusion: 'success' };
+  return { result, changed, exitCode: 1, conclusion: cancelled ? 'cancelled' : 'failure' };
 }
 
-function clusterResult(
-  report: RunReport,
-  { cluster, refusals, steps, notes }: RunReport['plan']['clusters'][number],
-): Result {
+function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
+  const { cluster, refusals, steps, notes } = plan;
   const { mode } = report.plan;
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
-  // An existing inventory error fails neither an unrelated pull request nor an apply to an unmanaged cluster.
-  const isPreexisting =
-    report.sameInventory &&
-    (COMMANDS[mode].report === 'proposal' ? report.isPullRequest === true : cluster.isEnabled === false);
-  if (!cluster.valid) return isPreexisting ? 'unchanged' : 'refused';
+  if (!cluster.valid) return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
   if (refusals.length > 0) return 'refused';
   if (steps.length === 0) return notes.some(isUnapplied) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
@@ -55,7 +47,14 @@ function clusterResult(
   return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
 }
 
-/** Whether the run executes its steps. */
+/** An inventory error that existed before fails neither an unrelated pull request nor a run on an unmanaged cluster. */
+function toleratesInventoryErrors(report: RunReport, { cluster }: ClusterPlan): boolean {
+  if (!report.sameInventory) return false;
+  if (COMMANDS[report.plan.mode].report === 'proposal') return report.isPullRequest === true;
+  return cluster.isEnabled === false;
+}
+
+/** Whether the run executes its steps, instead of only showing them. */
 export function executesSteps({ plan, dryRun }: Pick<RunReport, 'plan' | 'dryRun'>): boolean {
   return changesHosts(plan.mode) && !dryRun;
 }

@@ -13,7 +13,7 @@ export interface RunReport {
   readonly isFinished: boolean;
   /** A whole sentence that describes what the apply is waiting for. */
   readonly waitsFor: string | null;
-  /** The seconds from the start of its step at which that wait ends, if the step has several waits. */
+  /** If a step has several waits: the seconds from its start at which this one ends, for the progress display. */
   readonly waitLimit?: number | undefined;
   /** The first failure is reported as the cause. */
   readonly failures: readonly Failure[];
@@ -21,13 +21,13 @@ export interface RunReport {
   readonly cancelled: boolean;
   /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;
-  /** The edit is not written yet. The command that writes it says how to apply it. */
+  /** Set by `move` for an edit that it has not written yet. It says how to apply the edit, so the summary does not. */
   readonly isDraft?: boolean;
   /** All inventory files are identical at the base and the head. */
   readonly sameInventory: boolean;
   /** The run checks a pull request, directly or in a merge queue. */
   readonly isPullRequest?: boolean;
-  /** The fleet repository's page, if it is on the workflow's GitHub server. */
+  /** The fleet repository's page, if it is on the workflow's GitHub server. Markdown links locations to it. */
   readonly repositoryUrl?: string | null;
   /** Hosts of the head's inventory that are in no cluster. */
   readonly outside: readonly string[];
@@ -39,7 +39,7 @@ export interface RunReport {
   readonly explanation: Explanation | null;
   /** The result of status mode, whose plan has no clusters. */
   readonly status?: FleetStatus;
-  /** Set once the confidential values have been replaced. */
+  /** Explains the placeholders of confidential values. It is set once those values have been replaced. */
   readonly legend?: Legend;
 }
 
@@ -50,8 +50,8 @@ export interface Failure {
   readonly reason: string;
   /** The fix; null if the reason includes it. */
   readonly advice: string | null;
-  /** Running the command again is not the fix, or not all of it. */
+  /** Running the command again is not the fix, or not all of it, so a terminal prints `advice` in its place. */
   readonly isFinal?: boolean;
-  /** The run had not been cancelled, so the failure has a cause of its own. */
+  /** The step failed before any cancellation, and thus for a cause of its own. A cancelled run reports only these. */
   readonly precedesCancellation?: boolean;
 }

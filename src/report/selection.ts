@@ -4,26 +4,29 @@ import type { Item } from './block.js';
 import { groupFindings } from './findings.js';
 import type { Failure, RunReport } from './run.js';
 
-// Decides what a report says besides its summary. The terminal and Markdown differ only in where they put each group.
-// Each note belongs to one group, so a note with a new code reaches both.
+// Sorts a plan's errors, refusals, warnings and notes into the groups that a report shows besides its summary. The
+// terminal and Markdown differ only in where they put each group. Each note belongs to one group, so a note with a new
+// code reaches both.
 
 export interface Findings {
-  /** What a drift check says before anything else. It has one item at most. */
+  /** The one circumstance, such as a stale commit, that a drift check states before anything else. */
   readonly situation: readonly Item[];
   /** The refusals and notes that another one explains. */
   readonly symptoms: readonly Item[];
+  /** The errors of the inventory. */
   readonly errors: readonly Item[];
   readonly refusals: readonly Item[];
   /** `Pending` if the refused hosts are only left for a later run. */
   readonly refusalLabel: 'Refused' | 'Pending';
   /** The most urgent come first, because a summary shows only one. */
   readonly warnings: readonly Item[];
-  /** What a recovery may cost. */
+  /** What a recovery puts at risk, such as recent writes. */
   readonly risks: readonly Item[];
   /** The notes that ask the operator to do something. */
   readonly remedies: readonly Item[];
+  /** The notes that only inform. */
   readonly remarks: readonly Item[];
-  /** The notice that follows every demotion. */
+  /** The note, after every demotion, that the former server still has the cluster's keys. */
   readonly leftoverKeys: readonly Item[];
   /** The state in which an incomplete run leaves its nodes. These have a short form for the terminal. */
   readonly nodeStates: readonly Note[];
@@ -33,6 +36,7 @@ type NoteGroup = Exclude<keyof Findings, 'errors' | 'refusals' | 'refusalLabel'>
 
 /** Notes about a host that does not match the inventory, although the run may succeed. */
 const HOST_NOTES: readonly NoteCode[] = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change', 'taken-out'];
+/** The notes whose group follows from their code. */
 const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'readable-secret': 'warnings',
   'secrets-remain': 'warnings',
@@ -46,7 +50,7 @@ const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'node-state': 'nodeStates',
 };
 /** Warnings that a node is about to be stopped unexpectedly, or that the next playbook run would fail. */
-const URGENT: readonly string[] = [
+const URGENT_WARNINGS: readonly string[] = [
   'removed-still-listed',
   'pin-differs',
   'playbook-drops-guards',
@@ -57,25 +61,23 @@ const URGENT: readonly string[] = [
 
 export function findingsOf(plan: ClusterPlan): Findings {
   const { cluster } = plan;
-  const { true: explained = [], false: refusals = [] } = Object.groupBy(
-    plan.refusals,
-    (each) => `${isSymptom(each, plan)}`,
-  );
-  const notes = Object.groupBy(
-    plan.notes.filter((note) => !isCovered(note, plan)),
-    (note) => (isSymptom(note, plan) || isPremature(note, plan) ? 'symptoms' : groupOf(note)),
-  );
+  const symptomRefusals = plan.refusals.filter((refusal) => isSymptom(refusal, plan));
+  const refusals = plan.refusals.filter((refusal) => !isSymptom(refusal, plan));
+  const shownNotes = plan.notes.filter((note) => !repeatsRefusal(note, plan));
+  const notes = Object.groupBy(shownNotes, (note): NoteGroup => {
+    if (isSymptom(note, plan) || hasPrematureFix(note, plan)) return 'symptoms';
+    return classifyNote(note);
+  });
   const itemsOf = (group: NoteGroup): readonly Item[] => groupFindings(notes[group] ?? [], cluster);
-  const { urgent = [], other = [] } = Object.groupBy(cluster.warnings, ({ code }) =>
-    URGENT.includes(code) ? 'urgent' : 'other',
-  );
+  const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
+  const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
   return {
     situation: itemsOf('situation'),
-    symptoms: groupFindings([...explained, ...(notes.symptoms ?? [])].map(withoutFix), cluster),
+    symptoms: groupFindings([...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix), cluster),
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
     refusalLabel: refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused',
-    warnings: groupFindings([...urgent, ...(notes.warnings ?? []), ...other], cluster),
+    warnings: groupFindings([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
     remarks: itemsOf('remarks'),
@@ -84,13 +86,13 @@ export function findingsOf(plan: ClusterPlan): Findings {
   };
 }
 
-/** A host that waits for another one needs no item of its own if that host has a refusal. */
+/** A notice is a symptom if it is marked as one, or if its host only waits for another host that is refused. */
 function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
   return notice.isSymptom === true || awaitedRefusal(notice, plan.refusals) !== undefined;
 }
 
 /** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */
-function isPremature(note: Note, { refusals }: ClusterPlan): boolean {
+function hasPrematureFix(note: Note, { refusals }: ClusterPlan): boolean {
   const asksForCommand = note.remedy !== undefined || note.code === 'base-unreadable' || isHostNote(note);
   return asksForCommand && refusals.some(({ situation }) => situation !== undefined);
 }
@@ -99,17 +101,21 @@ function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
   return reworded(notice, notice.advice?.cause ?? notice.message);
 }
 
-export function groupOf(note: Note): NoteGroup {
+/** The group of a note that is not a symptom. */
+export function classifyNote(note: Note): NoteGroup {
   if (note.isSituation) return 'situation';
-  return isHostNote(note) ? 'warnings' : (GROUPS[note.code] ?? (note.remedy === undefined ? 'remarks' : 'remedies'));
+  if (isHostNote(note)) return 'warnings';
+  const group = GROUPS[note.code];
+  if (group !== undefined) return group;
+  return note.remedy === undefined ? 'remarks' : 'remedies';
 }
 
 export function isHostNote({ code }: Note): boolean {
   return HOST_NOTES.includes(code);
 }
 
-/** A refusal that leaves the rest of a restart pending already says how to continue. */
-function isCovered({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
+/** If refusals leave the rest of a restart pending, they say how to continue, so a note about that is omitted. */
+function repeatsRefusal({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
   const deferred = refusals.flatMap((refusal) => (refusal.defers ? refusal.hosts : []));
   return code === 'maintenance-pending' && hosts.length > 0 && hosts.every((name) => deferred.includes(name));
 }
@@ -124,7 +130,10 @@ export function isUnchanged(plan: ClusterPlan): boolean {
   );
 }
 
-/** A cancellation makes the steps in progress fail, which leaves the operator nothing to fix. */
-export function failuresOf({ failures, cancelled }: RunReport): readonly Failure[] {
+/**
+ * A cancellation makes the steps in progress fail. Those failures leave the operator nothing to fix, so a cancelled run
+ * reports only the earlier ones.
+ */
+export function listReportedFailures({ failures, cancelled }: RunReport): readonly Failure[] {
   return failures.filter(({ precedesCancellation }) => !cancelled || precedesCancellation);
 }

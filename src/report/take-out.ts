@@ -1,76 +1,90 @@
+// The summary of the commands `drain` and `uncordon`. A drain marks a node as taken out, so that its machine can be
+// turned off. An uncordon removes that mark, and returns the node to service.
+
 import { describeTolerance } from '../diagnosis/cluster/lost-voters.js';
 import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { TakeOutGoal } from '../plan/purpose.js';
 import { quoteWords } from '../text/quoting.js';
-import type { Line } from './block.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
+import { type FindingLines, NOTHING_CHANGED, type Summary } from './summary-parts.js';
+import { describeUnfinishedRun, isUnfinished } from './unfinished-run.js';
 
-/** The summary of a drain or an uncordon that has ended without a failed step. `warnings` begins with any refusal. */
-export function takeOutSummary(
+export function summarizeDrainOrUncordon(
   report: RunReport,
   goal: TakeOutGoal,
   plan: ClusterPlan,
-  warnings: readonly Line[],
-  checks: readonly Line[],
-): readonly Line[] {
+  { firstFinding, preflight }: FindingLines,
+): Summary {
   const [host = ''] = goal.hosts;
-  if (plan.refusals.length > 0)
-    return [...warnings, goal.kind === 'drain' ? describeUncleared(goal) : describeRefusedReturn(report, host, plan)];
-  if (plan.steps.length === 0) return [`Nothing to do: ${host} is in service.`, ...warnings];
-  const effects = goal.kind === 'drain' ? risksOf(goal, plan) : remainingCordon(goal, plan);
-  if (!executesSteps(report))
-    return [
-      describePurpose(plan),
-      ...effectOnJobs(plan),
-      ...effects,
-      ...warnings,
-      ...checks,
-      'This run has changed nothing.',
-    ];
-  if (goal.kind === 'uncordon')
-    return [`Done: ${host} is ${effects.length === 0 ? 'back in service' : 'ready'}.`, ...effects, ...warnings];
-  const next = `When you have finished with the machine, run ${quoteCommands(uncordon(host))}.`;
-  return [`Done: ${host} is taken out, and can be turned off.`, ...effects, ...warnings, next];
+  const isDrain = goal.kind === 'drain';
+  if (isUnfinished(report)) {
+    const progress = describeUnfinishedRun(report, plan);
+    return { body: isDrain ? [...progress, describeIncompleteDrain(goal)] : progress };
+  }
+  if (plan.refusals.length > 0) {
+    const consequence = isDrain ? describeIncompleteDrain(goal) : describeRefusedUncordon(report, host, plan);
+    return { body: [...firstFinding, consequence] };
+  }
+  if (plan.steps.length === 0) return { body: [`Nothing to do: ${host} is in service.`, ...firstFinding] };
+
+  const caveats = isDrain ? describeShutdownRisks(goal, plan) : describeRemainingCordon(goal, plan);
+  if (!executesSteps(report)) {
+    const body = [describePurpose(plan), ...describeImpact(plan), ...caveats, ...firstFinding, ...preflight];
+    return { body, closing: [NOTHING_CHANGED] };
+  }
+  if (isDrain) {
+    const next = `When you have finished with the machine, run ${quoteCommands(uncordon(host))}.`;
+    return { body: [`Done: ${host} is taken out, and can be turned off.`, ...caveats, ...firstFinding, next] };
+  }
+  const staysCordoned = caveats.length > 0;
+  return { body: [`Done: ${host} is ${staysCordoned ? 'ready' : 'back in service'}.`, ...caveats, ...firstFinding] };
 }
 
-/** For a drain that has not succeeded. Its progress may have shown "Drained HOST" before the cordon was lifted again. */
-export function describeUncleared({ hosts: [host], wasTakenOut }: TakeOutGoal): string {
-  return wasTakenOut
-    ? `${host} stays taken out, but this run has not confirmed that it can be turned off.`
-    : `${host} is not cleared to be turned off.`;
+/**
+ * A drain that does not succeed may have printed "Drained HOST" before it lifted the cordon again. The report therefore
+ * says explicitly that the machine must not be turned off.
+ */
+export function describeIncompleteDrain({ hosts: [host], wasTakenOut }: TakeOutGoal): string {
+  if (wasTakenOut) return `${host} stays taken out, but this run has not confirmed that it can be turned off.`;
+  return `${host} is not cleared to be turned off.`;
 }
 
-function describeRefusedReturn(report: RunReport, host: string, plan: ClusterPlan): string {
+function describeRefusedUncordon(report: RunReport, host: string, { steps }: ClusterPlan): string {
+  const refused = `${host} cannot return to service yet.`;
   const hasRun = executesSteps(report);
-  if (!plan.steps.some(({ action, state }) => action === 'take-back' && (state === 'done' || !hasRun)))
-    return `${host} cannot return to service yet.`;
+  const removesMark = steps.some(({ action, state }) => action === 'take-back' && (state === 'done' || !hasRun));
+  if (!removesMark) return refused;
   const mark = hasRun ? 'It is no longer taken out' : 'The uncordon still removes its mark as taken out';
-  return `${host} cannot return to service yet. ${mark}, so that an apply can repair and uncordon it.`;
+  return `${refused} ${mark}, so that an apply can repair and uncordon it.`;
 }
 
-/** The usual "HOST is drained" of a plan would read as the result here. */
-function effectOnJobs(plan: ClusterPlan): readonly string[] {
-  const { drained, restarted, started, interrupted } = plan.impact;
-  if (drained.length > 0)
+/** Other plans say "HOST is drained". In a dry run of `drain`, that would read as the result, so it is omitted. */
+function describeImpact({ impact }: ClusterPlan): readonly string[] {
+  const { drained, restarted, started, interrupted } = impact;
+  if (drained.length > 0) {
     return [`Running GitHub Actions jobs ${interrupted.length > 0 ? 'are interrupted' : 'finish first'}.`];
+  }
   return [...restarted, ...started].map((host) => `k3s ${started.includes(host) ? 'starts' : 'restarts'} on ${host}.`);
 }
 
-function risksOf({ hosts: [host], tolerance }: TakeOutGoal, { impact }: ClusterPlan): readonly string[] {
-  const pods =
-    impact.drained.length > 0 ? [] : ['It is not drained, so turning it off ends any job that still runs there.'];
-  if (tolerance === null) return pods;
-  return [
-    ...pods,
-    `While ${host} is off, ${tolerance < 0 ? 'the API is unavailable' : `the cluster ${describeTolerance(tolerance)}`}.`,
-  ];
+/** What turning the machine off means for its jobs and, if it is a server, for the API. */
+function describeShutdownRisks({ hosts: [host], tolerance }: TakeOutGoal, { impact }: ClusterPlan): readonly string[] {
+  const risks: string[] = [];
+  if (impact.drained.length === 0) {
+    risks.push('It is not drained, so turning it off ends any job that still runs there.');
+  }
+  if (tolerance !== null) {
+    const effect = tolerance < 0 ? 'the API is unavailable' : `the cluster ${describeTolerance(tolerance)}`;
+    risks.push(`While ${host} is off, ${effect}.`);
+  }
+  return risks;
 }
 
-function remainingCordon({ hosts: [host], node }: TakeOutGoal, { steps }: ClusterPlan): readonly string[] {
-  return steps.some((step) => 'staysCordoned' in step)
-    ? [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${quoteWords('kubectl', 'uncordon', node)}.`]
-    : [];
+function describeRemainingCordon({ hosts: [host], node }: TakeOutGoal, { steps }: ClusterPlan): readonly string[] {
+  if (!steps.some((step) => 'staysCordoned' in step)) return [];
+  const command = quoteWords('kubectl', 'uncordon', node);
+  return [`${host} keeps a cordon that is not fleet-role's. To lift it, run ${command}.`];
 }

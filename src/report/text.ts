@@ -1,3 +1,5 @@
+// The description and the typical duration of each step, for plans, prompts and the progress display.
+
 import type { Action, Step } from '../operations/step.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
@@ -114,14 +116,14 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   'sync-labels': {
     describe: ({ host, add, remove }) =>
       add.length > 0
-        ? `Label ${host} with ${formatList(add)}${insteadOf(remove)}`
+        ? `Label ${host} with ${formatList(add)}${formatReplaced(remove)}`
         : `Remove ${formatList(remove)} from the labels of ${host}`,
     seconds: 1,
   },
   'sync-taints': {
     describe: ({ host, add, remove }) =>
       add.length > 0
-        ? `Taint ${host} with ${formatList(add)}${insteadOf(remove)}`
+        ? `Taint ${host} with ${formatList(add)}${formatReplaced(remove)}`
         : `Remove ${formatList(remove)} from the taints of ${host}`,
     seconds: 1,
   },
@@ -135,10 +137,11 @@ export function describeStep(step: Step): string {
 }
 
 /** The typical duration of a step. */
-export function secondsOf({ action }: Step): number {
+export function typicalSecondsOf({ action }: Step): number {
   return STEPS[action].seconds;
 }
 
-function insteadOf(removed: readonly string[]): string {
+/** The end of the description of a step that adds some labels or taints, and may remove others. */
+function formatReplaced(removed: readonly string[]): string {
   return removed.length === 0 ? '' : ` instead of ${formatList(removed)}`;
 }

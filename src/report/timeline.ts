@@ -1,42 +1,63 @@
-import type { ClusterPlan } from '../plan/plan.js';
+// A text chart of the etcd membership during a plan. It has a row for each server, and a column for each phase, in
+// which the member list stays the same:
+//
+//     etcd members  1 → 2 → 1
+//     node1         ●───●      leaves etcd after node2 joins
+//     node2             ●───●  joins etcd
+
+import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import type { Block } from './block.js';
 
 const TITLE = 'etcd members';
 
-type Members = readonly string[];
+/** The names of the members during one phase. */
+type Phase = readonly string[];
 
-/**
- * A text chart with a column for each successive member list; empty if the membership does not change.
- *
- *     etcd members  1 → 2 → 1
- *     node1         ●───●      leaves etcd after node2 joins
- *     node2             ●───●  joins etcd
- */
-export function timelineOf({ steps }: ClusterPlan): readonly string[] {
-  const phases = steps
-    .flatMap(({ voters }) => (voters === null ? [] : [voters.before, voters.after]))
-    .filter((members, index, all) => members.join() !== all[index - 1]?.join());
-  if (phases.length < 2) return [];
-  const names = [...new Set(phases.flat())];
-  const width = Math.max(...[TITLE, ...names].map(({ length }) => length));
-  const columns = phases.map(({ length }, index) => (index === 0 ? `${length}` : ` → ${length}`));
-  const rows = names.map((name) => {
-    const cells = columns.map(({ length }, index) =>
-      phases[index]?.includes(name)
-        ? '●'.padStart(length, phases[index - 1]?.includes(name) ? '─' : ' ')
-        : ' '.repeat(length),
-    );
-    return `${name.padEnd(width)}  ${cells.join('')}  ${noteOf(name, phases)}`.trimEnd();
-  });
-  return [`${TITLE.padEnd(width)}  ${columns.join('')}`, ...rows];
+export function timelineBlocks(plan: ClusterPlan): readonly Block[] {
+  const lines = timelineOf(plan);
+  return lines.length === 0 ? [] : [{ kind: 'preformatted', lines }];
 }
 
-function noteOf(name: string, phases: readonly Members[]): string {
-  const membership = phases.map((members) => members.includes(name));
-  const [first, last] = [membership[0] === true, membership.at(-1) === true];
-  if (first && last) return membership.includes(false) ? 'leaves etcd and rejoins' : '';
-  if (last) return 'joins etcd';
-  const at = membership.lastIndexOf(true) + 1;
-  const [earlier = [], before = []] = phases.slice(Math.max(0, at - 2), at);
-  const joined = at < 2 ? undefined : before.find((other) => !earlier.includes(other));
-  return joined === undefined ? 'leaves etcd' : `leaves etcd after ${joined} joins`;
+/** The lines of the chart; empty if the membership does not change. */
+export function timelineOf({ steps }: ClusterPlan): readonly string[] {
+  const phases = listPhases(steps);
+  if (phases.length < 2) return [];
+  const names = [...new Set(phases.flat())];
+  const nameWidth = Math.max(...[TITLE, ...names].map(({ length }) => length));
+  const headings = phases.map((members, index) => (index === 0 ? `${members.length}` : ` → ${members.length}`));
+  const rows = names.map((name) => {
+    const cells = headings.map((heading, index) => drawCell(name, phases, index, heading.length));
+    return `${name.padEnd(nameWidth)}  ${cells.join('')}  ${describeMembership(name, phases)}`.trimEnd();
+  });
+  return [`${TITLE.padEnd(nameWidth)}  ${headings.join('')}`, ...rows];
+}
+
+function listPhases(steps: readonly PlannedStep[]): readonly Phase[] {
+  const memberLists = steps.flatMap(({ voters }) => (voters === null ? [] : [voters.before, voters.after]));
+  return memberLists.filter((members, index) => members.join() !== memberLists[index - 1]?.join());
+}
+
+/** A member gets a dot, which a line connects to its dot in the previous phase. */
+function drawCell(name: string, phases: readonly Phase[], index: number, width: number): string {
+  if (!phases[index]?.includes(name)) return ' '.repeat(width);
+  const wasMember = phases[index - 1]?.includes(name);
+  return '●'.padStart(width, wasMember ? '─' : ' ');
+}
+
+/** The remark at the end of a row; empty for a server that stays a member throughout. */
+function describeMembership(name: string, phases: readonly Phase[]): string {
+  const isMemberByPhase = phases.map((members) => members.includes(name));
+  const startsAsMember = isMemberByPhase[0] === true;
+  const endsAsMember = isMemberByPhase.at(-1) === true;
+  if (startsAsMember && endsAsMember) return isMemberByPhase.includes(false) ? 'leaves etcd and rejoins' : '';
+  if (endsAsMember) return 'joins etcd';
+  const successor = findJoiningMember(phases, isMemberByPhase.lastIndexOf(true));
+  return successor === undefined ? 'leaves etcd' : `leaves etcd after ${successor} joins`;
+}
+
+/** The server that joins at the start of this phase, if any. */
+function findJoiningMember(phases: readonly Phase[], index: number): string | undefined {
+  const previous = phases[index - 1];
+  if (previous === undefined) return undefined;
+  return phases[index]?.find((name) => !previous.includes(name));
 }

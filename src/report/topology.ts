@@ -1,3 +1,5 @@
+// Describes a cluster as the inventory declares it.
+
 import type { Cluster } from '../fleet/fleet.js';
 import { isJoinAddressAssumed, isSqliteAssumed } from '../fleet/topology/assumptions.js';
 import { formatList } from '../text/lists.js';
@@ -17,6 +19,7 @@ export function joinUrlsOf({ hosts }: Cluster): readonly string[] {
   return [...new Set(hosts.flatMap(({ joinUrl }) => joinUrl ?? []))];
 }
 
+/** The distinct join URLs. One whose address fleet-role has had to assume is marked as such. */
 export function describeJoinUrls(cluster: Cluster): readonly string[] {
   return [...Map.groupBy(cluster.hosts, ({ joinUrl }) => joinUrl)].flatMap(([url, hosts]) => {
     if (url === null) return [];
@@ -30,8 +33,10 @@ export function describeDatastore(cluster: Cluster): string {
 
 /** What a user should check before fleet-role manages the cluster, and how to proceed. */
 export function describeUnmanaged(cluster: Cluster): readonly string[] {
+  const agents = formatList(agentsOf(cluster));
+  const joinUrls = formatList(describeJoinUrls(cluster));
   return [
-    `Agents: ${formatList(agentsOf(cluster))}. Join address: ${formatList(describeJoinUrls(cluster))}. Datastore: ${describeDatastore(cluster)}.`,
+    `Agents: ${agents}. Join address: ${joinUrls}. Datastore: ${describeDatastore(cluster)}.`,
     'fleet-role is not enabled for this cluster. To set it up, run `fleet-role init`.',
   ];
 }

@@ -1,38 +1,61 @@
+// A refusal does not always stop the whole run, so a dry run says what the real run would still do. For example, if a
+// preflight check blocks a promotion while the server n2 is stopped, the apply still repairs n2:
+//
+//   Waived for a repair: an apply still starts k3s on n2.
+
 import { COMMANDS } from '../operations/command-properties.js';
-import { awaitedRefusal } from '../operations/refusal.js';
+import { awaitedRefusal, type Refusal } from '../operations/refusal.js';
+import type { Action } from '../operations/step.js';
 import { hostsOf, isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
 import { formatList } from '../text/lists.js';
-import { availability } from './impact.js';
+import { describeAvailability } from './impact.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
 
 /** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
-export function despiteRefusals(report: RunReport, plan: ClusterPlan): string {
-  const { preflight, refusals, steps } = plan;
+export function describeStepsDespiteRefusals(report: RunReport, plan: ClusterPlan): string {
+  const { preflight, refusals } = plan;
   const { mode, observed } = report.plan;
   if (executesSteps(report) || !observed || refusals.length === 0 || COMMANDS[mode].report === 'drift') return '';
   const run = COMMANDS[mode].run === 'apply' ? 'An apply' : `The ${mode}`;
   const blocked = isBlocked(preflight);
-  const effects = describeSteps(blocked ? steps.filter(({ host }) => preflight.waivedFor?.includes(host)) : steps);
-  const sentences =
-    effects === '' ? [] : [`${blocked ? `Waived for a repair: ${run.toLowerCase()}` : run} still ${effects}.`];
-  if (!blocked) sentences.push(...availability(plan));
-  // Some reports list the refusals above this text and some below, so it names their codes.
-  const awaited = refusals.filter(({ retryable }) => retryable).map((each) => awaitedRefusal(each, refusals) ?? each);
-  const codes = [...new Set(awaited.map(({ code }) => `[${code}]`))];
-  if (codes.length === 0 && !blocked && hasGoal(plan, 'restore-quorum'))
+  const steps = blocked ? plan.steps.filter(({ host }) => preflight.waivedFor?.includes(host)) : plan.steps;
+
+  const sentences: string[] = [];
+  const effects = describeEffects(steps);
+  if (effects !== '') {
+    const subject = blocked ? `Waived for a repair: ${run.toLowerCase()}` : run;
+    sentences.push(`${subject} still ${effects}.`);
+  }
+  if (!blocked) sentences.push(...describeAvailability(plan));
+
+  const retryableCodes = listRetryableCodes(refusals);
+  if (retryableCodes.length > 0) {
+    sentences.push(describeWait(effects === '' ? run : 'It', retryableCodes));
+  } else if (!blocked && hasGoal(plan, 'restore-quorum')) {
     sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
-  if (codes.length === 0) return sentences.join(' ');
-  const [noun, clears] = codes.length === 1 ? ['refusal', 'it does'] : ['refusals', 'they do'];
-  const wait = `${effects === '' ? run : 'It'} waits for the ${noun} ${formatList(codes)} to clear, and continues if ${clears}.`;
-  return [...sentences, wait].join(' ');
+  }
+  return sentences.join(' ');
 }
 
-/** The effects that are always named. A host's name follows the words. */
-const EFFECTS: readonly (readonly [StepSelector, string])[] = [
+/** The codes of the refusals that a run waits for. A refusal that another one causes counts as that other one. */
+function listRetryableCodes(refusals: readonly Refusal[]): readonly string[] {
+  const retryable = refusals.filter((refusal) => refusal.retryable);
+  return [...new Set(retryable.map((refusal) => (awaitedRefusal(refusal, refusals) ?? refusal).code))];
+}
+
+/** Some reports list the refusals above this sentence and some below, so it refers to them by their codes. */
+function describeWait(subject: string, codes: readonly string[]): string {
+  const list = formatList(codes.map((code) => `[${code}]`));
+  if (codes.length === 1) return `${subject} waits for the refusal ${list} to clear, and continues if it does.`;
+  return `${subject} waits for the refusals ${list} to clear, and continues if they do.`;
+}
+
+/** The effects that are always named, each with the words that precede its hosts. */
+const MAJOR_EFFECTS: readonly (readonly [selector: StepSelector, words: string])[] = [
   ['drain', 'drains'],
   ['remove-member', 'removes the etcd member of'],
   ['stop-service', 'stops k3s on'],
@@ -42,27 +65,32 @@ const EFFECTS: readonly (readonly [StepSelector, string])[] = [
   [restartsService, 'restarts k3s on'],
 ];
 
-/** For a host without such an effect, the first of these that applies. */
-function minorEffect(steps: readonly PlannedStep[]): string {
-  const has = (...actions: readonly PlannedStep['action'][]): boolean =>
-    steps.some(({ action }) => actions.includes(action));
+const VERIFICATIONS: readonly Action[] = ['await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed'];
+
+/** The words for the steps of one host that has no major effect. Only the most significant step is mentioned. */
+function describeMinorEffect(steps: readonly PlannedStep[]): string {
   if (steps.some(isHostStep)) return 'updates the configuration of';
-  if (has('snapshot')) return 'saves an etcd snapshot on';
-  if (has('await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed')) return 'verifies';
+  if (steps.some(({ action }) => action === 'snapshot')) return 'saves an etcd snapshot on';
+  if (steps.some(({ action }) => VERIFICATIONS.includes(action))) return 'verifies';
   return "updates the cluster's records of";
 }
 
-/** Such as `starts k3s on n2 and n3`. Names every host that has a step. */
-function describeSteps(steps: readonly PlannedStep[]): string {
-  const major = EFFECTS.map(([selector, words]) => ({ words, hosts: hostsOf(steps, [selector]) }));
-  const named = new Set(major.flatMap(({ hosts }) => hosts));
-  const others = [...Map.groupBy(steps, ({ host }) => host)].filter(([host]) => !named.has(host));
-  const minor = [...Map.groupBy(others, ([, own]) => minorEffect(own))].map(([words, group]) => ({
-    words,
-    hosts: group.map(([host]) => host),
-  }));
-  const phrases = [...major, ...minor]
-    .filter(({ hosts }) => hosts.length > 0)
-    .map(({ words, hosts }) => `${words} ${formatList(hosts)}`);
-  return phrases.length < 2 ? phrases.join('') : `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1)}`;
+/** Such as `starts k3s on n2 and n3, and verifies n4`. It covers every host that has a step. */
+function describeEffects(steps: readonly PlannedStep[]): string {
+  const hostsByEffect = new Map<string, string[]>();
+  for (const [selector, words] of MAJOR_EFFECTS) {
+    const hosts = hostsOf(steps, [selector]);
+    if (hosts.length > 0) hostsByEffect.set(words, [...hosts]);
+  }
+  const withMajorEffect = new Set([...hostsByEffect.values()].flat());
+  for (const [host, ownSteps] of Map.groupBy(steps, (step) => step.host)) {
+    if (withMajorEffect.has(host)) continue;
+    const words = describeMinorEffect(ownSteps);
+    const hosts = hostsByEffect.get(words) ?? [];
+    hosts.push(host);
+    hostsByEffect.set(words, hosts);
+  }
+  const phrases = [...hostsByEffect].map(([words, hosts]) => `${words} ${formatList(hosts)}`);
+  if (phrases.length < 2) return phrases.join('');
+  return `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1)}`;
 }

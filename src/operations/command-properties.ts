@@ -1,3 +1,6 @@
+// The commands, and a table of what each needs and may do. Other code asks this table instead of comparing names, so a
+// new command only needs a row here to get the right checks.
+
 export const MODES = [
   'plan',
   'apply',
@@ -16,7 +19,6 @@ export const MODES = [
 /** A command of the CLI, which the Action calls a mode. */
 export type Mode = (typeof MODES)[number];
 
-/** What a command needs and may do. No other code compares modes. */
 export interface CommandProperties {
   /**
    * Its access to the hosts. `optional` reads them only with `observe`. A command that `writes` runs only on the fleet
@@ -33,7 +35,13 @@ export interface CommandProperties {
   readonly inventory: 'edit' | 'present' | 'head' | 'applied';
   /** The kind of run that it plans. */
   readonly run: 'apply' | 'rejoin' | 'recovery' | 'maintenance' | 'drain' | 'uncordon' | 'drift';
-  /** What its report presents. Only a `proposal` is recorded as reviewed, and posted as a comment. */
+  /**
+   * What its report presents.
+   * - `proposal`: what an edit would change. Only this kind is recorded as reviewed, and posted as a comment.
+   * - `change`: the execution of an edit, or a recovery.
+   * - `repair`: work on the hosts that no edit has caused, such as a rejoin or a restart.
+   * - `drift`, `status` and `explanation`: the reports of `drift`, `status` and `explain`.
+   */
   readonly report: 'proposal' | 'change' | 'repair' | 'drift' | 'status' | 'explanation';
   /** Whether it takes the HOST argument. */
   readonly host: 'required' | 'optional' | 'none';
@@ -50,7 +58,8 @@ export interface CommandProperties {
 export const COMMAND_INPUTS = ['snapshot', 'confirm', 'abandon', 'command'] as const;
 type CommandInput = (typeof COMMAND_INPUTS)[number];
 
-const MAINTENANCE: CommandProperties = {
+/** The properties of `restart`. The commands `upgrade`, `drain` and `uncordon` differ from it in only a few. */
+const RESTART: CommandProperties = {
   access: 'writes',
   inventory: 'head',
   run: 'maintenance',
@@ -107,10 +116,10 @@ export const COMMANDS: { readonly [M in Mode]: CommandProperties } = {
     includesFormerHosts: false,
     inputs: ['snapshot', 'confirm', 'abandon'],
   },
-  restart: MAINTENANCE,
-  upgrade: { ...MAINTENANCE, upgrades: true },
-  drain: { ...MAINTENANCE, run: 'drain', host: 'required', inputs: [] },
-  uncordon: { ...MAINTENANCE, run: 'uncordon', host: 'required', inputs: [] },
+  restart: RESTART,
+  upgrade: { ...RESTART, upgrades: true },
+  drain: { ...RESTART, run: 'drain', host: 'required', inputs: [] },
+  uncordon: { ...RESTART, run: 'uncordon', host: 'required', inputs: [] },
   'purge-keys': {
     access: 'writes',
     inventory: 'head',
@@ -167,6 +176,7 @@ export function changesHosts(mode: Mode): boolean {
   return COMMANDS[mode].access === 'writes';
 }
 
+/** Whether the command contacts the hosts. `observe` is the value of the option of that name. */
 export function needsHosts({ access }: CommandProperties, observe: boolean): boolean {
   return access === 'optional' ? observe : access !== 'none';
 }

@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 
-// The content of the files that steps write on a host.
+// The content of the files that steps write on a host. These are stored formats, so their keys must not change.
 
 /** The role that the guards allow to start. `nobody` allows neither; null (no role file) allows both. */
 export type RoleFile = Role | 'nobody' | null;
@@ -11,6 +11,7 @@ export interface RecoveryMarker {
   readonly id: number;
   /** The inventory name of the server that the cluster is recovered from. */
   readonly host: string;
+  /** The snapshot that is restored; null if the recovery keeps that server's own data. */
   readonly snapshot: string | null;
   /** The cluster identity; null if no host had recorded it. */
   readonly identity: string | null;

@@ -1,48 +1,58 @@
+// The commands `restart` and `upgrade` store their progress in the cluster, so that a later run can resume them. These
+// types are a stored format, so their keys must not change.
+
 export const MAINTENANCE_MODES = ['restart', 'upgrade'] as const;
 export type MaintenanceMode = (typeof MAINTENANCE_MODES)[number];
 
 /** An unfinished restart or upgrade, as the cluster stores it. Hosts are given by inventory name. */
 export interface MaintenanceRecord {
   readonly mode: MaintenanceMode;
-  /** The HOST argument. */
+  /** The HOST argument; null if the command covers every host. */
   readonly host: string | null;
   /** Every cluster that the invocation covers. */
   readonly clusters: readonly string[];
   /** The declared k3s versions of an upgrade, separated by commas. */
   readonly target: string | null;
-  /** The command itself is not stored, because it may contain a secret. */
+  /** Whether the operator's own command restarts k3s. That command is not stored, because it may contain a secret. */
   readonly usesCommand: boolean;
-  /** A run of this restart was told that the command need not restart k3s. */
+  /** Set once a run of this restart has had `allow-unchanged`, with which the command need not restart k3s. */
   readonly allowsUnchanged?: true;
   /** `HOST:PATH` of the etcd snapshot from before the first node. */
   readonly snapshot: string | null;
-  /** The hosts that are not finished, in the order of their turns, including the active one. */
+  /** The hosts that are not finished, in the order of their restarts, including the active one. */
   readonly pending: readonly string[];
   readonly finished: readonly string[];
   /** Those of `finished` on which k3s did not restart. */
   readonly unchanged?: readonly string[];
+  /** The host in progress, if there is one. */
   readonly active: ActiveHost | null;
 }
 
 /** The host whose restart has begun, as it was beforehand. */
 export interface ActiveHost extends NodeBeforeRestart {
   readonly host: string;
+  /** Identifies the k3s process. Another value shows that k3s has restarted. */
   readonly instance: string;
+  /** The name of its etcd member; null if it has none. */
   readonly member: string | null;
+  /** Whether its guards were active. */
   readonly guarded: boolean;
   /** Until then, in milliseconds since 1970, the restart or command may be at work. Null once it has returned. */
   readonly deadline: number | null;
   /** The attempt failed, so it is repeated even if k3s has restarted. */
   readonly failed: boolean;
-  /** The node was not back in time. It is only verified if it has come back since. */
+  /** Set if the node was not back in time. If it has come back since, a later run normally only verifies it. */
   readonly isLate?: boolean;
-  /** k3s restarted or stopped in an earlier attempt, so `instance` is not the process that the turn began with. */
+  /** Set if k3s restarted or stopped in an earlier attempt, so `instance` is not the process from before the first. */
   readonly hasRestarted?: true;
 }
 
-/** The Node's kubelet version and first InternalIP, and whether the API could reach its kubelet. */
+/** What a node is compared with after its restart. A value that is absent is not compared. */
 export interface NodeBeforeRestart {
+  /** The kubelet's version. */
   readonly version?: string | undefined;
+  /** The Node's first InternalIP. */
   readonly address?: string | undefined;
+  /** Whether the API could reach the kubelet. */
   readonly reachesKubelet?: boolean;
 }

@@ -1,3 +1,6 @@
+// What a plan reports besides its steps: refusals, which keep a change from being made, and notes, which only inform.
+// Each has a code, under which docs/messages.md explains it.
+
 import { type Advice, MANUAL, type Remedy } from './remedy.js';
 
 /** What refusals and notes have in common. */
@@ -10,7 +13,7 @@ export interface Notice {
   readonly remedy?: Remedy;
   /** The message in parts, from which a report can give each command a line of its own. */
   readonly advice?: Advice;
-  /** The host whose problem is the reason for this one. */
+  /** Set if these hosts only wait for another host, whose own refusal has the fix. This is that host's name. */
   readonly causedBy?: string;
   /** Another problem of the same report explains this one, so a terminal leaves it to `--verbose`. */
   readonly isSymptom?: true;
@@ -23,7 +26,7 @@ export interface Refusal extends Notice {
   readonly retryable?: true;
   /** The hosts are left for a later run, and the others are changed regardless. */
   readonly defers?: true;
-  /** The refusal concerns the run as a whole, and puts what was found on each host in doubt. */
+  /** Set if the refusal concerns the whole run, and puts what was found on each host in doubt. Reports lead with it. */
   readonly situation?: 'stale-commit' | 'slow-api';
 }
 
@@ -33,12 +36,12 @@ export function awaitedRefusal({ causedBy }: Notice, refusals: readonly Refusal[
   return refusals.find((other) => other.causedBy === undefined && other.hosts[0] === causedBy);
 }
 
-/** The message in parts. One that was written as a whole has its commands in its text. */
+/** The notice as advice. If its message was not built from advice, any commands stay quoted in the text. */
 export function adviceIn({ advice, message, remedy = MANUAL }: Notice): Advice {
   return advice ?? { text: message, remedy, shown: [] };
 }
 
-/** The same refusal or note with another message, which replaces its parts. */
+/** The same refusal or note with another message. Its `advice` is dropped, because that has the former words. */
 export function reworded<T extends Notice>({ advice: _, ...notice }: T, message: string): Omit<T, 'advice'> {
   return { ...notice, message };
 }
@@ -157,9 +160,9 @@ export type NoteCode = (typeof NOTE_CODES)[number];
 /** Additional information for the report. Notes never affect the steps. */
 export interface Note extends Notice {
   readonly code: NoteCode;
-  /** The note states the report's situation, which comes before everything else. */
+  /** Set in a drift check on the note that explains the other findings. The report shows it before everything else. */
   readonly isSituation?: true;
-  /** What a terminal shows instead of the message. Null if the note only says that all is well. */
+  /** For `node-state`: what a terminal shows instead of the message. Null if the note only says that all is well. */
   readonly brief?: string | null;
 }
 

@@ -1,10 +1,16 @@
+// A remedy is the fix for a problem as data. Every printed command is formatted from one, and the planner and the tests
+// can read a remedy without parsing a message. For example, these two actions are printed as
+// `"docker start k3s" on n2, then "fleet-role apply"`:
+//
+//   [{ kind: 'start', host: 'n2', role: 'server', command: 'docker start k3s' }, { kind: 'apply' }]
+//
+// A remedy and its actions are part of the plan and status JSON, so their keys must not change.
+
 import type { Role } from '../fleet/fleet.js';
 import { shellWord } from '../text/quoting.js';
 import type { MaintenanceMode } from './maintenance-record.js';
 
-// These types are part of the plan and status JSON.
-
-/** What the operator does about a refusal or a status problem. Every printed command is made from one. */
+/** What the operator does about a refusal or a status problem. */
 export interface Remedy {
   /** In order. A command that is refused has a remedy of its own, which replaces the remaining actions. */
   readonly actions: readonly RemedyAction[];
@@ -35,13 +41,15 @@ export interface GitCommand {
 /** Edits the working tree so that `to` replaces the server `host`. The action includes committing that edit. */
 export type MoveCommand = { readonly kind: 'move'; readonly host: string; readonly to: string } & Switches;
 
-/** The kind `restart` is a command on a host. */
+/** `fleet-role restart` or `fleet-role upgrade`. It cannot have the kind `restart`, which is a `HostCommand`. */
 export type MaintenanceCommand = {
   readonly kind: 'maintenance';
   readonly mode: MaintenanceMode;
+  /** Absent if the command covers every host. */
   readonly host?: string;
 } & Switches;
 
+/** For every kind of `FleetRoleCommand`, whether it changes hosts. */
 const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   status: false,
   apply: true,
@@ -54,14 +62,15 @@ const CHANGES_HOSTS: { readonly [K in FleetRoleCommand['kind']]: boolean } = {
   move: false,
 };
 
-/** Such a command needs fleet-role to be enabled. */
+/** Whether the action is a fleet-role command that changes hosts. Such a command needs fleet-role to be enabled. */
 export function isWritingCommand({ kind }: RemedyAction): boolean {
   return CHANGES_HOSTS[kind as FleetRoleCommand['kind']] === true;
 }
 
+/** The word that each switch adds to a command, in the order in which they are printed. */
 const SWITCHES = {
   rollout: '--rollout',
-  /** Only with `rollout`, whose value it is. */
+  /** Set only together with `rollout`, to give `--rollout all`. */
   rolloutAgents: 'all',
   forceUnreachable: '--force-unreachable',
   allowRollback: '--allow-rollback',
@@ -71,6 +80,7 @@ const SWITCHES = {
 
 type Switch = keyof typeof SWITCHES;
 
+/** The options of a fleet-role command. `ignorePreflight` has the codes of preflight checks. */
 export type Switches = { readonly [S in Switch]?: boolean } & { readonly ignorePreflight?: readonly string[] };
 
 /** A shell command for one host. `read-log` includes fixing the error that the log shows. */
@@ -118,6 +128,7 @@ export type ManualAction =
   /** Do what the message says. */
   | { readonly kind: 'manual' };
 
+/** A command as it is printed. */
 export interface FixCommand {
   /** Where to run it. Null for the fleet repository. */
   readonly host: string | null;
@@ -126,6 +137,7 @@ export interface FixCommand {
 
 export const APPLY = { kind: 'apply' } as const;
 export const STATUS = { kind: 'status' } as const;
+/** The remedy of a problem whose fix only its message describes. */
 export const MANUAL: Remedy = { actions: [{ kind: 'manual' }] };
 
 export function remedyOf(...actions: readonly RemedyAction[]): Remedy {
@@ -148,6 +160,7 @@ export function git(...args: readonly string[]): GitCommand {
   return { kind: 'git', args };
 }
 
+/** Joins words into a shell command, escaping them where necessary. */
 export function shellWords(words: readonly string[]): string {
   return words.map(shellWord).join(' ');
 }
@@ -157,44 +170,61 @@ type Command = FleetRoleCommand | GitCommand | HostCommand;
 export function commandOf(action: Command): FixCommand {
   if (action.kind === 'git') return { host: null, command: shellWords(['git', ...action.args]) };
   if ('command' in action) return { host: action.host, command: action.command };
-  const set: Switches = action.kind === 'status' ? {} : action;
-  const words = [
-    'fleet-role',
-    action.kind === 'maintenance' ? action.mode : action.kind,
-    ...('host' in action ? [action.host] : []),
-    ...(action.kind === 'move' ? [action.to] : []),
-    ...(action.kind === 'recover' && action.snapshot !== undefined ? ['--snapshot', action.snapshot] : []),
-    ...Object.entries(SWITCHES).flatMap(([name, flag]) => (set[name as Switch] ? flag : [])),
-    ...(set.ignorePreflight === undefined ? [] : ['--ignore-preflight', set.ignorePreflight.join()]),
-  ];
-  return { host: null, command: shellWords(words) };
+  return { host: null, command: shellWords(['fleet-role', ...listArguments(action)]) };
 }
 
+function listArguments(action: FleetRoleCommand): readonly string[] {
+  if (action.kind === 'status') return [action.kind];
+  const words: string[] = [action.kind === 'maintenance' ? action.mode : action.kind];
+  if ('host' in action) words.push(action.host);
+  if (action.kind === 'move') words.push(action.to);
+  if (action.kind === 'recover' && action.snapshot !== undefined) words.push('--snapshot', action.snapshot);
+  for (const [name, word] of Object.entries(SWITCHES)) {
+    if (action[name as Switch]) words.push(word);
+  }
+  if (action.ignorePreflight !== undefined) words.push('--ignore-preflight', action.ignorePreflight.join());
+  return words;
+}
+
+/** Formats the commands among these actions. Manual actions have none. */
 export function commandsOf(actions: readonly RemedyAction[]): readonly FixCommand[] {
   return actions.filter(isCommand).map(commandOf);
 }
 
-function isCommand(action: RemedyAction): action is Command {
+export function isCommand(action: RemedyAction): action is Command {
   return 'command' in action || action.kind === 'git' || action.kind in CHANGES_HOSTS;
 }
 
 /** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
 export function quoteCommands(...actions: readonly RemedyAction[]): string {
   return commandsOf(actions)
-    .map(({ host, command }) => `"${command}"${host === null ? '' : ` on ${host}`}`)
+    .map(({ host, command }) => (host === null ? `"${command}"` : `"${command}" on ${host}`))
     .join(', then ');
 }
 
-/** A problem or its fix, in words and as a remedy. */
+/**
+ * A problem and its fix, in words and as a remedy. The words and the commands are kept apart, because a report shows
+ * them in two forms. A list gives each command a line of its own:
+ *
+ *     n2 is not an etcd member. To repair it, run:
+ *       fleet-role rejoin n2
+ *
+ * JSON, annotations and titles need a single message, which `inline` builds:
+ *
+ *     n2 is not an etcd member. To repair it, run "fleet-role rejoin n2".
+ */
 export interface Advice {
-  /** What was observed, without the fix. `text` begins with it. */
+  /** What was observed, without the fix. `text` begins with it. It is shown alone if another problem has the fix. */
   readonly cause?: string;
-  /** If `shown` has commands, the last sentence introduces them and ends with a colon. */
+  /** The cause and the fix. If `shown` has commands, the last sentence introduces them and ends with a colon. */
   readonly text: string;
   readonly remedy: Remedy;
   /** The actions whose commands follow the text. */
   readonly shown: readonly RemedyAction[];
-  /** The commands that `text` itself quotes or describes. They cost as much as those that follow it. */
+  /**
+   * The commands that `text` itself quotes or describes. Like those in `shown`, they get a warning if they would end
+   * jobs or cost quorum.
+   */
   readonly described?: readonly RemedyAction[];
 }
 
@@ -208,16 +238,18 @@ export function adviseInWords(text: string, ...actions: readonly RemedyAction[])
   return { ...advise(text, ...actions), shown: [], described: actions };
 }
 
+/** Adds what to do if the advice cannot be followed or does not help. The text is unchanged. */
 export function withFallback(advice: Advice, ...fallback: readonly RemedyAction[]): Advice {
   return { ...advice, remedy: { ...advice.remedy, fallback } };
 }
 
 /** Puts `cause` ahead of the advice, and of any cause that it has already. */
 export function withCause(cause: string, advice: Advice): Advice {
-  const joined = (rest = ''): string => (rest === '' ? cause : `${cause} ${rest}`);
-  return { ...advice, cause: joined(advice.cause), text: joined(advice.text) };
+  const prependCause = (rest = ''): string => (rest === '' ? cause : `${cause} ${rest}`);
+  return { ...advice, cause: prependCause(advice.cause), text: prependCause(advice.text) };
 }
 
+/** Whether any command follows the text. */
 export function hasCommands({ shown }: Advice): boolean {
   return shown.some(isCommand);
 }
@@ -230,9 +262,17 @@ export interface Statement {
   readonly advice: Advice;
 }
 
+/** Builds the single message of a refusal or a note, by quoting the commands at the end of the text. */
 export function inline(advice: Advice): Statement {
   const { text, remedy, shown } = advice;
-  // A quoted command reads better after "run" without the colon.
-  const message = hasCommands(advice) ? `${text.replace(/(?<=run):$/, '')} ${quoteCommands(...shown)}.` : text;
-  return { message, remedy, advice };
+  if (!hasCommands(advice)) return { message: text, remedy, advice };
+  return { message: `${dropColonAfterRun(text)} ${quoteCommands(...shown)}.`, remedy, advice };
+}
+
+/**
+ * A quoted command reads better directly after "run", so `To repair it, run:` becomes `To repair it, run`. Any other
+ * introduction, such as `Fix the error in the log:`, keeps its colon.
+ */
+function dropColonAfterRun(text: string): string {
+  return text.endsWith('run:') ? text.slice(0, -1) : text;
 }

@@ -1,3 +1,6 @@
+// A table of what each kind of step does, and the tests that are derived from it. For example, `isDisruptive` selects
+// every step that takes something out of service, so a new kind of step only needs its row to be covered.
+
 import { type Action, type HostAction, type RunnerAction, type Step, stopsIdleService } from './step.js';
 
 /** What a step does. Confirmation, review, preflight, the runner check and rollbacks are all derived from this. */
@@ -69,7 +72,7 @@ const STEP_PROPERTIES: { readonly [A in Action]: StepProperties<A> } = {
   'end-maintenance': { runsOn: 'runner', phase: 'records', disrupts: null, membership: null, service: null },
 };
 
-/** A test for the steps whose property has one of these values. */
+/** Builds a test for the steps whose property has one of these values. */
 function where<K extends keyof StepProperties>(key: K, ...values: readonly StepProperties[K][]): StepTest {
   return ({ action }) => values.includes((STEP_PROPERTIES[action] as StepProperties)[key]);
 }
@@ -92,7 +95,10 @@ export const isRoutine: StepTest = where('phase', 'files', 'records');
 export const isPreparatory: StepTest = where('phase', 'files', 'cleanup', 'drain');
 
 export const isDisruptive: StepTest = where('disrupts', 'pods', 'service', 'member', 'node');
-/** The preflight checks cover the node's pods. A member's removal is followed by a stop, unless the host is lost. */
+/**
+ * The step affects the node's pods, so the preflight checks cover them. The removal of a member does not count, because
+ * a stop follows it unless the host is lost.
+ */
 export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'node');
 /** k3s stops running on the host. A removed member exits by itself. */
 export const endsK3s: StepTest = where('disrupts', 'service', 'member');
@@ -102,7 +108,7 @@ export function interruptsJobs(step: Step): boolean {
   return where('disrupts', 'pods', 'service', 'member')(step) && !stopsIdleService(step);
 }
 
-/** Confirming a restart of the host does not cover these steps. */
+/** The step is part of a role change. An operator who has confirmed only a restart has not confirmed it. */
 export const changesRole: StepTest = where('membership', 'prepares', 'removes', 'discards');
 /** A pull request's plan with one of these steps counts as the review of that host's role. */
 export const showsRoleChange: StepTest = where('membership', 'prepares', 'joins', 'removes');
@@ -118,6 +124,7 @@ export const startsOrStopsService: StepTest = where('service', 'starts', 'stops'
 /** If the step fails, the service's log may say why. */
 export const expectsRunningService: StepTest = where('service', 'starts', 'restarts', 'awaits');
 
+/** The keys of all members of a union. A plain `keyof` gives only those that they share. */
 type FieldOf<T> = T extends unknown ? keyof T : never;
 
 /** The fields that a plan shows. The others, such as a member's name, may be predicted at first and observed later. */
@@ -153,9 +160,8 @@ export function matchesAny(step: Step, selectors: readonly StepSelector[]): bool
   return selectors.some((each) => (typeof each === 'string' ? each === step.action : each(step)));
 }
 
-/** The hosts of these actions. Stopping an idle service does not count, because it interrupts nothing. */
+/** The hosts that have a selected step. Stopping an idle service does not count, because it interrupts nothing. */
 export function hostsOf(steps: readonly Step[], selectors: readonly StepSelector[]): readonly string[] {
-  return [
-    ...new Set(steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step)).map(({ host }) => host)),
-  ];
+  const selected = steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step));
+  return [...new Set(selected.map(({ host }) => host))];
 }

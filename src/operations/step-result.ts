@@ -1,8 +1,17 @@
-/** The outcome of an operation that returns no value. `reason` is shown to the user. */
+/** The outcome of an operation that returns no value. */
 export type StepResult =
-  /** `wasIdle`: the step found nothing to work on, so a report must not describe its effect. */
-  | { readonly ok: true; readonly wasIdle?: true }
-  | { readonly ok: false; readonly reason: string; readonly hasTimedOut?: true };
+  | {
+      readonly ok: true;
+      /** Set if the step found nothing to work on, so that a report does not describe its effect. */
+      readonly wasIdle?: true;
+    }
+  | {
+      readonly ok: false;
+      /** Shown to the user. */
+      readonly reason: string;
+      /** Set if the time limit ended the step. Some callers tolerate that, but no other failure. */
+      readonly hasTimedOut?: true;
+    };
 
 export const OK: StepResult = { ok: true };
 

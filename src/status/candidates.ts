@@ -1,8 +1,14 @@
+// A status says which agents could become servers. For each agent, `planPromotion` plans an inventory edit that does
+// not exist, and the preflight checks of that plan give the verdict.
+//
+// For example, with the servers n1, n2 and n3, the agent n4 is checked as a fourth server. If n3 is dead, n4 is checked
+// as its replacement instead, because no server can join beside a voter that is down.
+
 import type { Host } from '../fleet/fleet.js';
 import { joinUrlOf } from '../fleet/join-url.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { planSteps } from '../plan/plan.js';
-import type { Preflight } from '../preflight/check.js';
+import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
 import { absenceOf } from '../state/absence.js';
 import { apiPortOf } from '../state/api-port.js';
@@ -10,15 +16,20 @@ import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js'
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { known, type Unreachable, valueOr } from '../state/observation.js';
-import type { ClusterState } from '../state/state.js';
+import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { withUnreachable } from '../state/unusable-hosts.js';
 import { namesOf } from '../text/lists.js';
 import type { Candidate } from './status.js';
 
-type CandidateFinding = Candidate['findings'][number] & { readonly cause: string; readonly isAboutLeftovers?: boolean };
+type CandidateFinding = Candidate['findings'][number] & {
+  /** The message without its fix. The advice on replacing a dead server quotes it. */
+  readonly cause: string;
+  /** The finding concerns volumes that an earlier role change left behind, which a status reports separately. */
+  readonly isAboutLeftovers?: boolean;
+};
 
-/** A candidate with what other findings need to know about it. */
+/** A candidate whose findings still have the fields that the status JSON omits. */
 export interface CheckedCandidate extends Candidate {
   readonly findings: readonly CandidateFinding[];
 }
@@ -26,6 +37,7 @@ export interface CheckedCandidate extends Candidate {
 /** Every server probes each candidate, so checking all agents of a large fleet would take minutes. */
 export const MAX_CANDIDATES = 20;
 
+/** The hosts that are agents and stay in the cluster, whether or not they run. */
 export function agentsOf(facts: Facts): readonly HostFacts[] {
   const { hosts, state } = facts;
   if (!state.desired.cluster.valid) return [];
@@ -47,62 +59,73 @@ export function agentsToCheck(facts: Facts): readonly HostFacts[] {
     .slice(0, MAX_CANDIDATES);
 }
 
-/**
- * The plan that adds one agent to the current servers, as if the cluster were adopted. No server can join beside a voter
- * that is down, so the agent takes the place of those that are dead.
- */
+/** Plans the promotion of one agent, as if the cluster were adopted. Dead voters are demoted as lost hosts. */
 export function planPromotion(facts: Facts, agent: HostFacts): Scope {
-  const { desired, observed, intent } = facts.state;
   const lost = namesOf(deadVoters(facts));
+  const edited: ClusterState = {
+    desired: declarePromotion(facts, agent, lost),
+    observed: observeAsAdopted(facts.state),
+    intent: { ...facts.state.intent, allowRollback: true, forceUnreachable: lost.length > 0 },
+  };
+  const unreachable = new Map<string, Unreachable>(
+    lost.map((name) => [name, { kind: 'unreachable', message: `${name} is lost.` }]),
+  );
+  const state = withUnreachable(edited, unreachable);
+  const { steps, refused } = planSteps(state);
+  return new Scope(state, { steps, refusals: refused });
+}
+
+/** An inventory that has only the current servers and the agent as servers, and the lost servers as agents. */
+function declarePromotion(facts: Facts, agent: HostFacts, lost: readonly string[]): Desired {
   const involved = facts.hosts.filter(
     (host) => host === agent || host.isMember || host.isUp('server') || lost.includes(host.name),
   );
   const survivor = involved.find((host) => host.isHealthyVoter)?.host;
   const survivorUrl = survivor === undefined ? null : joinUrlOf(survivor.address, apiPortOf(facts));
-  const liveUrl = (url: string | null): string | null =>
-    lost.includes(facts.joinUrls.targetOf(url ?? '')?.name ?? '') ? survivorUrl : url;
-  const declare = (subject: HostFacts): Host => {
-    const { name, host } = subject;
-    if (lost.includes(name)) return { ...host, role: 'agent', nodeName: memberNodeOf(facts, subject) };
-    // A URL that the inventory sets itself does not follow a move.
-    const joinUrl = host.serverUrl === null ? liveUrl(host.joinUrl) : host.joinUrl;
-    return {
-      ...host,
-      role: 'server',
-      joinUrl: joinUrl !== host.joinUrl && host === survivor ? null : joinUrl,
-      tlsSans: [...new Set([...host.tlsSans, agent.host.address])],
-    };
+
+  /** As in a move, a URL that names a lost server follows to a healthy one, unless the inventory sets it explicitly. */
+  const redirect = (host: Host, url: string | null): string | null => {
+    if (host.serverUrl !== null) return url;
+    const target = facts.joinUrls.targetOf(url ?? '');
+    return lost.includes(target?.name ?? '') ? survivorUrl : url;
   };
+
+  const declare = (hostFacts: HostFacts): Host => {
+    const { name, host } = hostFacts;
+    if (lost.includes(name)) return { ...host, role: 'agent', nodeName: memberNodeOf(facts, hostFacts) };
+    const joinUrl = redirect(host, host.joinUrl);
+    const wouldJoinItself = host === survivor && joinUrl !== host.joinUrl;
+    const tlsSans = [...new Set([...host.tlsSans, agent.host.address])];
+    return { ...host, role: 'server', joinUrl: wouldJoinItself ? null : joinUrl, tlsSans };
+  };
+
   const servers = namesOf(involved).filter((name) => !lost.includes(name));
-  const cluster = asEnabled({ ...desired.cluster, datastore: 'etcd', servers, hosts: involved.map(declare) });
-  const hosts = cluster.hosts.map((each) => {
-    const isAgent = each.name === agent.name;
-    // The declared join URL may name a server that is not a member, and is therefore left out here.
-    const url = facts.joinUrls.desiredFor(agent);
-    const host = isAgent ? { ...each, joinUrlFile: each.serverUrl === null ? liveUrl(url) : url } : each;
-    const before: Host = isAgent ? { ...agent.host, role: 'agent' } : { ...host, role: 'server' };
-    return { host, before, leaving: false, movedAcross: null };
+  const base = facts.state.desired.cluster;
+  const cluster = asEnabled({ ...base, datastore: 'etcd', servers, hosts: involved.map(declare) });
+  const hosts = cluster.hosts.map((host): DesiredHost => {
+    const staysInCluster = { leaving: false, movedAcross: null };
+    if (host.name !== agent.name) return { host, before: { ...host, role: 'server' }, ...staysInCluster };
+    // The agent's declared join URL may name a server that is not a member, and is therefore not in this inventory. The
+    // agent gets the URL that an apply would give it in the real one.
+    const joinUrlFile = redirect(host, facts.joinUrls.desiredFor(agent));
+    return { host: { ...host, joinUrlFile }, before: { ...agent.host, role: 'agent' }, ...staysInCluster };
   });
+  return { cluster, base, hosts };
+}
+
+/** The observation with this commit on record as applied, so that the planner does not ask for an adoption first. */
+function observeAsAdopted({ observed, intent }: ClusterState): ClusterState['observed'] {
   const record = known({ commit: intent.head, repository: intent.repository });
-  const adopted = new Map([...observed.servers].map(([name, server]) => [name, { ...server, record }]));
-  const off = new Map<string, Unreachable>(
-    lost.map((name) => [name, { kind: 'unreachable', message: `${name} is lost.` }]),
-  );
-  const edited: ClusterState = {
-    desired: { cluster, base: desired.cluster, hosts },
-    observed: { ...observed, servers: adopted },
-    intent: { ...intent, allowRollback: true, forceUnreachable: lost.length > 0 },
-  };
-  const state = withUnreachable(edited, off);
-  const { steps, refused } = planSteps(state);
-  return new Scope(state, { steps, refusals: refused });
+  const servers = new Map([...observed.servers].map(([name, server]) => [name, { ...server, record }]));
+  return { ...observed, servers };
 }
 
 /** The verdict on a promotion that the planner refuses; null if the preflight checks decide. */
 export function refusedCandidate(host: string, { joining, refusals }: Scope): CheckedCandidate | null {
   if (joining.some(({ name }) => name === host)) return null;
-  const own = refusals.filter(({ hosts }) => hosts.includes(host));
-  const findings = (own.length > 0 ? own : refusals).map(({ code, message, advice }) => ({
+  const ownRefusals = refusals.filter(({ hosts }) => hosts.includes(host));
+  const reasons = ownRefusals.length > 0 ? ownRefusals : refusals;
+  const findings = reasons.map(({ code, message, advice }) => ({
     code,
     blocks: true,
     message,
@@ -111,13 +134,10 @@ export function refusedCandidate(host: string, { joining, refusals }: Scope): Ch
   return { host, verdict: findings.length > 0 ? 'fail' : 'unknown', findings };
 }
 
+/** The verdict that follows from the preflight checks of a promotion. */
 export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
   const lost = namesOf(facts.hosts.filter((each) => absenceOf(facts, each)?.reason === 'lost'));
-  const isAboutLost = (names: readonly string[]): boolean =>
-    names.length > 0 && names.every((name) => lost.includes(name));
-  const blocking = results.filter(
-    ({ effect, hosts }) => effect === 'blocks' || (effect === 'waived' && !isAboutLost(hosts)),
-  );
+  const blocking = results.filter((result) => countsAgainstCandidate(result, lost));
   const findings = results
     .filter(({ status }) => status !== 'pass')
     .map((result) => ({
@@ -127,15 +147,24 @@ export function checkedCandidate(host: string, { results }: Preflight, { facts }
       cause: result.evidence,
       isAboutLeftovers: result.isAboutLeftovers === true,
     }));
-  const hasFailed = blocking.some(({ status }) => status === 'failure');
-  return { host, verdict: hasFailed ? 'fail' : blocking.length > 0 ? 'unknown' : 'pass', findings };
+  if (blocking.length === 0) return { host, verdict: 'pass', findings };
+  const hasFailure = blocking.some(({ status }) => status === 'failure');
+  return { host, verdict: hasFailure ? 'fail' : 'unknown', findings };
 }
 
-/** Leftover volumes have a warning of their own, with the command, so a candidate only says if they block it. */
-export function publishedCandidate(candidate: CheckedCandidate, { volumes }: StatusEvidence): Candidate {
-  const hasWarning = valueOr(volumes.get(candidate.host) ?? known([]), []).length > 0;
+/** A result that is waived for a repair still counts, unless it concerns only lost servers. */
+function countsAgainstCandidate({ effect, hosts }: CheckOutcome, lost: readonly string[]): boolean {
+  const concernsOnlyLostServers = hosts.length > 0 && hosts.every((name) => lost.includes(name));
+  return effect === 'blocks' || (effect === 'waived' && !concernsOnlyLostServers);
+}
+
+/** The candidate as the status JSON has it. */
+export function toPublishedCandidate(candidate: CheckedCandidate, { volumes }: StatusEvidence): Candidate {
+  const hasVolumeWarning = valueOr(volumes.get(candidate.host) ?? known([]), []).length > 0;
   const findings = candidate.findings.flatMap(({ code, blocks, message, isAboutLeftovers }) => {
-    if (!(isAboutLeftovers && hasWarning)) return { code, blocks, message };
+    const repeatsVolumeWarning = isAboutLeftovers && hasVolumeWarning;
+    if (!repeatsVolumeWarning) return { code, blocks, message };
+    // Leftover volumes have a warning of their own, with the command, so a candidate only says if they block it.
     return blocks ? { code, blocks, message: 'Restore the volumes that a role change left behind first.' } : [];
   });
   return { ...candidate, findings };

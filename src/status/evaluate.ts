@@ -1,28 +1,32 @@
+// Turns what was observed into the status of one cluster. A fault often shows up in several places, so the problems
+// pass through stages that leave each fix in the report once.
+//
+// For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
+// both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
+
 import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
 import { withObstaclesFirst } from '../plan/fix-order.js';
-import { planNextApply } from '../plan/next-apply.js';
+import { type NextApply, planNextApply } from '../plan/next-apply.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
 import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { type CheckedCandidate, publishedCandidate } from './candidates.js';
-import { clusterProblems } from './cluster-problems.js';
-import { hostProblem } from './host-problems.js';
-import { leftoverKeyWarnings } from './leftover-keys.js';
-import { leftoverVolumeWarnings } from './leftover-volumes.js';
-import { obsoleteLostHosts } from './lost-hosts.js';
-import { leavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
-import { clusterReadings, hostReadings } from './readings.js';
-import { explainBy, situationOf } from './situation.js';
-import { type ClusterStatus, type Fault, inventoryError, publishedProblem } from './status.js';
-import { workloadProblems } from './workload-problems.js';
+import { type CheckedCandidate, toPublishedCandidate } from './candidates.js';
+import { findClusterProblems } from './cluster-problems.js';
+import { errorFromInventory, type Fault, toStatusProblem } from './fault.js';
+import { findHostProblem } from './host-problems.js';
+import { checkLeftoverKeys } from './leftover-keys.js';
+import { checkLeftoverVolumes } from './leftover-volumes.js';
+import { checkLostHostList } from './lost-hosts.js';
+import { findLeavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
+import { clusterReadings, readHostStatus } from './readings.js';
+import { explainBySituation, findSituation } from './situation.js';
+import type { ClusterReadings, ClusterStatus } from './status.js';
+import { findWorkloadProblems } from './workload-problems.js';
 
-/**
- * Finds the problems of the cluster and of each host, gives them the fixes that an apply would, and puts the situation
- * that explains them first. `state` treats every cluster as enabled, so that its hosts are observed.
- */
+/** `state` treats every cluster as enabled, so that its hosts are observed. `input` says whether it really is. */
 export function evaluateStatus(
   input: PlanInput,
   state: ClusterState,
@@ -33,51 +37,87 @@ export function evaluateStatus(
   const { cluster } = state.desired;
   const enabled = cluster.isEnabled === true && !input.preview;
   const readings = clusterReadings(facts, evidence, enabled);
+
+  // 1. Find the problems, with the fixes that the next apply would make or ask for.
   const apply = planNextApply(input, state, readings.lock.state === 'held');
-  const hosts = cluster.valid ? facts.hosts : [];
-  // Without a cluster, the problems of its hosts would only bury the cause.
-  const judged = hosts.length > 0 && hostsWithLeftoverGuards(facts).length > 0 ? [] : hosts;
-  const ofCluster = cluster.valid ? clusterProblems(facts, readings, evidence) : cluster.problems.map(inventoryError);
-  const isPlanned = enabled && (apply.situation === null || !blocksEveryRun(apply.situation));
-  const ofHosts = judged.flatMap((host) => {
-    // A host that reports another's node name puts that one in doubt too, so it keeps its own error.
-    if (host.entry.leaving && !facts.ties.conflicts.has(host.name)) return leavingHostProblem(host, apply) ?? [];
-    const problem = hostProblem(facts, readings, host);
-    if (problem === null) return [];
-    return isPlanned ? withPlannedFix(problem, host, apply) : problem;
-  });
-  const found = [
-    ...ofCluster.map((problem) => (isPlanned ? withPlannedStarts(problem, apply) : problem)),
-    ...ofHosts,
-    ...workloadProblems(facts, evidence.workloads),
-    ...leftoverVolumeWarnings(facts, evidence),
-    ...obsoleteLostHosts(facts),
-  ];
-  const situation = situationOf(apply, evidence);
-  const isFaultless = readings.quorum === true && !found.some(({ severity }) => severity === 'error');
-  const healthy = isFaultless && situation?.kind !== 'slow-api';
-  const ordered = withObstaclesFirst(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
-  const all = [...ordered, ...leftoverKeyWarnings(facts, evidence, healthy)];
-  const problems = situation === null ? all : explainBy(situation, all, facts);
-  const { error: errors = [], warning: warnings = [] } = Object.groupBy(problems, ({ severity }) => severity);
+  const found = findProblems(facts, readings, evidence, apply);
+  const situation = findSituation(apply, evidence);
+  const hasError = found.some(({ severity }) => severity === 'error');
+  const healthy = readings.quorum === true && !hasError && situation?.kind !== 'slow-api';
+
+  // 2. State each fix once, and put the problems first that would get another problem's fix refused.
+  let problems = withObstaclesFirst(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
+  // The advice on leftover keys depends on the cluster's health, so that check comes last.
+  problems = [...problems, ...checkLeftoverKeys(facts, evidence, healthy)];
+
+  // 3. If one situation explains other problems, it leads, and they become its symptoms.
+  if (situation !== null) problems = explainBySituation(situation, problems, facts);
+  if (!enabled) problems = problems.map(withEnablingFirst);
+
+  const errors = problems.filter(({ severity }) => severity === 'error');
+  const warnings = problems.filter(({ severity }) => severity === 'warning');
+  const declaredHosts = cluster.valid ? facts.hosts.filter(({ entry }) => !entry.leaving) : [];
   return {
     name: cluster.name,
     healthy,
     ...(situation !== null && { situation: situation.kind }),
     ...readings,
-    hosts: hosts.filter(({ entry }) => !entry.leaving).map((host) => hostReadings(facts, evidence, host)),
-    candidates: candidates.map((each) => publishedCandidate(each, evidence)),
-    problems: [...errors, ...warnings].map((problem) => publishedProblem(enabled ? problem : afterEnabling(problem))),
+    hosts: declaredHosts.map((host) => readHostStatus(facts, evidence, host)),
+    candidates: candidates.map((each) => toPublishedCandidate(each, evidence)),
+    problems: [...errors, ...warnings].map(toStatusProblem),
   };
 }
 
-/** The commands that change hosts need fleet-role to be enabled. */
-function afterEnabling(problem: Fault): Fault {
+function findProblems(
+  facts: Facts,
+  readings: ClusterReadings,
+  evidence: StatusEvidence,
+  apply: NextApply,
+): readonly Fault[] {
+  const { cluster } = facts.state.desired;
+  // The planner's fixes are of use only if an apply could run.
+  const canApply = readings.enabled && (apply.situation === null || !blocksEveryRun(apply.situation));
+  const ofCluster = cluster.valid
+    ? findClusterProblems(facts, readings, evidence)
+    : cluster.problems.map(errorFromInventory);
+  return [
+    ...ofCluster.map((problem) => (canApply ? withPlannedStarts(problem, apply) : problem)),
+    ...findProblemsOfHosts(facts, readings, apply, canApply),
+    ...findWorkloadProblems(facts, evidence.workloads),
+    ...checkLeftoverVolumes(facts, evidence),
+    ...checkLostHostList(facts),
+  ];
+}
+
+/** At most one problem for each host. */
+function findProblemsOfHosts(
+  facts: Facts,
+  readings: ClusterReadings,
+  apply: NextApply,
+  canApply: boolean,
+): readonly Fault[] {
+  if (!facts.state.desired.cluster.valid || facts.hosts.length === 0) return [];
+  // If only the guards are left of a cluster, as after an uninstall, the problems of its hosts would bury that cause.
+  if (hostsWithLeftoverGuards(facts).length > 0) return [];
+  return facts.hosts.flatMap((host) => {
+    // A host that reports another's node name puts that one in doubt too, so it keeps its error even while it leaves.
+    const hasNameConflict = facts.ties.conflicts.has(host.name);
+    if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(host, apply) ?? [];
+    const problem = findHostProblem(facts, readings, host);
+    if (problem === null) return [];
+    return canApply ? withPlannedFix(problem, host, apply) : problem;
+  });
+}
+
+/**
+ * The commands that change hosts need fleet-role to be enabled, so a fix with such a command gets that as its first
+ * action. The remark goes before the closing full stop or colon: `To correct that, run:` becomes
+ * `To correct that, run (commit fleet_role_enabled: true first):`.
+ */
+function withEnablingFirst(problem: Fault): Fault {
   const { advice } = problem;
-  const { text, remedy } = advice;
-  if (!remedy.actions.some(isWritingCommand)) return problem;
-  const actions = [{ kind: 'enable' } as const, ...remedy.actions];
-  // The remark goes before the closing full stop or colon.
-  const remarked = text.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&');
-  return { ...problem, advice: { ...advice, text: remarked, remedy: { ...remedy, actions } } };
+  if (!advice.remedy.actions.some(isWritingCommand)) return problem;
+  const text = advice.text.replace(/[.:]?$/, ' (commit fleet_role_enabled: true first)$&');
+  const remedy = { ...advice.remedy, actions: [{ kind: 'enable' } as const, ...advice.remedy.actions] };
+  return { ...problem, advice: { ...advice, text, remedy } };
 }

@@ -6,35 +6,54 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
 import { mayBeServer, sqliteOwners } from '../state/voters.js';
-import { type ClusterReadings, errorOf, type Fault } from './status.js';
+import { errorFromAdvice, type Fault } from './fault.js';
+import type { ClusterReadings } from './status.js';
 
-const accessProblem = hostProblemOf('access');
-const leftoverProblem = hostProblemOf('leftover');
-const outageCauses = memoize((facts: Facts) => clusterProblemsOf(facts, 'outage'));
+/** Why the host cannot be reached or read, if that is so. */
+const findAccessProblem = hostProblemOf('access');
+/** What would go wrong later on a host whose k3s works. */
+const findLatentProblem = hostProblemOf('leftover');
+const listOutageCauses = memoize((facts: Facts) => clusterProblemsOf(facts, 'outage'));
 
 /** The first problem of a host. Later ones usually follow from it. */
-export function hostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): Fault | null {
-  const { isSqlite, recoveries } = facts.members;
-  // A problem of the whole cluster says what to do with these servers, and other advice could contradict it.
-  const awaitsQuorum =
-    readings.quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
-  const isSplit = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
-  const isExplained = outageCauses(facts).length > 0 && host.isUp('server');
-  const isInDoubt = recoveries.pending.length + recoveries.stray.length > 0 || isMistaken(facts, host);
-  if (awaitsQuorum || isSplit || isExplained || isInDoubt || host.isSuperseded) return accessProblem(facts, host);
+export function findHostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): Fault | null {
+  if (isCoveredByClusterProblem(facts, readings, host)) return findAccessProblem(facts, host);
   const problem = rootCauseOf(facts, host);
-  const inProgress = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
-  if (problem !== null && inProgress !== undefined)
-    return errorOf(
-      inProgress.code,
-      inProgress.hosts,
-      withCause(`${host.name} is out of service.`, adviceIn(inProgress)),
-    );
-  return problem ?? leftoverProblem(facts, host);
+  if (problem === null) return findLatentProblem(facts, host);
+  // If an interrupted restart may still be at work on the host, the fix is to wait for it.
+  const runningRestart = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
+  if (runningRestart === undefined) return problem;
+  const advice = withCause(`${host.name} is out of service.`, adviceIn(runningRestart));
+  return errorFromAdvice(runningRestart.code, runningRestart.hosts, advice);
 }
 
-/** The host has changed its name, or another reports it too, so what the cluster shows under it may not be about the host. */
-function isMistaken({ ties, members }: Facts, { name }: HostFacts): boolean {
+/**
+ * Whether another problem, usually one of the whole cluster, says what to do with this host. Advice on the host's own
+ * health could contradict that, so only a problem with reaching the host is reported.
+ */
+function isCoveredByClusterProblem(facts: Facts, { quorum }: ClusterReadings, host: HostFacts): boolean {
+  const { isSqlite, recoveries } = facts.members;
+  // A SQLite server needs no quorum.
+  const awaitsQuorum = quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
+  // A flag such as `disable-etcd` makes a server run only a part of its role.
+  const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
+  const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
+  const isRecoveryUnresolved = recoveries.pending.length > 0 || recoveries.stray.length > 0;
+  return (
+    awaitsQuorum ||
+    isPartialServer ||
+    isInDiagnosedOutage ||
+    isRecoveryUnresolved ||
+    hasDoubtfulName(facts, host) ||
+    host.isSuperseded
+  );
+}
+
+/**
+ * Whether the host has changed its node name, or another host reports that name too. What the cluster shows under the
+ * name may then not be about this host.
+ */
+function hasDoubtfulName({ ties, members }: Facts, { name }: HostFacts): boolean {
   if (members.misnamedServers.some((each) => each.name === name)) return true;
   return [...ties.conflicts.values()].some(({ other }) => other === name);
 }

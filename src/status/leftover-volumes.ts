@@ -1,19 +1,23 @@
 import type { Facts } from '../state/facts.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { abbreviate } from '../state/workloads.js';
-import { type Fault, warning } from './status.js';
+import { type Fault, warning } from './fault.js';
 
-/** Warns about local-path volumes that an earlier release, or the collection's controller, left with a former role. */
-export function leftoverVolumeWarnings({ hosts }: Facts, { volumes }: StatusEvidence): readonly Fault[] {
+/**
+ * Warns about local-path volumes that are still in the data directory of a host's former role. An earlier release, or
+ * the collection's controller, changed roles without copying them.
+ */
+export function checkLeftoverVolumes({ hosts }: Facts, { volumes }: StatusEvidence): readonly Fault[] {
   return hosts.flatMap(({ name, host, runningRole }) => {
     const found = volumes.get(name);
     if (found?.kind === 'unknown') {
-      const message = `${name} could not be checked for volumes that a role change left behind: ${found.why}. Fix that, then run this again.`;
-      return warning('leftover-volumes', [name], message);
+      const cause = `${name} could not be checked for volumes that a role change left behind: ${found.why}.`;
+      return warning('leftover-volumes', [name], `${cause} Fix that, then run this again.`);
     }
     return (found?.value ?? []).map(({ source, names, isDuplicate, command }) => {
-      const place = `${source.startsWith('/') ? '' : 'the Docker volume '}${source}`;
-      const cause = `A role change on ${name} left data behind in ${place}: ${abbreviate(names.map((each) => `storage/${each}`))}.`;
+      const place = source.startsWith('/') ? source : `the Docker volume ${source}`;
+      const directories = abbreviate(names.map((each) => `storage/${each}`));
+      const cause = `A role change on ${name} left data behind in ${place}: ${directories}.`;
       const fix = isDuplicate
         ? 'The node has other data there now. Copy what you still need. To set the old data aside, run:'
         : 'Its pods need a restart once it is restored. To restore it, run:';

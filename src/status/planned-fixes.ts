@@ -1,5 +1,13 @@
+// Replaces the fix of a detected problem with the planner's. A detector looks at one host, so it may advise a command
+// that is needless or would be refused. Where the next apply has a step or a refusal for the host, a status therefore
+// gives that remedy, as a drift check and an apply do. The detector's own fix remains for what no apply would touch,
+// and for a cluster that fleet-role does not manage.
+//
+// For example, if k3s is stopped on n2, the detector advises starting it. If an apply would start it, the status
+// advises "fleet-role apply", and keeps the detector's command as the fallback.
+
 import { hostProblemOf } from '../diagnosis/views/status.js';
-import { adviceIn } from '../operations/refusal.js';
+import { adviceIn, type Refusal } from '../operations/refusal.js';
 import {
   type Advice,
   APPLY,
@@ -13,47 +21,69 @@ import {
 import type { Action } from '../operations/step.js';
 import { type NextApply, rootRefusal } from '../plan/next-apply.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { Fault } from './status.js';
+import type { Fault } from './fault.js';
 
-// Where the planner has a step or a refusal for a host, a status gives that remedy, as a drift check and an apply do. A
-// detector's own fix remains for what no apply would touch, and for a cluster that fleet-role does not manage.
-
-const anyProblem = hostProblemOf('access', 'health', 'leftover');
+const findAnyProblem = hostProblemOf('access', 'health', 'leftover');
 
 /** These steps repair nothing, so a host that has no others still needs the detector's fix. */
-const PASSIVE: readonly Action[] = ['await-ready', 'await-voter', 'await-workloads', 'settle', 'snapshot'];
+const PASSIVE_ACTIONS: readonly Action[] = ['await-ready', 'await-voter', 'await-workloads', 'settle', 'snapshot'];
 
 export function withPlannedFix(problem: Fault, { name }: HostFacts, apply: NextApply): Fault {
   const { cause, remedy } = problem.advice;
+  // The fix can be replaced only if the advice has its cause as a separate part.
   if (cause === undefined) return problem;
-  const root = rootRefusal(apply, [name]);
-  const advisesApply = remedy.actions[0]?.kind === 'apply';
-  if (root === undefined || problem.severity !== 'error') {
-    if (advisesApply || !isRepaired(problem, name, apply)) return problem;
+  const refusal = rootRefusal(apply, [name]);
+  if (refusal === undefined || problem.severity !== 'error') {
+    if (advisesApply(remedy) || !isRepairedByApply(problem, name, apply)) return problem;
     const fix = withFallback(advise('To correct that, run:', APPLY), ...remedy.actions);
     return { ...problem, advice: withCause(cause, fix) };
   }
-  if (isSameRemedy(root.remedy, remedy)) return problem;
-  // A refusal for the whole cluster names every host.
-  const isOwn = root.causedBy === undefined && root.hosts[0] === name && root.hosts.length <= 2;
-  if (isOwn) return { ...problem, advice: adviceIn(root) };
-  const isWaiting =
-    advisesApply ||
-    (apply.isClusterBlocked && remedy.actions.slice(0, 1).some(isWritingCommand)) ||
-    apply.refusals.some(({ hosts, causedBy }) => hosts[0] === name && causedBy !== undefined);
-  return isWaiting ? { ...problem, advice: withCause(cause, adviceIn(root)), symptom: true } : problem;
+
+  // The problem is an error, and a refusal keeps an apply from changing the host.
+  if (isSameRemedy(refusal.remedy, remedy)) return problem;
+  if (isRefusalOfHost(refusal, name)) return { ...problem, advice: adviceIn(refusal) };
+  if (!mustWaitForRefusal(remedy, name, apply)) return problem;
+  return { ...problem, advice: withCause(cause, adviceIn(refusal)), symptom: true };
 }
 
-/** A host that waits for a refusal is a symptom of the problem that has its fix. If none has, it gives that fix itself. */
+function advisesApply({ actions }: Remedy): boolean {
+  return actions[0]?.kind === 'apply';
+}
+
+/** Whether the apply has a repair for the host, and the predicted state after it no longer has this problem. */
+function isRepairedByApply({ code }: Fault, name: string, { steps, end }: NextApply): boolean {
+  const hostAfterApply = end.host(name);
+  const hasRepair = steps.some(({ host, action }) => host === name && !PASSIVE_ACTIONS.includes(action));
+  return hasRepair && hostAfterApply !== undefined && findAnyProblem(end, hostAfterApply)?.code !== code;
+}
+
+/** A refusal of one host names it first, and at most one other host. A refusal of the whole cluster names them all. */
+function isRefusalOfHost({ causedBy, hosts }: Refusal, name: string): boolean {
+  return causedBy === undefined && hosts[0] === name && hosts.length <= 2;
+}
+
+/** Whether the detector's fix has to wait until the refusal of another host, or of the whole cluster, is resolved. */
+function mustWaitForRefusal(remedy: Remedy, name: string, apply: NextApply): boolean {
+  if (advisesApply(remedy)) return true;
+  const [firstAction] = remedy.actions;
+  if (apply.isClusterBlocked && firstAction !== undefined && isWritingCommand(firstAction)) return true;
+  return apply.refusals.some(({ hosts, causedBy }) => hosts[0] === name && causedBy !== undefined);
+}
+
+/**
+ * `withPlannedFix` marks a host that waits for a refusal as a symptom, and gives it that refusal's fix. If another
+ * problem states the same fix, the symptom keeps only its cause. Otherwise it becomes the problem that states the fix.
+ */
 export function withEachFixOnce(problems: readonly Fault[]): readonly Fault[] {
-  const stated = problems.filter(({ symptom }) => !symptom).map(({ advice }) => advice.remedy);
+  const statedRemedies = problems.filter(({ symptom }) => !symptom).map(({ advice }) => advice.remedy);
   return problems.map((problem) => {
     if (!problem.symptom) return problem;
-    const { symptom: _, ...standalone } = problem;
     const { cause = '', remedy } = problem.advice;
-    if (stated.some((each) => isSameRemedy(each, remedy)))
+    if (statedRemedies.some((each) => isSameRemedy(each, remedy))) {
       return { ...problem, advice: { cause, text: cause, remedy, shown: [] } };
-    stated.push(remedy);
+    }
+    statedRemedies.push(remedy);
+    const { symptom: _, ...standalone } = problem;
     return standalone;
   });
 }
@@ -62,31 +92,23 @@ function isSameRemedy(one: Remedy = MANUAL, other: Remedy = MANUAL): boolean {
   return JSON.stringify(one.actions) === JSON.stringify(other.actions);
 }
 
-function isRepaired({ code }: Fault, name: string, { steps, end }: NextApply): boolean {
-  const after = end.host(name);
-  const hasRepair = steps.some(({ host, action }) => host === name && !PASSIVE.includes(action));
-  return hasRepair && after !== undefined && anyProblem(end, after)?.code !== code;
-}
-
-/** In an outage, an apply starts the stopped servers itself. */
+/** In an outage, an apply starts the stopped servers itself, so it replaces a fix that only starts those servers. */
 export function withPlannedStarts(problem: Fault, { steps }: NextApply): Fault {
   const { advice } = problem;
-  const started = steps.flatMap((step) => ('restoresApi' in step && step.action === 'start-service' ? step.host : []));
+  const started = steps.filter((step) => step.action === 'start-service' && step.restoresApi).map(({ host }) => host);
   const { actions } = advice.remedy;
   if (!actions.every((action) => action.kind === 'start' && started.includes(action.host))) return problem;
   return { ...problem, advice: { ...advice, shown: [APPLY], remedy: { actions: [APPLY], fallback: actions } } };
 }
 
-/** A host that has left the inventory matters only while an apply has something to do there. */
-export function leavingHostProblem({ name, isMember }: HostFacts, apply: NextApply): Fault | null {
+/** A host that has left the inventory matters only while it is an etcd member, or an apply has work to do there. */
+export function findLeavingHostProblem({ name, isMember }: HostFacts, apply: NextApply): Fault | null {
   const isPlanned =
     apply.steps.some(({ host }) => host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
   if (!isPlanned && !isMember) return null;
   const refusal = rootRefusal(apply, [name]);
   const fix: Advice = refusal === undefined ? advise('To remove it, run:', APPLY) : adviceIn(refusal);
-  const cause = `${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`;
-  const problem = { hosts: [name], advice: withCause(cause, fix) };
-  return isMember
-    ? { ...problem, code: 'ghost-member', severity: 'error' }
-    : { ...problem, code: 'unlisted-node', severity: 'warning' };
+  const advice = withCause(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
+  if (isMember) return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
+  return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };
 }

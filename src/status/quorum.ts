@@ -8,31 +8,40 @@ import { faultOf } from '../state/server-faults.js';
 import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf } from '../state/voters.js';
 import { namesOf } from '../text/lists.js';
-import { errorOf, type Fault } from './status.js';
+import { errorFromAdvice, type Fault } from './fault.js';
 
-/** Null if the evidence proves neither. */
+/** Whether etcd has quorum; null if the evidence proves neither. The most direct evidence is considered first. */
 export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | null {
   const { members, state } = facts;
+  // An API server is ready only while its datastore works.
   const responses = members.apiServers.flatMap(({ name }) => state.observed.servers.get(name) ?? []);
   if (responses.some(({ ready }) => valueOr(ready, false))) return true;
-  if (members.identity === null && members.foreignClusters.length + members.rivalServers.length > 0) return null;
-  const { expected: voters, possible } = membershipOf(facts);
-  const own = possible.filter((host) => !isForeign(facts, host));
+
+  // If the hosts have conflicting datastores, it is unknown which of them belong to this cluster.
+  const hasConflict = members.foreignClusters.length > 0 || members.rivalServers.length > 0;
+  if (members.identity === null && hasConflict) return null;
+
+  // etcd's own metrics say whether a member sees a leader.
+  const { expected, possible } = membershipOf(facts);
+  const possibleVoters = possible.filter((host) => !isForeign(facts, host));
   const seesLeader = ({ name }: HostFacts): boolean | null => isInQuorum(evidence.datastores.get(name));
-  if (own.some(seesLeader)) return true;
-  if (own.some((host) => seesLeader(host) === false)) return false;
-  const mayVote = own.filter(
+  if (possibleVoters.some(seesLeader)) return true;
+  if (possibleVoters.some((host) => seesLeader(host) === false)) return false;
+
+  // Without metrics, quorum is known to be lost only if too few servers could be voting.
+  const mayVote = possibleVoters.filter(
     (host) => !isObserved(host) || (host.isUp('server') && faultOf(host, evidence) !== 'damaged'),
   );
-  return voters.length > 0 && mayVote.length < quorumOf(voters.length) ? false : null;
+  return expected.length > 0 && mayVote.length < quorumOf(expected.length) ? false : null;
 }
 
 /** Explains an etcd cluster without proven quorum, with the least destructive way to restore it. */
-export function quorumProblem(facts: Facts, evidence: StatusEvidence): Fault {
+export function explainLostQuorum(facts: Facts, evidence: StatusEvidence): Fault {
   const { certain, expected } = membershipOf(facts);
-  const { length } = certain.filter((host) => host.isUp('server') && faultOf(host, evidence) === null);
+  const running = certain.filter((host) => host.isUp('server') && faultOf(host, evidence) === null).length;
   const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
-  const cause = `${verdict}: it needs ${quorumOf(expected.length)} of ${expected.length} servers, and ${length} ${length === 1 ? 'is' : 'are'} known to run with a datastore.`;
-  const advice = adviseOutage(facts, evidence);
-  return errorOf('no-majority', namesOf(expected), withCause(cause, advice));
+  const cause =
+    `${verdict}: it needs ${quorumOf(expected.length)} of ${expected.length} servers, ` +
+    `and ${running} ${running === 1 ? 'is' : 'are'} known to run with a datastore.`;
+  return errorFromAdvice('no-majority', namesOf(expected), withCause(cause, adviseOutage(facts, evidence)));
 }

@@ -1,10 +1,12 @@
+// The values that a status shows for the cluster and for each host, without any judgement. Null means unknown.
+
 import { ROLES } from '../fleet/fleet.js';
 import { clocksOf } from '../state/clocks.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import { valueOr } from '../state/observation.js';
-import { metricsOf, newestSnapshot, type StatusEvidence } from '../state/status-evidence.js';
+import { type ServiceObservation, valueOr } from '../state/observation.js';
+import { type DatastoreEvidence, metricsOf, newestSnapshot, type StatusEvidence } from '../state/status-evidence.js';
 import { isForeign, isObserved, membershipOf } from '../state/voters.js';
 import { hasQuorum } from './quorum.js';
 import type { ClusterReadings, HostStatus } from './status.js';
@@ -16,42 +18,54 @@ export function clusterReadings(facts: Facts, evidence: StatusEvidence, enabled:
   const servers = expected.filter((host) => !isForeign(facts, host));
   const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
   const quorum = hasQuorum(facts, evidence);
-  const isListed = members.voters.length > 0 && members.untrustedReason === null;
-  const voters = isListed ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
-  const isCounted = voters !== null && servers.every((host) => host.unknownReadiness === null);
-  const spare = !isCounted ? null : Math.max(0, voters.healthy - quorumOf(voters.total));
+  const hasTrustedList = members.voters.length > 0 && members.untrustedReason === null;
+  const voters = hasTrustedList ? { total: members.voters.length, healthy: members.healthyVoters.length } : null;
   const sizes = probes.flatMap(({ bytes }) => bytes ?? []);
   const quotas = servers.flatMap(({ name }) => metricsOf(evidence, name)?.quotaBytes ?? []);
-  // Every member reports the alarms of the whole cluster.
-  const health = probes.map((probe) => valueOr(probe.health, null));
-  const alarms = (['CORRUPT', 'NOSPACE'] as const).filter((alarm) => health.includes(alarm));
   return {
     enabled,
     datastore,
     quorum,
     voters,
-    faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : spare,
+    faultTolerance: quorum === false || datastore === 'sqlite' ? 0 : computeFaultTolerance(voters, servers),
     databaseBytes: sizes.length === 0 ? null : Math.max(...sizes),
     quotaBytes: quotas.length === 0 ? null : Math.min(...quotas),
-    alarms: alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite' ? alarms : null,
-    snapshot: snapshotOf(servers, evidence),
-    lastApplied: lastAppliedOf(facts),
-    lock: lockOf(facts, evidence),
+    alarms: readAlarms(probes, datastore),
+    snapshot: readNewestSnapshot(servers, evidence),
+    lastApplied: readLastApplied(facts),
+    lock: readLock(facts, evidence),
   };
 }
 
-function snapshotOf(servers: readonly HostFacts[], evidence: StatusEvidence): ClusterReadings['snapshot'] {
+/** How many more voters may fail; null unless the health of every server is known. */
+function computeFaultTolerance(voters: ClusterReadings['voters'], servers: readonly HostFacts[]): number | null {
+  if (voters === null || servers.some((host) => host.unknownReadiness !== null)) return null;
+  return Math.max(0, voters.healthy - quorumOf(voters.total));
+}
+
+/** Every member reports the alarms of the whole cluster, so one healthy member proves that there are none. */
+function readAlarms(
+  probes: readonly DatastoreEvidence[],
+  datastore: ClusterReadings['datastore'],
+): ClusterReadings['alarms'] {
+  const health = probes.map((probe) => valueOr(probe.health, null));
+  const alarms = (['CORRUPT', 'NOSPACE'] as const).filter((alarm) => health.includes(alarm));
+  const isKnown = alarms.length > 0 || health.includes('healthy') || datastore === 'sqlite';
+  return isKnown ? alarms : null;
+}
+
+function readNewestSnapshot(servers: readonly HostFacts[], evidence: StatusEvidence): ClusterReadings['snapshot'] {
   const newest = newestSnapshot(evidence, servers);
   if (newest === null) {
-    const isComplete = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
-    return { state: isComplete && servers.length > 0 ? 'none' : 'unknown' };
+    const areAllListed = servers.every(({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known');
+    return { state: areAllListed && servers.length > 0 ? 'none' : 'unknown' };
   }
   const { host, path, createdAt } = newest;
   const ageSeconds = Math.max(0, Math.floor((evidence.now - createdAt) / 1000));
   return { state: 'found', host, path, createdAt: new Date(createdAt).toISOString(), ageSeconds };
 }
 
-function lastAppliedOf({ members, state }: Facts): ClusterReadings['lastApplied'] {
+function readLastApplied({ members, state }: Facts): ClusterReadings['lastApplied'] {
   const { record, apiServers } = members;
   const relation = state.intent.appliedCommit?.relationToCompleted ?? state.intent.relation;
   if (record !== null) return { state: 'found', commit: record.commit, repository: record.repository, relation };
@@ -59,45 +73,68 @@ function lastAppliedOf({ members, state }: Facts): ClusterReadings['lastApplied'
   return { state: isRead ? 'none' : 'unknown' };
 }
 
-function lockOf(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['lock'] {
+function readLock(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings['lock'] {
   if (lock.kind === 'unknown') return { state: 'unknown' };
   const { holder, expiresAt } = lock.value;
-  // The expiry is by the holder's clock, which may agree with this machine or with the hosts.
-  const earliest = now - Math.max(0, clocksOf(facts).runnerError);
-  return holder === null ? { state: 'free' } : { state: expiresAt < earliest ? 'expired' : 'held', holder };
+  if (holder === null) return { state: 'free' };
+  // The holder has computed the expiry from its own clock, which may agree with this machine or with the hosts. The
+  // lock counts as expired only if it has by both.
+  const earliestNow = now - Math.max(0, clocksOf(facts).runnerError);
+  return { state: expiresAt < earliestNow ? 'expired' : 'held', holder };
 }
 
-export function hostReadings(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus {
-  const { name, node, current, runningRole } = host;
-  // A host that stopped before its role change has only the service of its former role.
-  const installed = [host.host.role, ...ROLES].find((role) => host.service(role)?.state !== 'absent');
-  const service = host.service(runningRole ?? installed ?? host.host.role);
-  const isUnregistered = facts.members.nodes !== null && host.host.nodeName !== null;
-  const isStopped = service !== null && runningRole === null;
-  const isGuarded = service?.guarded === true && current?.roleFile !== null;
+export function readHostStatus(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus {
+  const { name, node, runningRole } = host;
+  const service = findRelevantService(host);
   return {
     name,
     node: host.host.nodeName,
     declaredRole: host.host.role,
     runningRole,
     service: host.observation?.kind === 'unreachable' ? 'unreachable' : (service?.state ?? 'unknown'),
-    // A Node stays Ready for some time after its kubelet stops.
-    ready: isStopped ? false : (node?.ready ?? (isUnregistered ? false : null)),
+    ready: readReadiness(facts, host, service),
     cordoned: node?.unschedulable ?? null,
     ...(host.isTakenOut && { takenOutSince: node?.takenOut?.since ?? null }),
-    etcd: etcdStateOf(facts, evidence, host),
+    etcd: readEtcdState(facts, evidence, host),
     k3sVersion: node?.version ?? evidence.versions.get(name) ?? null,
-    guards: service === null ? 'unknown' : isGuarded ? 'active' : current?.hasGuards ? 'inactive' : 'none',
+    guards: readGuards(host, service),
   };
 }
 
-function etcdStateOf(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus['etcd'] {
+/** The service that runs, or else one that is installed. The declared role is preferred. Null if it is unknown. */
+function findRelevantService(host: HostFacts): ServiceObservation | null {
+  const declaredRole = host.host.role;
+  // A host that stopped before its role change has only the service of its former role.
+  const installedRole = [declaredRole, ...ROLES].find((role) => host.service(role)?.state !== 'absent');
+  return host.service(host.runningRole ?? installedRole ?? declaredRole);
+}
+
+function readReadiness({ members }: Facts, host: HostFacts, service: ServiceObservation | null): boolean | null {
+  // A Node stays Ready for some time after its kubelet stops.
+  const isStopped = service !== null && host.runningRole === null;
+  if (isStopped) return false;
+  if (host.node !== null) return host.node.ready;
+  const isKnownToLackNode = members.nodes !== null && host.host.nodeName !== null;
+  return isKnownToLackNode ? false : null;
+}
+
+function readGuards({ current }: HostFacts, service: ServiceObservation | null): HostStatus['guards'] {
+  if (service === null) return 'unknown';
+  // Without a role file, the guards let either role start.
+  if (service.guarded && current?.roleFile !== null) return 'active';
+  return current?.hasGuards ? 'inactive' : 'none';
+}
+
+/** What the host itself shows takes precedence over the member list, which may be out of date or unavailable. */
+function readEtcdState(facts: Facts, evidence: StatusEvidence, host: HostFacts): HostStatus['etcd'] {
   const { member, current } = host;
   const metrics = metricsOf(evidence, host.name);
   if (isForeign(facts, host)) return 'foreign';
   if (current !== null && valueOr(current.tombstone, false)) return 'removed';
   if (metrics?.hasLeader === false) return 'no-leader';
   if (member !== 'voter' && member !== 'unknown') return member;
+
+  // The host is a voter, or may be one, so what remains to tell is its health.
   if (metrics?.isLeader) return 'leader';
   if (host.isHealthyVoter) return 'voter';
   if (!isObserved(host)) return 'unknown';

@@ -5,9 +5,21 @@ import type { HostFacts } from '../state/host-facts.js';
 import type { Replacement } from '../state/observation.js';
 import type { CheckedCandidate } from './candidates.js';
 
+/** If no agent can replace a server, the advice gives the reasons of this many agents. */
+const MAX_REASONS = 3;
+
+interface AssessedAgent {
+  readonly name: string;
+  /** Why the agent cannot become a server, as a sentence; null if it can. */
+  readonly whyUnusable: string | null;
+  /** A disruption budget may block its drain. */
+  readonly mayBlockDrain: boolean;
+}
+
 /**
- * Another agent for each dead voter. Those whose drain no budget blocks come first, then eligible hosts, and then the
- * inventory's order, so that every run names the same agent. `latest` is the inventory that the operator would edit.
+ * Chooses a different agent to replace each dead voter. Agents whose drain no disruption budget blocks are preferred,
+ * then those that the inventory marks as eligible. The inventory's order decides the rest, so that every run names the
+ * same agent. `latest` is the inventory that the operator would edit.
  */
 export function replacementsFor(
   facts: Facts,
@@ -16,39 +28,45 @@ export function replacementsFor(
 ): ReadonlyMap<string, Replacement> {
   // While a server is slow to answer, every agent's checks are inconclusive.
   if (facts.hosts.some((host) => host.unknownReadiness !== null)) return new Map();
-  const agents = latest.hosts
-    .filter(({ role }) => role === 'agent')
-    .toSorted((a, b) => Number(b.eligible === true) - Number(a.eligible === true))
-    .flatMap(({ name }) => {
-      const [host, candidate] = [facts.host(name), candidates.find(({ host }) => host === name)];
-      return host && candidate
-        ? { name, obstacle: obstacleOf(host, candidate), mayBlock: mayBlockDrain(candidate) }
-        : [];
-    });
+  const agents = assessAgents(facts, candidates, latest);
   const usable = agents
-    .filter(({ obstacle }) => obstacle === null)
-    .toSorted((a, b) => Number(a.mayBlock) - Number(b.mayBlock));
-  const obstacles = agents.flatMap(({ obstacle }) => obstacle ?? []).slice(0, MAX_OBSTACLES);
-  const why =
-    obstacles.length === 0
-      ? 'There is no spare agent to replace it.'
-      : `No agent can replace it. ${obstacles.join(' ')}`;
-  const voters = deadVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
+    .filter(({ whyUnusable }) => whyUnusable === null)
+    .toSorted((a, b) => Number(a.mayBlockDrain) - Number(b.mayBlockDrain));
+  const why = explainLackOfAgents(agents);
+  const deadServers = deadVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
   return new Map(
-    voters.map(({ name }, index): [string, Replacement] => {
+    deadServers.map(({ name }, index): [string, Replacement] => {
       const agent = usable[index];
       return [name, agent === undefined ? { kind: 'none', why } : { kind: 'found', host: agent.name }];
     }),
   );
 }
 
-const MAX_OBSTACLES = 3;
-
-function mayBlockDrain({ findings }: CheckedCandidate): boolean {
-  return findings.some(({ code }) => code === 'disruption-budgets');
+/** The agents of `latest` that are among the candidates, with the eligible ones first. */
+function assessAgents(
+  facts: Facts,
+  candidates: readonly CheckedCandidate[],
+  latest: Cluster,
+): readonly AssessedAgent[] {
+  return latest.hosts
+    .filter(({ role }) => role === 'agent')
+    .toSorted((a, b) => Number(b.eligible === true) - Number(a.eligible === true))
+    .flatMap(({ name }) => {
+      const host = facts.host(name);
+      const candidate = candidates.find((each) => each.host === name);
+      if (host === undefined || candidate === undefined) return [];
+      const mayBlockDrain = candidate.findings.some(({ code }) => code === 'disruption-budgets');
+      return { name, whyUnusable: explainUnusable(host, candidate), mayBlockDrain };
+    });
 }
 
-function obstacleOf(host: HostFacts, { verdict, findings }: CheckedCandidate): string | null {
+function explainLackOfAgents(agents: readonly AssessedAgent[]): string {
+  const reasons = agents.flatMap(({ whyUnusable }) => whyUnusable ?? []).slice(0, MAX_REASONS);
+  if (reasons.length === 0) return 'There is no spare agent to replace it.';
+  return `No agent can replace it. ${reasons.join(' ')}`;
+}
+
+function explainUnusable(host: HostFacts, { verdict, findings }: CheckedCandidate): string | null {
   const { name } = host;
   if (host.current === null) return `${name} is unreachable.`;
   if (!host.isInService) return `${name} is not a Ready agent.`;
@@ -56,6 +74,6 @@ function obstacleOf(host: HostFacts, { verdict, findings }: CheckedCandidate): s
   if (verdict === 'pass') return null;
   const reason = findings.find(({ blocks }) => blocks);
   if (reason === undefined) return `${name} was not checked.`;
-  // The fix for the agent would bury the advice on the server.
+  // Only the cause is given, because the agent's fix would bury the advice on the dead server.
   return `${name} does not pass ${reason.code}: ${reason.cause}`;
 }

@@ -1,26 +1,13 @@
+// The result of the command `status`. These types are its JSON output, which docs/status.schema.json describes. Null
+// means unknown unless stated otherwise.
+
 import type { Situation } from '../diagnosis/situation.js';
 import type { Datastore, Role } from '../fleet/fleet.js';
-import {
-  adviceIn,
-  type Note,
-  type NoteCode,
-  type Refusal,
-  type RefusalCode,
-  type StatusCode,
-} from '../operations/refusal.js';
-import {
-  type Advice,
-  advise,
-  commandsOf,
-  type FixCommand,
-  type Remedy,
-  type RemedyAction,
-} from '../operations/remedy.js';
-import { type ProblemCode, type Warning, withLocation } from '../problem.js';
+import type { NoteCode, RefusalCode, StatusCode } from '../operations/refusal.js';
+import type { FixCommand, Remedy } from '../operations/remedy.js';
+import type { ProblemCode } from '../problem.js';
 import type { MemberState } from '../state/members.js';
 import type { Relation } from '../state/state.js';
-
-// These types are the JSON output, which docs/status.schema.json describes. Null means unknown unless stated otherwise.
 
 export interface FleetStatus {
   readonly version: 1;
@@ -35,7 +22,7 @@ export interface ClusterStatus extends ClusterReadings {
   readonly name: string;
   /** No problem is an error. */
   readonly healthy: boolean;
-  /** What the first problem of its severity reports, if that explains others. */
+  /** Set if one circumstance, such as an interrupted apply, explains other problems. It is listed before those. */
   readonly situation?: Situation['kind'];
   readonly hosts: readonly HostStatus[];
   readonly candidates: readonly Candidate[];
@@ -43,6 +30,7 @@ export interface ClusterStatus extends ClusterReadings {
   readonly problems: readonly StatusProblem[];
 }
 
+/** The values that describe the whole cluster. */
 export interface ClusterReadings {
   /** The value of `fleet_role_enabled`. */
   readonly enabled: boolean;
@@ -106,43 +94,4 @@ export interface StatusProblem {
   readonly remedy: Remedy;
   /** Another problem explains this one. The message then has only the cause, and the remedy is that of the other. */
   readonly symptom?: true;
-}
-
-export type { FixCommand };
-
-type Code = StatusProblem['code'];
-
-/** A problem of a status, before its advice is published as a message and commands. */
-export interface Fault extends Pick<StatusProblem, 'code' | 'severity' | 'hosts' | 'symptom'> {
-  readonly advice: Advice;
-}
-
-export function publishedProblem({ code, severity, hosts, advice, symptom }: Fault): StatusProblem {
-  const { text: message, shown, remedy } = advice;
-  return { code, severity, hosts, message, commands: commandsOf(shown), remedy, ...(symptom && { symptom }) };
-}
-
-export function errorOf(code: Code, hosts: readonly string[], advice: Advice): Fault {
-  return { code, severity: 'error', hosts, advice };
-}
-
-export function refusalError(notice: Refusal | Note): Fault {
-  return errorOf(notice.code, notice.hosts, adviceIn(notice));
-}
-
-export function error(
-  code: Code,
-  hosts: readonly string[],
-  message: string,
-  ...actions: readonly RemedyAction[]
-): Fault {
-  return errorOf(code, hosts, advise(message, ...actions));
-}
-
-export function warning(...problem: Parameters<typeof error>): Fault {
-  return { ...error(...problem), severity: 'warning' };
-}
-
-export function inventoryError(problem: Warning & { readonly code: Code }): Fault {
-  return error(problem.code, problem.hosts, withLocation(problem));
 }

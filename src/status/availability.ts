@@ -1,0 +1,94 @@
+// Explains why a cluster is not available. An outage usually fits several explanations, and their fixes conflict. For
+// example, etcd has no quorum while a recovery is unfinished, but the usual fix, starting the stopped servers, would
+// interfere with that recovery. The explanations are therefore tried from the most specific to the most general.
+
+import { readLog } from '../diagnosis/advice/host-commands.js';
+import { adviseOutage, formerServers, hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
+import { clusterProblemsOf } from '../diagnosis/views/status.js';
+import { supersededNotes } from '../plan/recovery/notes.js';
+import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
+import { blockersBesidesOutage } from '../plan/rules/blockers.js';
+import type { Facts } from '../state/facts.js';
+import type { StatusEvidence } from '../state/status-evidence.js';
+import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
+import { namesOf } from '../text/lists.js';
+import { error, errorFromAdvice, errorFromNotice, type Fault } from './fault.js';
+import { explainLostQuorum } from './quorum.js';
+import type { ClusterReadings } from './status.js';
+
+export function checkAvailability(facts: Facts, readings: ClusterReadings, evidence: StatusEvidence): readonly Fault[] {
+  // 1. A recovery comes first, because any other advice would interfere with it.
+  const recoveryErrors = listRecoveryErrors(facts);
+  if (recoveryErrors.length > 0) return recoveryErrors;
+
+  // 2. A cause of the outage that the diagnosis recognizes has a more precise fix than the general ones below.
+  const knownCauses = clusterProblemsOf(facts, 'outage');
+  if (knownCauses.length > 0) return knownCauses;
+
+  // 3. Blockers are the reasons, besides an outage, for which an apply would refuse the whole cluster. A stale commit
+  // or a slow API is left out here, because the status reports it as its situation.
+  const refusals = blockersBesidesOutage(facts);
+  const ordinaryRefusals = refusals.filter(({ situation }) => !situation);
+  const blockers = [...supersededNotes(facts), ...ordinaryRefusals].map(errorFromNotice);
+  if (refusals.some(({ situation }) => situation === 'slow-api')) return blockers;
+  const isAvailable = readings.quorum === true && facts.members.identity !== null;
+  // Beside an available cluster, each server of a second cluster has an error of its own.
+  if (isAvailable) return blockers.filter(({ code }) => code !== 'two-identities');
+  if (blockersExplainOutage(facts, readings, blockers)) return blockers;
+
+  // 4. The inventory may have no server that could serve the cluster. That error replaces the blockers.
+  const missingServers = explainMissingServers(facts, evidence);
+  if (missingServers !== null) return [missingServers];
+
+  // 5. Otherwise the servers themselves do not work.
+  return explainFailingServers(facts, readings, evidence, blockers);
+}
+
+function listRecoveryErrors(facts: Facts): readonly Fault[] {
+  const [marker] = facts.members.recoveries.pending;
+  if (marker !== undefined) return [errorFromAdvice('recovery-pending', [marker.host], advisePending(facts, marker))];
+  return checkRecoveries(facts).map(errorFromNotice);
+}
+
+/** Whether the blockers are all that there is to report. Only a proven loss of quorum needs advice beyond them. */
+function blockersExplainOutage(facts: Facts, { quorum }: ClusterReadings, blockers: readonly Fault[]): boolean {
+  // With no stopped voter to start, the advice would be a recovery, which an unsupported server prevents too.
+  const hasUnsupportedServer = blockers.some(({ code }) => code === 'unsupported-server');
+  if (hasUnsupportedServer && votersToStart(facts).length === 0) return true;
+  return blockers.length > 0 && quorum !== false;
+}
+
+function explainMissingServers(facts: Facts, evidence: StatusEvidence): Fault | null {
+  // No datastore is left, as after an uninstall, but the guards of the former cluster remain.
+  const guarded = hostsWithLeftoverGuards(facts);
+  if (guarded.length > 0) return errorFromAdvice('no-majority', namesOf(guarded), adviseOutage(facts, evidence));
+  // An inventory edit has taken the only hosts with a datastore out of service.
+  const former = formerServers(facts);
+  if (former.length > 0) return errorFromAdvice('api-unavailable', namesOf(former), adviseOutage(facts, evidence));
+  if (membershipOf(facts).expected.length > 0) return null;
+  const message =
+    'No host in the inventory is a server, so the cluster cannot be read. Add its servers to the inventory.';
+  return error('api-unavailable', [], message);
+}
+
+function explainFailingServers(
+  facts: Facts,
+  { quorum, datastore }: ClusterReadings,
+  evidence: StatusEvidence,
+  blockers: readonly Fault[],
+): readonly Fault[] {
+  // A server that could not be observed, or has no k3s, gets an error of its own and says nothing about quorum.
+  const hasInstalledServer = membershipOf(facts).expected.some((host) => isObserved(host) && host.isProvisioned);
+  const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
+  if (!hasInstalledServer && !hasSupersededDatastore) return blockers;
+  if (quorum !== true && datastore !== 'sqlite') return [...blockers, explainLostQuorum(facts, evidence)];
+
+  // The datastore is not the problem, so the fix is in the logs of the running servers. A server with another cluster's
+  // datastore is left out, because it would serve that cluster once its error is fixed.
+  const ownHosts = datastore === 'sqlite' ? sqliteOwners(facts) : facts.hosts.filter((host) => !isForeign(facts, host));
+  const running = ownHosts.filter((host) => host.isUp('server'));
+  if (running.length === 0) return blockers;
+  const although = quorum ? ', although etcd has a leader' : '';
+  const message = `The Kubernetes API is not ready${although}. Fix the errors in the k3s log:`;
+  return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
+}

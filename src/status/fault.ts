@@ -1,0 +1,56 @@
+import { adviceIn, type Note, type Refusal } from '../operations/refusal.js';
+import { type Advice, advise, commandsOf, type RemedyAction } from '../operations/remedy.js';
+import { type Warning, withLocation } from '../problem.js';
+import type { StatusProblem } from './status.js';
+
+type Code = StatusProblem['code'];
+
+/**
+ * A problem while the status is being evaluated. Its advice still has the cause apart from the fix, so that a later
+ * stage can replace the fix. `toStatusProblem` gives its final form.
+ */
+export interface Fault extends Pick<StatusProblem, 'code' | 'severity' | 'hosts' | 'symptom'> {
+  readonly advice: Advice;
+}
+
+export function toStatusProblem({ code, severity, hosts, advice, symptom }: Fault): StatusProblem {
+  const { text, shown, remedy } = advice;
+  const problem = { code, severity, hosts, message: text, commands: commandsOf(shown), remedy };
+  return symptom ? { ...problem, symptom } : problem;
+}
+
+/** An error whose message is followed by the commands of `actions`. */
+export function error(
+  code: Code,
+  hosts: readonly string[],
+  message: string,
+  ...actions: readonly RemedyAction[]
+): Fault {
+  return errorFromAdvice(code, hosts, advise(message, ...actions));
+}
+
+/** A warning whose message is followed by the commands of `actions`. */
+export function warning(
+  code: Code,
+  hosts: readonly string[],
+  message: string,
+  ...actions: readonly RemedyAction[]
+): Fault {
+  return asWarning(error(code, hosts, message, ...actions));
+}
+
+export function asWarning(fault: Fault): Fault {
+  return { ...fault, severity: 'warning' };
+}
+
+export function errorFromAdvice(code: Code, hosts: readonly string[], advice: Advice): Fault {
+  return { code, severity: 'error', hosts, advice };
+}
+
+export function errorFromNotice(notice: Refusal | Note): Fault {
+  return errorFromAdvice(notice.code, notice.hosts, adviceIn(notice));
+}
+
+export function errorFromInventory(problem: Warning & { readonly code: Code }): Fault {
+  return error(problem.code, problem.hosts, withLocation(problem));
+}

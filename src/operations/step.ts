@@ -1,6 +1,5 @@
-// The steps that the planner produces and the executor carries out. A step is plain data, such as:
-//
-//   { host: 'n4', action: 'start-service', role: 'server', why: '…' }
+// The steps that the planner produces and the executor carries out. A step is plain data: a host, an action with its
+// parameters, and a reason. For example, `start-service` with the role `server` starts the k3s server on that host.
 //
 // An optional flag is either true or absent, so some code tests for one with `'flag' in step`. step-properties.ts says
 // what each kind of step disrupts.

@@ -178,7 +178,7 @@ function layOutResult(
   { warningsAndNotes, toDo, refusals }: FindingBlocks,
   options: BriefOptions,
 ): readonly Block[] {
-  // The note about leftover keys counts as shown even if the steps were not executed, and it is omitted.
+  // The note about leftover keys is printed only after executed steps, but is marked as shown in any case.
   const leftoverKeys = takeLeftoverKeyLines(plan, options);
   const introduction = executesSteps(report) ? leftoverKeys : describeGuessedGroups(report, plan);
   const lines: Line[] = [...introduction, ...summary];

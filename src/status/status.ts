@@ -22,7 +22,7 @@ export interface ClusterStatus extends ClusterReadings {
   readonly name: string;
   /** No problem is an error. */
   readonly healthy: boolean;
-  /** Set if one circumstance, such as an interrupted apply, explains other problems. It is listed before those. */
+  /** Set if one circumstance explains other problems. It is also listed as the first problem of its severity. */
   readonly situation?: Situation['kind'];
   readonly hosts: readonly HostStatus[];
   readonly candidates: readonly Candidate[];

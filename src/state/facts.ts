@@ -5,10 +5,17 @@ import { hostsNamed } from './host-index.js';
 import { JoinUrls } from './join-urls.js';
 import { Members } from './members.js';
 import { memoize } from './memoize.js';
-import { assumedTies, claimedNames, tieHosts, withNodeNames } from './node-names.js';
-import type { NodeTies } from './observation.js';
+import { assumeMapping, listUncheckedNames, mapHostsToNodes, withNodeNames } from './node-names.js';
+import type { NodeMapping } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import { withoutUnusableHosts } from './unusable-hosts.js';
+
+// `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read. It
+// settles two questions first, because all others depend on them: which node each host is, and which of the responding
+// servers form the managed cluster.
+//
+// For example, the inventory declares n4 as a server. The host reports the node name "mini-4" and runs an agent, and the
+// cluster has a Node of that name but no etcd member. `facts.host('n4')` then has that Node, and `needsJoin` is true.
 
 /** Returns the reason why a membership change is unsafe now, or null if the rule allows it. */
 export type SafetyRule = (facts: Facts, host: HostFacts) => Refusal | null;
@@ -23,9 +30,11 @@ export interface SafetyRules {
 
 /** The planner's view of one cluster. Host facts are built on demand, because a step needs only its own host. */
 export class Facts {
+  /** Unlike the constructor's argument, this has the final node names, and shows unusable lost hosts as unreachable. */
   readonly state: ClusterState;
   readonly members: Members;
-  readonly ties: NodeTies;
+  /** Which node each host is, and the hosts whose reported name cannot be believed. */
+  readonly ties: NodeMapping;
   /** Undefined selects the standard rules. */
   readonly rules: SafetyRules | undefined;
   readonly #byName = new Map<string, HostFacts>();
@@ -34,10 +43,10 @@ export class Facts {
 
   constructor(state: ClusterState, rules?: SafetyRules) {
     this.rules = rules;
-    const cluster = clusterOf(state);
-    this.ties = cluster.ties;
-    this.state = cluster.state;
-    this.members = cluster.members;
+    const resolved = resolveOnce(state);
+    this.ties = resolved.mapping;
+    this.state = resolved.state;
+    this.members = resolved.members;
   }
 
   get hosts(): readonly HostFacts[] {
@@ -46,9 +55,10 @@ export class Facts {
   }
 
   host(name: string): HostFacts | undefined {
-    return (
-      this.#byName.get(name) ?? hostsNamed(this.state.desired.hosts, [name]).map((entry) => this.#factsOf(entry))[0]
-    );
+    const built = this.#byName.get(name);
+    if (built !== undefined) return built;
+    const [entry] = hostsNamed(this.state.desired.hosts, [name]);
+    return entry === undefined ? undefined : this.#factsOf(entry);
   }
 
   #factsOf(entry: DesiredHost): HostFacts {
@@ -71,10 +81,13 @@ export class Facts {
   sameMachineAs(host: Host): HostFacts | undefined {
     const byInstance = indexInstances(this.hosts);
     if (byInstance.size === 0) return undefined;
-    return ROLES.flatMap((role) => {
+    for (const role of ROLES) {
       const service = this.host(host.name)?.service(role);
-      return service?.state === 'running' ? (byInstance.get(service.instance) ?? []) : [];
-    }).find(({ name }) => name !== host.name);
+      if (service?.state !== 'running') continue;
+      const other = byInstance.get(service.instance)?.find(({ name }) => name !== host.name);
+      if (other !== undefined) return other;
+    }
+    return undefined;
   }
 
   /** Whether a complete apply is on record. Membership changes require one. */
@@ -83,31 +96,49 @@ export class Facts {
   }
 }
 
-/** Planning and predicting a step each ask about the same state, so the result is kept. */
-const clusterOf = memoize((state: ClusterState): Pick<Facts, 'ties' | 'state' | 'members'> => {
-  const settled = state.observed.isLive ? state.observed.ties : assumedTies(state.desired);
-  if (settled !== undefined) return { ties: settled, ...underNames(state, settled.names) };
-  return tieCluster(withoutUnusableHosts(state, tieCluster));
-});
-
-function tieCluster(state: ClusterState): Pick<Facts, 'ties' | 'state' | 'members'> {
-  // Only the managed cluster's lists are evidence for a name, so that cluster is found first.
-  const claimed = claimedNames(state);
-  const found = underNames(state, claimed);
-  const ties = tieHosts(state, found.members);
-  const isAsClaimed = [...ties.names].every(([host, name]) => claimed.get(host) === name);
-  return { ties, ...(isAsClaimed ? found : underNames(state, ties.names)) };
+/** A state in which every host has its final node name, and the managed cluster as found with those names. */
+interface ResolvedState {
+  readonly mapping: NodeMapping;
+  readonly state: ClusterState;
+  readonly members: Members;
 }
 
-function underNames(state: ClusterState, names: NodeTies['names']): Pick<Facts, 'state' | 'members'> {
-  const named = withNodeNames(state, names);
-  return { state: named, members: new Members(named) };
+/** Planning a step and predicting its effect each ask about the same state, so the result is kept. */
+const resolveOnce = memoize(resolveState);
+
+function resolveState(state: ClusterState): ResolvedState {
+  // An offline plan has nothing to infer names from.
+  if (!state.observed.isLive) return applyMapping(state, assumeMapping(state.desired));
+  // A simulated state reuses the mapping of the observation that it began with.
+  if (state.observed.ties !== undefined) return applyMapping(state, state.observed.ties);
+  // A lost host that answers but cannot be worked with counts as unreachable, so that its report causes no conflict.
+  return inferMapping(withoutUnusableHosts(state, inferMapping));
+}
+
+/**
+ * The names and the cluster depend on each other: only the managed cluster's Nodes and members are evidence for a name,
+ * and names are needed to tell which cluster is the managed one. The cluster is therefore found with the unchecked
+ * names first, and found again if the check has changed any of them.
+ */
+function inferMapping(state: ClusterState): ResolvedState {
+  const uncheckedNames = listUncheckedNames(state);
+  const uncheckedState = withNodeNames(state, uncheckedNames);
+  const members = new Members(uncheckedState);
+  const mapping = mapHostsToNodes(state, members);
+  const hasChangedName = [...mapping.names].some(([host, name]) => uncheckedNames.get(host) !== name);
+  return hasChangedName ? applyMapping(state, mapping) : { mapping, state: uncheckedState, members };
+}
+
+function applyMapping(state: ClusterState, mapping: NodeMapping): ResolvedState {
+  const namedState = withNodeNames(state, mapping.names);
+  return { mapping, state: namedState, members: new Members(namedState) };
 }
 
 const findSqliteServer = memoize((hosts: readonly HostFacts[]) =>
   hosts.find((host) => host.isOnSqlite && host.isUp('server')),
 );
 
+/** The hosts by `ServiceObservation.instance`, which identifies one start of k3s. */
 const indexInstances = memoize((hosts: readonly HostFacts[]) => {
   const index = new Map<string, readonly HostFacts[]>();
   for (const host of hosts) {

@@ -2,12 +2,39 @@ import type { Host } from '../fleet/fleet.js';
 import type { Member, NodeObservation } from './observation.js';
 import type { DesiredHost } from './state.js';
 
-// What the inventory and the cluster say about a host's node name, without asking the host.
+// Finds out which nodes a host may be without asking the host, by comparing its inventory name and address with the
+// cluster's Nodes and etcd members. node-names.ts has the overview.
+//
+// For example, the inventory has the host n1 at 10.0.0.1. The member of the node "alpha" has that address, and there is
+// also a Node called "n1". The host has evidence for both nodes, and the evidence for "alpha" is the stronger.
 
-/** How much each sign counts. A kubelet can change the address of its Node, but not that of an etcd member. */
-export const WEIGHT = { memberAddress: 4, nodeAddress: 2, name: 1 } as const;
+/** What suggests that a certain host is a certain node. */
+export interface Evidence {
+  /** The node's etcd member has the host's address. */
+  readonly hasMemberAddress: boolean;
+  /** The Node has the host's address. */
+  readonly hasNodeAddress: boolean;
+  /** The inventory calls the host by the node's name. */
+  readonly hasName: boolean;
+}
 
-/** The managed cluster's lists. */
+const NO_EVIDENCE: Evidence = { hasMemberAddress: false, hasNodeAddress: false, hasName: false };
+
+/** A kubelet can change the address of its Node, but not that of an etcd member. */
+const STRONGEST_FIRST: readonly (keyof Evidence)[] = ['hasMemberAddress', 'hasNodeAddress', 'hasName'];
+
+/** Positive if `one` is stronger, and negative if `other` is. The strongest kind that only one of them has decides. */
+export function compareEvidence(one: Evidence, other: Evidence): number {
+  const decisive = STRONGEST_FIRST.find((kind) => one[kind] !== other[kind]);
+  if (decisive === undefined) return 0;
+  return one[decisive] ? 1 : -1;
+}
+
+export function hasAnyAddress({ hasMemberAddress, hasNodeAddress }: Evidence): boolean {
+  return hasMemberAddress || hasNodeAddress;
+}
+
+/** The managed cluster's etcd members and Nodes. */
 export interface NodeLists {
   readonly all: readonly Member[];
   /** Null if the Nodes could not be listed. */
@@ -25,80 +52,113 @@ export function isNamedLike({ host, before }: Pick<DesiredHost, 'host' | 'before
   });
 }
 
+/** The evidence for all pairs of a host and a node, indexed in both directions. */
 export class NodeEvidence {
   /** The names of all Nodes and members. */
   readonly registered: ReadonlySet<string>;
-  readonly #weights = new Map<string, ReadonlyMap<string, number>>();
-  readonly #hostsByNode = new Map<string, DesiredHost[]>();
+  /** By inventory name, and then by node name. */
+  readonly #byHost = new Map<string, ReadonlyMap<string, Evidence>>();
+  readonly #hostsByNode = new Map<string, readonly DesiredHost[]>();
 
-  constructor(hosts: readonly DesiredHost[], { all: members, nodes }: NodeLists) {
-    this.registered = new Set([...members.flatMap(({ nodeName }) => nodeName ?? []), ...(nodes?.keys() ?? [])]);
-    const byShortName = Map.groupBy(this.registered, shortName);
-    const addressOf = ({ address }: Host): string => address.toLowerCase();
-    // Hosts behind one NAT gateway have the same address, which then identifies none of them.
-    const users = Map.groupBy(
-      hosts.filter(({ addressTakenBy }) => addressTakenBy === undefined),
-      ({ host }) => addressOf(host),
-    );
-    const formerUsers = Map.groupBy(hosts, ({ host, before }) => addressOf(before ?? host));
-    const nodeAt = nodesByAddress(nodes);
+  constructor(hosts: readonly DesiredHost[], lists: NodeLists) {
+    const memberNames = lists.all.flatMap(({ nodeName }) => nodeName ?? []);
+    this.registered = new Set([...memberNames, ...(lists.nodes?.keys() ?? [])]);
+    const index = buildIndex(hosts, lists, this.registered);
     for (const entry of hosts) {
-      const [now, former] = [addressOf(entry.host), addressOf(entry.before ?? entry.host)];
-      const addresses = [
-        ...(users.get(now)?.length === 1 && entry.addressTakenBy === undefined ? [now] : []),
-        ...(formerUsers.get(former)?.length === 1 ? [former] : []),
-      ];
-      // After a renumbering, a member keeps its former address, which another host may have by now.
-      const peerAddresses = addresses.filter((each) => each === former || !formerUsers.has(each));
-      const weights = new Map<string, number>();
-      const add = (names: readonly (string | null | undefined)[], weight: number): void => {
-        for (const name of new Set(names)) if (name) weights.set(name, (weights.get(name) ?? 0) + weight);
-      };
-      const own = members.filter((member) => member.addresses.some((each) => peerAddresses.includes(each)));
-      add(
-        own.map(({ nodeName }) => nodeName),
-        WEIGHT.memberAddress,
-      );
-      // A working Node at an address that has passed to another host is that host's.
-      const isOwn = (node?: string): boolean => entry.addressTakenBy === undefined || !nodes?.get(node ?? '')?.ready;
-      add(addresses.map((each) => nodeAt.get(each)).filter(isOwn), WEIGHT.nodeAddress);
-      const similar = [entry.host, entry.before ?? entry.host].flatMap(
-        ({ name }) => byShortName.get(shortName(name)) ?? [],
-      );
-      add(
-        similar.filter((name) => isNamedLike(entry, name)),
-        WEIGHT.name,
-      );
-      this.#weights.set(entry.host.name, weights);
-      for (const name of weights.keys()) this.#hostsByNode.set(name, [...this.hostsFor(name), entry]);
+      const byNode = collectEvidence(entry, lists, index);
+      this.#byHost.set(entry.host.name, byNode);
+      for (const node of byNode.keys()) this.#hostsByNode.set(node, [...this.hostsFor(node), entry]);
     }
   }
 
-  /** The sum of the signs that the host is this node; 0 if there is none. */
-  weight({ host }: DesiredHost, node: string): number {
-    return this.#weights.get(host.name)?.get(node) ?? 0;
+  between({ host }: DesiredHost, node: string): Evidence {
+    return this.#byHost.get(host.name)?.get(node) ?? NO_EVIDENCE;
   }
 
-  /** The registered names for which the host has any sign, likeliest first. */
+  /** The registered names for which the host has any evidence, likeliest first. */
   nodesFor({ host }: DesiredHost): readonly string[] {
-    return [...(this.#weights.get(host.name) ?? [])].toSorted(([, a], [, b]) => b - a).map(([name]) => name);
+    const candidates = [...(this.#byHost.get(host.name) ?? [])];
+    return candidates.toSorted(([, a], [, b]) => compareEvidence(b, a)).map(([node]) => node);
   }
 
-  /** The hosts that have any sign of being this node. */
+  /** The hosts that have any evidence of being this node, in inventory order. */
   hostsFor(node: string): readonly DesiredHost[] {
     return this.#hostsByNode.get(node) ?? [];
   }
 }
 
-/** An address that several working Nodes report is that of a NAT gateway. A Node that is gone may have passed its own on. */
-function nodesByAddress(nodes: NodeLists['nodes']): ReadonlyMap<string, string | undefined> {
+/** Lookup tables, so that the work for one host does not grow with the number of hosts. */
+interface Index {
+  /** The hosts at each address after the edit, and before it. */
+  readonly hostsAt: ReadonlyMap<string, readonly DesiredHost[]>;
+  readonly formerHostsAt: ReadonlyMap<string, readonly DesiredHost[]>;
+  readonly nodeAt: ReadonlyMap<string, string>;
+  readonly nodesByShortName: ReadonlyMap<string, readonly string[]>;
+}
+
+const addressOf = ({ address }: Host): string => address.toLowerCase();
+
+function buildIndex(hosts: readonly DesiredHost[], { nodes }: NodeLists, registered: ReadonlySet<string>): Index {
+  const keepingAddress = hosts.filter(({ addressTakenBy }) => addressTakenBy === undefined);
+  return {
+    hostsAt: Map.groupBy(keepingAddress, ({ host }) => addressOf(host)),
+    formerHostsAt: Map.groupBy(hosts, ({ host, before }) => addressOf(before ?? host)),
+    nodeAt: indexNodesByAddress(nodes),
+    nodesByShortName: Map.groupBy(registered, shortName),
+  };
+}
+
+/**
+ * If several Nodes report one address, a Node that is gone may have passed it on, so only the Ready ones count. If
+ * several of those report it, it is the address of a NAT gateway, and identifies none of them.
+ */
+function indexNodesByAddress(nodes: NodeLists['nodes']): ReadonlyMap<string, string> {
   const reports = [...(nodes ?? [])].flatMap(([name, { addresses, ready }]) =>
     [...new Set(addresses)].map((address) => ({ name, address, ready })),
   );
-  return new Map(
-    [...Map.groupBy(reports, ({ address }) => address.toLowerCase())].map(([address, all]) => {
-      const owners = all.length === 1 ? all : all.filter(({ ready }) => ready);
-      return [address, owners.length === 1 ? owners[0]?.name : undefined];
-    }),
-  );
+  const nodeAt = new Map<string, string>();
+  for (const [address, all] of Map.groupBy(reports, ({ address }) => address.toLowerCase())) {
+    const [owner, ...others] = all.length === 1 ? all : all.filter(({ ready }) => ready);
+    if (owner !== undefined && others.length === 0) nodeAt.set(address, owner.name);
+  }
+  return nodeAt;
+}
+
+/** The evidence of one host, by node name. */
+function collectEvidence(entry: DesiredHost, lists: NodeLists, index: Index): ReadonlyMap<string, Evidence> {
+  const byNode = new Map<string, Evidence>();
+  const add = (node: string | null | undefined, kind: keyof Evidence): void => {
+    if (node) byNode.set(node, { ...(byNode.get(node) ?? NO_EVIDENCE), [kind]: true });
+  };
+  const before = entry.before ?? entry.host;
+  const addresses = listIdentifyingAddresses(entry, index);
+
+  // After a renumbering, a member keeps its former address. An address that was another host's therefore does not count.
+  const peerAddresses = addresses.filter((each) => each === addressOf(before) || !index.formerHostsAt.has(each));
+  for (const member of lists.all) {
+    if (member.addresses.some((each) => peerAddresses.includes(each))) add(member.nodeName, 'hasMemberAddress');
+  }
+
+  for (const address of addresses) {
+    const node = index.nodeAt.get(address);
+    // If the address has passed to another host, a Ready Node at that address is the other host's.
+    const isSuccessorsNode = entry.addressTakenBy !== undefined && lists.nodes?.get(node ?? '')?.ready;
+    if (!isSuccessorsNode) add(node, 'hasNodeAddress');
+  }
+
+  for (const { name } of [entry.host, before]) {
+    const similar = index.nodesByShortName.get(shortName(name)) ?? [];
+    for (const node of similar) if (isNamedLike(entry, node)) add(node, 'hasName');
+  }
+  return byNode;
+}
+
+/** The host's address after the edit and before it. Hosts behind one NAT gateway share an address, which is left out. */
+function listIdentifyingAddresses(entry: DesiredHost, { hostsAt, formerHostsAt }: Index): readonly string[] {
+  const current = addressOf(entry.host);
+  const former = addressOf(entry.before ?? entry.host);
+  const addresses: string[] = [];
+  if (hostsAt.get(current)?.length === 1 && entry.addressTakenBy === undefined) addresses.push(current);
+  if (formerHostsAt.get(former)?.length === 1) addresses.push(former);
+  return addresses;
 }

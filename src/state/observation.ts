@@ -396,7 +396,7 @@ export interface NameConflict {
 }
 
 /** Which Node and member each host is. Both maps are by inventory name. */
-export interface NodeTies {
+export interface NodeMapping {
   /** Null if the name is unknown or cannot be believed. */
   readonly names: ReadonlyMap<string, string | null>;
   readonly conflicts: ReadonlyMap<string, NameConflict>;
@@ -423,7 +423,7 @@ export interface Observation {
   /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
   readonly leader?: string | undefined;
   /** A predicted state has no evidence of its own, so it keeps the ties of the observation that it began with. */
-  readonly ties?: NodeTies;
+  readonly ties?: NodeMapping;
   /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
 }

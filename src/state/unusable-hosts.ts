@@ -1,7 +1,7 @@
 import { isDeclaredLost } from './lost-hosts.js';
 import type { Members } from './members.js';
 import { MAX_NAME_LENGTH } from './node-names.js';
-import { type NodeTies, type ReachedHost, type Unreachable, valueOr } from './observation.js';
+import { type NodeMapping, type ReachedHost, type Unreachable, valueOr } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // A server that the operator has given up may still answer SSH: its disk has turned read-only, its Docker engine no
@@ -14,7 +14,7 @@ import type { ClusterState, DesiredHost } from './state.js';
 /** The cluster as it is found in a state. */
 interface Found {
   readonly members: Members;
-  readonly ties: NodeTies;
+  readonly mapping: NodeMapping;
 }
 
 /** Replaces the observations of the hosts that have been given up and cannot be worked with. */
@@ -79,9 +79,9 @@ function judge(suspect: Suspect): Unreachable | null {
 }
 
 /** The host's member is silent and declared lost, or has been removed while the host was still set up as a server. */
-function isFailedServer({ state, members, ties, entry }: Suspect): boolean {
+function isFailedServer({ state, members, mapping, entry }: Suspect): boolean {
   if (members.nodes === null || members.untrustedReason !== null) return false;
-  const nodeName = ties.names.get(entry.host.name) ?? null;
+  const nodeName = mapping.names.get(entry.host.name) ?? null;
   const member = members.memberOf({ ...entry.host, nodeName });
   const isDeclared = isDeclaredLost(state.desired, entry);
   if (member !== null) return isDeclared && state.observed.activity?.get(member.name) === 'silent';
@@ -91,11 +91,11 @@ function isFailedServer({ state, members, ties, entry }: Suspect): boolean {
   return node === undefined ? entry.leaving && (!isDeclared || entry.host.role === 'server') : node.hasServerMetadata;
 }
 
-function isOtherMachine({ state, members, ties, entry, machine }: Suspect): boolean {
-  const [nodeName, reported] = [ties.names.get(entry.host.name) ?? null, machine.nodeName];
+function isOtherMachine({ state, members, mapping, entry, machine }: Suspect): boolean {
+  const [nodeName, reported] = [mapping.names.get(entry.host.name) ?? null, machine.nodeName];
   if (nodeName === null || reported === null || reported === nodeName) return false;
   const hasMember = members.memberOf({ ...entry.host, nodeName }) !== null;
-  if (hasMember || [...ties.names.values()].includes(reported)) return true;
+  if (hasMember || [...mapping.names.values()].includes(reported)) return true;
   // Once the member is gone, the host may return under a new name. It then has fleet-role's files, or was reinstalled
   // as an agent and has registered.
   if (machine.clusterId === members.identity || machine.roleFile === 'nobody') return false;

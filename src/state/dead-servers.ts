@@ -1,32 +1,42 @@
 import { sameJoinUrl } from '../fleet/join-url.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { type ReachedHost, valueOr } from './observation.js';
+import { isLostAndSilent } from './lost-hosts.js';
 
-// Servers that are down and that fleet-role cannot repair, and what their replacement depends on.
+// Finds the voters that are down and that fleet-role cannot repair, and the agents that are to replace them.
+//
+// For example, the disk of n3 has turned read-only, and its k3s has exited. n3 answers SSH, but no step can work there, so
+// it is a dead voter. If its k3s had merely been stopped, it would not be one, because an apply can start it.
 
 /**
  * A voter that an edit could declare lost. Either it does not answer SSH, or its k3s is down and what answers cannot be
  * worked with, as with a read-only disk, a stopped Docker engine or another machine at its address.
  */
 export function isDeadVoter(facts: Facts, host: HostFacts): boolean {
-  const { members, ties } = facts;
-  const { current } = host;
-  if (ties.conflicts.has(host.name)) {
-    const name = memberNodeOf(facts, host);
-    const isVoter = members.untrustedReason === null && members.voters.some(({ nodeName }) => nodeName === name);
-    return isVoter && members.nodes?.get(name ?? '')?.ready === false;
-  }
+  if (facts.ties.conflicts.has(host.name)) return isExpectedVoterDown(facts, host);
   if (host.member !== 'voter' || host.observation === null) return false;
   if (!host.answersSsh) return true;
+
+  const { current } = host;
   const isNodeDown = host.node?.ready === false;
+  // The login or the inspection failed, so only the Node shows whether k3s works.
   if (current === null) return isNodeDown;
+  // Containers that were removed can be created again.
   if (host.isHealthyVoter || current.takenDown !== undefined) return false;
   if (host.unknownState !== null) return isNodeDown;
-  return current.obstacle !== null && (isNodeDown || !host.isSteady);
+  const cannotBeChanged = current.obstacle !== null;
+  return cannotBeChanged && (isNodeDown || !host.isSteady);
 }
 
-/** The node name of the host's member. A host that reports a wrong name is tied to no Node, but may be expected at one. */
+/** A host with a name conflict may be another machine, so only the cluster's view of the expected node counts. */
+function isExpectedVoterDown(facts: Facts, host: HostFacts): boolean {
+  const { members } = facts;
+  const name = memberNodeOf(facts, host);
+  const isVoter = members.untrustedReason === null && members.voters.some(({ nodeName }) => nodeName === name);
+  return isVoter && members.nodes?.get(name ?? '')?.ready === false;
+}
+
+/** The node name of the host's member. For a host with a name conflict, it may be the name that the host should have. */
 export function memberNodeOf({ members, ties }: Facts, { name, host }: HostFacts): string | null {
   return members.memberOf(host)?.nodeName ?? ties.conflicts.get(name)?.expected ?? null;
 }
@@ -36,37 +46,20 @@ export function deadVoters(facts: Facts): readonly HostFacts[] {
 }
 
 /**
- * Whether k3s could start again as a server that no guard holds, on a lost host that has not been powered off. A removed
- * server would then join again, or bootstrap a second cluster. An apply is recorded only once the guards of every server
- * are active, so that record vouches for a host whose services cannot be inspected.
+ * Whether this run or an earlier one has set out to continue without the host, even if it answers now. A step that
+ * fails on such a host need not fail the run.
  */
-export function mayStartUnguarded({ isAdopted }: Facts, { observation }: HostFacts): boolean {
-  if (observation?.kind !== 'unreachable' || !observation.answersSsh) return false;
-  const { inspected } = observation;
-  if (inspected === undefined) return !isAdopted;
-  if (inspected.engine !== undefined || inspected.takenDown !== undefined)
-    return !isAdopted || lacksGuardFiles(inspected);
-  const server = valueOr(inspected.services, null)?.server;
-  if (server === undefined) return !isAdopted || Boolean(inspected.guardDifferences?.length);
-  // A server that runs without a datastore is past its guards, and joins as soon as its old member is removed.
-  const isWaitingToJoin =
-    ['running', 'starting'].includes(server.state) && valueOr(inspected.datastore, null) === 'none';
-  return server.state !== 'absent' && (!server.guarded || (isWaitingToJoin && !server.isCrashLooping));
-}
-
-function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }: ReachedHost): boolean {
-  return roleFile === null || !(hasGuards || hasEarlierGuards);
-}
-
-/** A lost server that has been neither heard nor demoted since, or a host that was away when it was removed. */
-export function wasGivenUp({ members }: Facts, host: HostFacts): boolean {
-  if (host.isMember) return host.isDeclaredLost && host.memberActivity === 'silent';
+export function wasGivenUp({ members, state }: Facts, host: HostFacts): boolean {
+  const member = members.memberOf(host.host);
+  if (host.isMember && member !== null) return isLostAndSilent(state, host.entry, member);
   const { deferred = [], removed = [] } = members.record?.pending ?? {};
+  // The host was unreachable when a run removed it from the cluster.
   if (host.node === null) return removed.some((each) => each.host === host.name);
+  // The member of a lost server is gone, but the host has not been made an agent yet.
   return host.node.hasServerMetadata && (host.isDeclaredLost || deferred.includes(host.name));
 }
 
-/** A voter that is down, and that the inventory no longer has as a server. */
+/** A voter that is down, and that the inventory no longer has as a server. A rollback has no such voter. */
 export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean {
   return host.member === 'voter' && !host.isHealthyVoter && host.desiredRole !== 'server' && !state.intent.rollsBack;
 }
@@ -86,11 +79,14 @@ export function isAddedAgent({ entry, desiredRole }: HostFacts): boolean {
 
 /**
  * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as running
- * while it waits. An agent without a CA has reached no cluster, so it cannot be a node under another name. Its URL may
- * name a live server already, because the restart follows the write.
+ * while it waits for its server.
  */
 export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
-  if (current === null || runningRole !== 'agent' || current.trustedCa !== undefined) return false;
-  const isOurs = joinUrls.targetOf(current.joinUrl)?.isMember ?? sameJoinUrl(current.joinUrl, host.joinUrlFile ?? '');
-  return isOurs && host.role === 'agent' && members.healthyVoters.length < members.voters.length;
+  if (current === null || runningRole !== 'agent' || host.role !== 'agent') return false;
+  // Only an agent without a CA is known to have reached no cluster. Any other may be a node under another name.
+  if (current.trustedCa !== undefined) return false;
+  // A new URL is written before the restart that activates it, so the URL may name a healthy server already.
+  const target = joinUrls.targetOf(current.joinUrl);
+  const joinsThisCluster = target?.isMember ?? sameJoinUrl(current.joinUrl, host.joinUrlFile ?? '');
+  return joinsThisCluster && members.healthyVoters.length < members.voters.length;
 }

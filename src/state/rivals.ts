@@ -6,23 +6,55 @@ import { type ReachedHost, valueOr } from './observation.js';
 import { recoveryFilesOf } from './recovery-history.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
-// Until the hosts have recorded the cluster identity, no file says which datastore is the cluster's. The cluster that
-// responds, or has the most servers, may be one that a playbook bootstrapped by accident. What does tell two clusters
-// apart is that the older one still has a Node for each host that was reinstalled, while the newer one has none for a
-// server that never joined it.
+// Finds conflicting datastores: two of them may each be the cluster's, and nothing shows which one is. An apply would
+// set one of them aside, so the operator has to choose instead. Datastores conflict in two ways.
 //
-// For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data, but no
-// quorum. The new cluster has no Node n3, so n3 is its rival, and the operator has to choose between them.
+// 1. They belong to different clusters, and no host has recorded the cluster identity yet. The cluster that responds, or
+//    has the most servers, may be one that a playbook bootstrapped by accident. What does tell the two apart is that the
+//    older one still has a Node for each host that was reinstalled, while the newer one has none for a server that never
+//    joined it.
+//
+//    For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data, but
+//    no quorum. The new cluster has no Node n3, so the datastore of n3 conflicts with it.
+//
+// 2. One is a restored copy of the other. A copy has the same identity, so only its member list gives it away.
+//
+//    For example, n1 is restored from an image of the time when it was the only member, and responds while n2 and n3 are
+//    stopped. It does not list them, so their datastores conflict with it.
+//
+// Hosts are given by inventory name. `servers` are the hosts on which the seemingly managed cluster responds.
 
 type State = Pick<ClusterState, 'desired' | 'observed'>;
-type Named = ReachedHost & { readonly name: string };
+type NamedHost = ReachedHost & { readonly name: string };
 
-/** Whether the cluster that responds on `servers` has a Node for the host; null if it did not list its Nodes. */
-function hasNodeFor({ desired, observed }: State, servers: readonly string[], name: string): boolean | null {
-  const nodeName = desired.hosts.find(({ host }) => host.name === name)?.host.nodeName ?? name;
-  const lists = servers.map((each) => observed.servers.get(each)?.nodes).filter((each) => each?.kind === 'known');
-  return lists[0]?.value.has(nodeName) ?? null;
+/** Whether a recovery or a rejoin has already decided against the host's datastore. */
+type IsDiscarded = (name: string) => boolean;
+
+function listReachedHosts({ observed }: State): readonly NamedHost[] {
+  return [...observed.hosts].flatMap(([name, host]) => (host.kind === 'reached' ? { name, ...host } : []));
 }
+
+function runsAgent({ services }: ReachedHost): boolean {
+  return valueOr(services, null)?.agent.state === 'running';
+}
+
+function hasUsableDatastore({ datastore, tombstone }: ReachedHost): boolean {
+  return valueOr(datastore, 'none') !== 'none' && !valueOr(tombstone, false);
+}
+
+function isServerWithDatastore(host: ReachedHost): boolean {
+  return hasUsableDatastore(host) && !runsAgent(host);
+}
+
+function hasSqlite({ datastore }: ReachedHost): boolean {
+  return valueOr(datastore, null) === 'sqlite';
+}
+
+function hasRecoveryRecord(host: ReachedHost): boolean {
+  return recoveryFilesOf(host).record !== null;
+}
+
+// --- Different clusters
 
 /** Whether the cluster on `later` was bootstrapped on hosts that had belonged to the cluster on `earlier`. */
 export function hasSplitOff(state: State, later: readonly string[], earlier: readonly string[]): boolean {
@@ -32,16 +64,38 @@ export function hasSplitOff(state: State, later: readonly string[], earlier: rea
   );
 }
 
-function reachedHosts({ observed }: State): readonly Named[] {
-  return [...observed.hosts].flatMap(([name, host]) => (host.kind === 'reached' ? { name, ...host } : []));
+/** Whether the cluster that responds on `servers` has a Node for the host; null if it did not list its Nodes. */
+function hasNodeFor({ desired, observed }: State, servers: readonly string[], name: string): boolean | null {
+  const nodeName = desired.hosts.find(({ host }) => host.name === name)?.host.nodeName ?? name;
+  const nodes = servers.map((each) => observed.servers.get(each)?.nodes).find((each) => each?.kind === 'known');
+  return nodes?.value.has(nodeName) ?? null;
 }
 
-const runsAgent = ({ services }: ReachedHost): boolean => valueOr(services, null)?.agent.state === 'running';
+/** The other hosts whose datastore may be the real one, although a cluster responds on `servers`. */
+export function findOtherClusterDatastores(state: State, servers: readonly string[]): readonly string[] {
+  const reached = listReachedHosts(state);
+  const responding = reached.filter(({ name }) => servers.includes(name));
+  const agentCas = new Set(reached.filter(runsAgent).flatMap(({ trustedCa }) => trustedCa ?? []));
+  const isTrustedByAgents = ({ serverCa }: ReachedHost): boolean => serverCa !== undefined && agentCas.has(serverCa);
+  const lacksAgents = responding.every((host) => host.serverCa !== undefined && !isTrustedByAgents(host));
 
-const hasDatastore = ({ datastore, tombstone }: ReachedHost): boolean =>
-  valueOr(datastore, 'none') !== 'none' && !valueOr(tombstone, false);
+  const isConflicting = (host: NamedHost): boolean => {
+    const sharesCa = responding.some((each) => each.serverCa !== undefined && !haveDifferentCas(each, host));
+    if (host.serverCa !== undefined && sharesCa) return false;
 
-const holdsDatastore = (host: ReachedHost): boolean => hasDatastore(host) && !runsAgent(host);
+    // The agent on such a host has joined the cluster that responds, so its Node proves nothing. Its datastore conflicts
+    // unless its CA was issued later. That shows an accident of the installation, such as a first run without a URL.
+    if (isDisplacedServer(host) && !responding.some((each) => hasLaterCa(host, each))) return true;
+    if (!isServerWithDatastore(host)) return false;
+    if (hasNodeFor(state, servers, host.name) === false) return true;
+
+    // The agents may trust this host's CA instead of the responding cluster's. An agent's CA can also belong to a cluster
+    // that was bootstrapped by accident. Such a cluster responds, so consider only the servers that do not.
+    const responds = state.observed.servers.get(host.name)?.identity.kind === 'known';
+    return lacksAgents && isTrustedByAgents(host) && !responds;
+  };
+  return namesOf(reached.filter((host) => !responding.includes(host) && isConflicting(host)));
+}
 
 /**
  * A playbook has started an agent on a host that still has a server and its datastore. That happens if the inventory is
@@ -50,113 +104,97 @@ const holdsDatastore = (host: ReachedHost): boolean => hasDatastore(host) && !ru
 export function isDisplacedServer(host: ReachedHost): boolean {
   const services = valueOr(host.services, null);
   if (services === null || services.server.state === 'absent') return false;
-  return ['running', 'starting'].includes(services.agent.state) && hasDatastore(host) && host.roleFile === null;
+  return ['running', 'starting'].includes(services.agent.state) && hasUsableDatastore(host) && host.roleFile === null;
 }
 
-function isYounger({ serverBundle: one }: ReachedHost, { serverBundle: other }: ReachedHost): boolean {
+function hasLaterCa({ serverBundle: one }: ReachedHost, { serverBundle: other }: ReachedHost): boolean {
   return one !== undefined && other !== undefined && one.issuedAt > other.issuedAt;
 }
 
-/** The other hosts whose datastore may be the real one, although a cluster responds on `servers`. */
-export function rivalsOf(state: State, servers: readonly string[]): readonly string[] {
-  const reached = reachedHosts(state);
-  const own = reached.filter(({ name }) => servers.includes(name));
-  const trusted = new Set(reached.filter(runsAgent).flatMap(({ trustedCa }) => trustedCa ?? []));
-  const isTrusted = ({ serverCa }: ReachedHost): boolean => serverCa !== undefined && trusted.has(serverCa);
-  const hasNoAgent = own.every((host) => host.serverCa !== undefined && !isTrusted(host));
-  const isRival = (host: Named): boolean => {
-    const hasOurCa = own.some((each) => each.serverCa !== undefined && !haveDifferentCas(each, host));
-    if (host.serverCa !== undefined && hasOurCa) return false;
-    // Its agent has joined the cluster that responds, so the Node says nothing. A cluster whose CA was issued later
-    // is an accident of the installation, such as a first run of the installer without a URL.
-    if (isDisplacedServer(host) && !own.some((each) => isYounger(host, each))) return true;
-    if (!holdsDatastore(host)) return false;
-    if (hasNodeFor(state, servers, host.name) === false) return true;
-    // An agent's CA can also belong to a cluster that was bootstrapped by accident. Such a cluster responds, so the
-    // agents speak only for a server that does not.
-    return hasNoAgent && isTrusted(host) && state.observed.servers.get(host.name)?.identity.kind !== 'known';
-  };
-  return reached.filter((host) => !own.includes(host) && isRival(host)).map(({ name }) => name);
-}
-
 /** For when no server responds: every host with a datastore, if these are not all of one cluster. */
-export function rivalsInOutage(state: State): readonly string[] {
-  const holders = reachedHosts(state).filter(holdsDatastore);
-  // Adoption leaves a role file on the server of a SQLite cluster, and a reset has already chosen its survivor.
-  // A marker is not enough: the survivor may have lost its datastore since, and bootstrapped another.
-  // Nor does the role file outweigh an etcd datastore, which everything else takes for the cluster's.
-  const areAllOnSqlite = holders.every(({ datastore }) => valueOr(datastore, null) === 'sqlite');
-  const isChosen = (host: ReachedHost): boolean =>
-    (host.roleFile === 'server' && areAllOnSqlite) || recoveryFilesOf(host).record !== null;
-  if (holders.some(isChosen)) return [];
-  const differ = holders.some((one) => holders.some((other) => haveDifferentCas(one, other)));
-  return differ ? holders.map(({ name }) => name) : [];
+export function findMixedDatastoresInOutage(state: State): readonly string[] {
+  const hosts = listReachedHosts(state).filter(isServerWithDatastore);
+  // A recovery record shows that a reset has chosen its survivor. A marker is not enough, because the survivor may have
+  // lost its datastore since, and bootstrapped another.
+  if (hosts.some(hasRecoveryRecord)) return [];
+  // Adoption leaves a role file on the server of a SQLite cluster. That file does not outweigh an etcd datastore, which
+  // all other code takes for the cluster's.
+  if (hosts.every(hasSqlite) && hosts.some(({ roleFile }) => roleFile === 'server')) return [];
+  const areMixed = hosts.some((one) => hosts.some((other) => haveDifferentCas(one, other)));
+  return areMixed ? namesOf(hosts) : [];
 }
 
-/**
- * A copy of the cluster's data has its identity too. For example, n1 is restored from an image of the time when it was
- * the only member, and responds while n2 and n3 are stopped. It does not list them, so an apply would set their
- * datastores aside. Returns such declared servers if they are as many as the members that respond on `servers`, or if
- * only agents respond. Fewer of them have merely been removed while they were down.
- */
-export function unlistedHolders(
+// --- Restored copies
+
+function mayStartAsServer(host: ReachedHost): boolean {
+  return isServerWithDatastore(host) && (host.roleFile ?? 'server') === 'server';
+}
+
+/** The servers that the cluster on `servers` does not list, if that suggests that it runs from a restored copy. */
+export function findServersMissingFromCopy(
   state: State,
   servers: readonly string[],
-  isExempt: (name: string) => boolean,
+  isDiscarded: IsDiscarded,
 ): readonly string[] {
   const { desired, observed } = state;
   const responses = servers.flatMap((name) => observed.servers.get(name) ?? []);
   const members = responses.map((each) => valueOr(each.members, [])).find(({ length }) => length > 0) ?? [];
-  const own = servers.flatMap((name) => observed.hosts.get(name) ?? []).filter((host) => host.kind === 'reached');
-  if (members.length === 0 && !own.some(({ datastore }) => valueOr(datastore, null) === 'sqlite')) return [];
-  const isOfCluster = ({ clusterId, serverCa }: ReachedHost): boolean =>
-    clusterId === null
-      ? serverCa !== undefined && own.some((each) => each.serverCa === serverCa)
-      : responses.some(({ identity }) => valueOr(identity, null) === clusterId);
-  const unlisted = (entries: readonly DesiredHost[]): readonly Host[] =>
-    entries
-      .map(({ host }) => host)
-      .filter(({ name, nodeName, address }) => {
-        const isListed = members.some((member) => member.nodeName === nodeName || member.addresses.includes(address));
-        return !isListed && !servers.includes(name) && !isExempt(name);
-      });
-  const isHolder = ({ name }: Host): boolean => {
-    const host = observed.hosts.get(name);
-    return (
-      host?.kind === 'reached' && holdsDatastore(host) && (host.roleFile ?? 'server') === 'server' && isOfCluster(host)
-    );
+  const responding = servers
+    .flatMap((name) => observed.hosts.get(name) ?? [])
+    .filter((host) => host.kind === 'reached');
+  // Without a member list there is nothing to compare, except on SQLite, which has no members.
+  if (members.length === 0 && !responding.some(hasSqlite)) return [];
+
+  const isUnlisted = ({ name, nodeName, address }: Host): boolean => {
+    const isListed = members.some((member) => member.nodeName === nodeName || member.addresses.includes(address));
+    return !isListed && !servers.includes(name) && !isDiscarded(name);
   };
+  const unlistedAmong = (entries: readonly DesiredHost[]): readonly Host[] =>
+    entries.map(({ host }) => host).filter(isUnlisted);
+  const hasClusterData = ({ name }: Host): boolean => {
+    const host = observed.hosts.get(name);
+    if (host?.kind !== 'reached' || !mayStartAsServer(host)) return false;
+    if (host.clusterId !== null) return responses.some(({ identity }) => valueOr(identity, null) === host.clusterId);
+    return host.serverCa !== undefined && responding.some(({ serverCa }) => serverCa === host.serverCa);
+  };
+
+  // If a declared server responds, a few unlisted servers have merely been removed while they were down. They conflict
+  // only if they are at least as many as the listed members.
   const declared = declaredServers(desired.hosts);
   if (declared.some(({ host }) => servers.includes(host.name))) {
-    const holders = unlisted(declared).filter(isHolder);
-    return holders.length < members.length ? [] : namesOf(holders);
+    const unlisted = unlistedAmong(declared).filter(hasClusterData);
+    return unlisted.length < members.length ? [] : namesOf(unlisted);
   }
-  // The demotion of the real server may be committed too.
-  const holders = unlisted(members.length === 1 ? desired.hosts : declared).filter(isHolder);
-  // The record of a recovery explains why its survivor is the only member.
-  const isRecovered = own.some((host) => recoveryFilesOf(host).record !== null);
-  if (holders.length > 0 || members.length !== 1 || isRecovered) return namesOf(holders);
-  // A snapshot that was restored on an agent has one member, and still has the Nodes of the servers, which may be away.
+
+  // No declared server responds, so a single unlisted one conflicts. If there is only one member, any host may be the
+  // real server, because its demotion may be committed too.
+  const hasOneMember = members.length === 1;
+  const unlisted = unlistedAmong(hasOneMember ? desired.hosts : declared).filter(hasClusterData);
+  if (unlisted.length > 0) return namesOf(unlisted);
+
+  // A snapshot that was restored on an agent has one member, and still has the Nodes of the servers, which may be
+  // unreachable. The survivor of a recovery looks the same, but its record explains that.
+  if (!hasOneMember || responding.some(hasRecoveryRecord)) return [];
   const nodes = responses.map((each) => valueOr(each.nodes, null)).find((each) => each !== null);
-  const former = unlisted(declared).filter(({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata);
+  const former = unlistedAmong(declared).filter(
+    ({ name, nodeName }) => nodes?.get(nodeName ?? name)?.hasServerMetadata,
+  );
   return former.length > 1 ? namesOf(former) : [];
 }
 
 /**
- * The same for when no server responds, and such a copy is stopped. Returns its host and the servers that it does not
- * list, because none of them may be started until the operator has chosen.
+ * For when the managed cluster does not respond, and a stopped server's database lists no other member. Returns that
+ * host and the servers that it does not list, because none of them may be started until the operator has chosen.
  */
-export function rivalsOfStoppedCopy(state: State, isExempt: (name: string) => boolean): readonly string[] {
-  const holders = reachedHosts(state).filter(
-    (host) => holdsDatastore(host) && (host.roleFile ?? 'server') === 'server' && !isExempt(host.name),
-  );
-  const copy = holders.find(({ isOnlyMember }) => isOnlyMember);
+export function findConflictsWithStoppedCopy(state: State, isDiscarded: IsDiscarded): readonly string[] {
+  const hosts = listReachedHosts(state).filter((host) => mayStartAsServer(host) && !isDiscarded(host.name));
+  const copy = hosts.find(({ isOnlyMember }) => isOnlyMember);
   if (copy === undefined || copy.clusterId === null) return [];
   const declared = declaredServers(state.desired.hosts).map(({ host }) => host.name);
-  // If the only member is declared as a server, a declared agent has merely been removed while it was down.
-  // Its datastore would then list other members.
-  const competes = ({ name, isOnlyMember }: Named): boolean =>
-    isOnlyMember || declared.includes(name) || !declared.includes(copy.name);
-  const others = holders.filter((host) => host !== copy && host.clusterId === copy.clusterId && competes(host));
+  // If the only member is a declared server, a declared agent whose datastore lists other members has merely been
+  // removed while it was down.
+  const wasRemoved = ({ name, isOnlyMember }: NamedHost): boolean =>
+    declared.includes(copy.name) && !declared.includes(name) && !isOnlyMember;
+  const others = hosts.filter((host) => host !== copy && host.clusterId === copy.clusterId && !wasRemoved(host));
   return others.length === 0 ? [] : namesOf([copy, ...others]);
 }

@@ -11,6 +11,10 @@ export type Run =
   | { readonly kind: 'maintenance'; readonly request: MaintenanceRequest }
   | { readonly kind: 'recovery'; readonly request: RecoveryRequest };
 
+/**
+ * A recovery, a restart and an upgrade are known by their request. Any other run disables a cluster that has fleet-role
+ * turned off.
+ */
 export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'intent'>): Run {
   if (intent.recovery !== undefined) return { kind: 'recovery', request: intent.recovery };
   if (intent.maintenance !== undefined) return { kind: 'maintenance', request: intent.maintenance };
@@ -19,8 +23,9 @@ export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'inten
   const kind = COMMANDS[intent.mode].run;
   if (kind === 'maintenance') throw new Error(`The ${intent.mode} has no request.`);
   if (kind === 'rejoin' || kind === 'drain' || kind === 'uncordon') return { kind, host: intent.host };
-  // A recovery gets its request from a first, ordinary observation.
-  return { kind: kind === 'recovery' ? 'apply' : kind };
+  // The request of a recovery is built from a first observation, which is made as for an apply.
+  if (kind === 'recovery') return { kind: 'apply' };
+  return { kind };
 }
 
 /** The inventory name of the server to rejoin; null in any other run. */
@@ -28,7 +33,10 @@ export function rejoinTarget({ mode, host }: Intent): string | null {
   return COMMANDS[mode].run === 'rejoin' ? host : null;
 }
 
-/** Whether the operator has asked for the turns of nodes, or for half of one. Such a run applies no edit. */
+/**
+ * True for the node operations: restart, upgrade, drain and uncordon. Such a run applies no edit. In contrast,
+ * `Intent.maintenance` is set only for restart and upgrade.
+ */
 export function isMaintenance({ mode }: Intent): boolean {
   return ['maintenance', 'drain', 'uncordon'].includes(COMMANDS[mode].run);
 }

@@ -6,7 +6,20 @@ import type { MaintenanceRequest } from './maintenance-request.js';
 import type { Observation, Unreachable } from './observation.js';
 import type { RecoveryRequest } from './recovery-request.js';
 
-/** A host that is declared at the head commit, or one that is leaving (declared only at the base). */
+/** The complete input of the planner, for one cluster. */
+export interface ClusterState {
+  /** What the inventory declares. */
+  readonly desired: Desired;
+  /** What the hosts and the cluster show. */
+  readonly observed: Observation;
+  /** What the run was asked to do. */
+  readonly intent: Intent;
+}
+
+/**
+ * One host of an edit, which leads from a base commit to a head commit. For example, if the edit promotes n4, then
+ * `before.role` is `agent` and `host.role` is `server`. If it deletes n4, then `leaving` is true.
+ */
 export interface DesiredHost {
   readonly host: Host;
   /** The host was removed from the inventory. `host`, including its connection, then comes from the base. */
@@ -15,9 +28,12 @@ export interface DesiredHost {
   readonly before: Host | null;
   /** The other cluster's name, if the edit moves this machine between clusters. */
   readonly movedAcross: string | null;
-  /** For a leaving host that the base does not list: a commit that does. */
+  /**
+   * Set for a leaving host that the base does not list either, such as one that was unreachable when an earlier apply
+   * removed it. It is a commit that lists the host, from which `host` was read so that its removal can be finished.
+   */
   readonly listedAt?: string;
-  /** For a leaving host: the listed host that has its address now. The leaving one is then not contacted. */
+  /** Set for a leaving host whose address a listed host has now: that host's name. The leaving one is not contacted. */
   readonly addressTakenBy?: string | undefined;
 }
 
@@ -32,50 +48,69 @@ export interface Desired {
 
 /** The options and context of a run that do not come from the inventory. */
 export interface Intent {
+  // --- The command
+
   readonly mode: Mode;
   /** The HOST argument, an inventory name. */
   readonly host: string | null;
-  /** Set in recover mode. */
+  /** Set for `recover`, once the hosts have been inspected. It selects the planner of recoveries. */
   readonly recovery?: RecoveryRequest;
-  /** Set for a restart or an upgrade. */
+  /** Set for `restart` and `upgrade`, but not for `drain` and `uncordon`. It selects the planner of those two. */
   readonly maintenance?: MaintenanceRequest;
-  /** Restart servers one at a time to activate their guards. */
+
+  // --- The rollout. `rolloutOf` combines these three with the inventory's setting.
+
+  /** `rollout: servers` or `all`: restart the outdated nodes one at a time, except agents that only lack guards. */
   readonly rollout: boolean;
-  /** Also restart agents whose guards are not active. */
+  /** `rollout: all`: also restart agents whose guards are not active. */
   readonly rolloutAgents?: boolean;
-  /** Roll out nothing, whatever else asks for it. */
+  /** Roll out nothing, whatever else asks for it. Set by `rollout: none`, by `skipGuards`, and after a failure. */
   readonly skipsRollout?: boolean;
-  /** Never install guards. */
+
+  // --- What the operator allows
+
+  /** `install-guards: never`: the planner installs no guards, and refuses a change that needs them. */
   readonly skipGuards?: boolean;
   /** When set, only the role and membership changes that it includes are allowed. */
   readonly review?: Review;
+  /** Whether a drain waits for runner jobs, evicts them at once, or is skipped. */
   readonly drain: 'wait' | 'evict' | 'none';
   /** The codes of the preflight checks that do not block this run. */
   readonly ignorePreflight?: readonly string[];
   /** Allow the removal of an unreachable server. */
   readonly forceUnreachable: boolean;
-  /** Allow a commit that does not descend from the last applied commit. */
+  /** Allow a commit that does not descend from the last applied commit. It has nothing to do with `rollsBack`. */
   readonly allowRollback: boolean;
-  /** Set while failed role changes are rolled back. No other host changes its role meanwhile. */
-  readonly rollsBack?: readonly string[];
+
+  // --- The commit
+
   /** The commit that this run applies, and its repository. */
   readonly head: string;
   readonly repository: string;
   /** The head's ancestry relative to the last applied commit. */
   readonly relation: Relation;
-  /** Set if the head does not descend from this commit, which is the last applied one or a later, unfinished one. */
-  readonly appliedCommit?: {
-    readonly commit: string;
-    readonly repository: string;
-    readonly place: CommitPlace;
-    /** Set for an unfinished commit: the head's ancestry relative to the last one whose apply was completed. */
-    readonly relationToCompleted?: Relation;
-  };
+  /** Set if the head does not descend from what was applied. The refusal of a stale commit describes it. */
+  readonly appliedCommit?: AppliedCommit;
+  /** Set if the edit's lost hosts may no longer be meant. The removal of their members is then refused. */
   readonly withdrawal?: Withdrawal | undefined;
+
+  // --- The run itself
+
+  /** Set while failed role changes are rolled back: their hosts. No other host changes its role meanwhile. */
+  readonly rollsBack?: readonly string[];
   /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
   readonly runsOn: readonly string[];
-  /** Why the search for those pods failed. The run may then be on any node. */
+  /** Set if the search for those pods failed: the reason. The run may then be on any node that a step would stop. */
   readonly runnerUnknown?: string | undefined;
+}
+
+/** The last applied commit, or a later one whose apply is unfinished. */
+interface AppliedCommit {
+  readonly commit: string;
+  readonly repository: string;
+  readonly place: CommitPlace;
+  /** Set for an unfinished commit: the head's ancestry relative to the last one whose apply was completed. */
+  readonly relationToCompleted?: Relation;
 }
 
 /** The edit declares `hosts` lost. A newer commit of the fleet branch no longer does, or that could not be checked. */
@@ -107,14 +142,10 @@ export type CommitPlace =
   | { readonly kind: 'missing'; readonly canPull: boolean }
   | { readonly kind: 'branch'; readonly name: string };
 
-/** The complete input of the planner. */
-export interface ClusterState {
-  readonly desired: Desired;
-  readonly observed: Observation;
-  readonly intent: Intent;
-}
-
-/** Combines a cluster's head and base. `elsewhere` returns the other cluster that lists a machine, if any. */
+/**
+ * Combines a cluster's head and base. `pairs` has the base's version of each host of the head. `elsewhere` returns the
+ * other cluster that lists a machine, if any.
+ */
 export function desiredState(
   head: Cluster,
   base: Cluster | null,
@@ -126,33 +157,30 @@ export function desiredState(
     const before = pairs.get(host.name) ?? null;
     return { host, leaving: false, before, movedAcross: before === null ? elsewhere(host) : null };
   });
+  // Most edits remove no host, and then need no index.
   const hostAt = new Map(leaving.length === 0 ? [] : head.hosts.map((host) => [projectOf(host), host.name]));
   const removed = leaving.map((host): DesiredHost => {
+    const entry = { host, leaving: true, before: host, movedAcross: elsewhere(host) };
     const addressTakenBy = hostAt.get(projectOf(host));
-    return {
-      host,
-      leaving: true,
-      before: host,
-      movedAcross: elsewhere(host),
-      ...(addressTakenBy && { addressTakenBy }),
-    };
+    return addressTakenBy ? { ...entry, addressTakenBy } : entry;
   });
   return { cluster: head, base, hosts: [...declared, ...removed] };
 }
 
-/**
- * No host is contacted if the cluster is invalid or fleet-role is disabled in both commits. Removed hosts are contacted
- * only if fleet-role is enabled in both.
- */
+/** No host is contacted if the cluster is invalid, or if fleet-role is disabled in both commits. */
 export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
-  const [wasOn, isOn] = [base?.isEnabled === true, cluster.isEnabled === true];
-  if (!cluster.valid || !(wasOn || isOn)) return [];
-  return hosts.filter(({ leaving, listedAt }) => !leaving || (isOn && (wasOn || listedAt !== undefined)));
+  const wasEnabled = base?.isEnabled === true;
+  const isEnabled = cluster.isEnabled === true;
+  if (!cluster.valid || !(wasEnabled || isEnabled)) return [];
+  return hosts.filter(({ leaving, listedAt }) => {
+    if (!leaving) return true;
+    // A removed host is contacted only if fleet-role is enabled in both commits, or if an earlier commit lists it.
+    return isEnabled && (wasEnabled || listedAt !== undefined);
+  });
 }
 
 /** The observation of a deleted host whose address another host has taken; null for any other host. */
 export function withoutAddress({ addressTakenBy }: DesiredHost): Unreachable | null {
-  return addressTakenBy === undefined
-    ? null
-    : { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
+  if (addressTakenBy === undefined) return null;
+  return { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
 }

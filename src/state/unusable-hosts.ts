@@ -1,4 +1,4 @@
-import { isDeclaredLost } from './lost-hosts.js';
+import { isDeclaredLost, isLostAndSilent } from './lost-hosts.js';
 import type { Members } from './members.js';
 import { MAX_NAME_LENGTH } from './node-names.js';
 import { type NodeMapping, type ReachedHost, type Unreachable, valueOr } from './observation.js';
@@ -11,40 +11,59 @@ import type { ClusterState, DesiredHost } from './state.js';
 // For example, n3 is declared lost, and the agent n5 now has its address. The login to n3 finds a working agent. Taken
 // at face value, that would be a name conflict, which blocks the whole cluster.
 
-/** The cluster as it is found in a state. */
-interface Found {
+/** The managed cluster, and which node each host is. */
+interface ResolvedCluster {
+  readonly state: ClusterState;
   readonly members: Members;
   readonly mapping: NodeMapping;
 }
 
-/** Replaces the observations of the hosts that have been given up and cannot be worked with. */
-export function withoutUnusableHosts(state: ClusterState, find: (state: ClusterState) => Found): ClusterState {
-  const { desired, observed, intent } = state;
-  // A recovery has to fence every host that answers.
-  if (intent.recovery !== undefined) return state;
-  const records = [...observed.servers.values()].map(({ record }) => valueOr(record, null));
-  const deferred = new Set(records.flatMap((record) => record?.pending?.deferred ?? []));
-  const suspects = desired.hosts.flatMap((entry) => {
-    const machine = observed.hosts.get(entry.host.name);
-    const { name } = entry.host;
-    // A drift check has no edit, and knows an unfinished replacement only by the list. An old name may be a server again.
-    const isListed = desired.cluster.lostHosts?.includes(name) && entry.host.role !== 'server';
-    const mayBeGivenUp =
-      isDeclaredLost(desired, entry) || isListed || deferred.has(name) || entry.listedAt !== undefined;
-    return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
-  });
-  if (suspects.length === 0) return state;
-  // What such a machine says about itself may be wrong, so each host is tied to its Node without asking it.
-  const unasked = new Map(suspects.map(({ entry }) => [entry.host.name, UNASKED]));
-  const found = find(withUnreachable(state, unasked));
-  const unusable = suspects.flatMap(({ entry, machine }) => {
-    const observation = judge({ state, ...found, entry, machine });
-    return observation === null ? [] : [[entry.host.name, observation] as const];
-  });
-  return unusable.length === 0 ? state : withUnreachable(state, new Map(unusable));
+/** A host that may have been given up, but answers. In `state`, every such host counts as unreachable. */
+interface Candidate extends ResolvedCluster {
+  readonly entry: DesiredHost;
+  /** What answered at the host's address. */
+  readonly machine: ReachedHost;
 }
 
-const UNASKED: Unreachable = { kind: 'unreachable', message: '' };
+const NOT_ASKED: Unreachable = { kind: 'unreachable', message: '' };
+
+/** Replaces the observations of the hosts that have been given up and cannot be worked with. */
+export function withoutUnusableHosts(
+  state: ClusterState,
+  resolve: (state: ClusterState) => ResolvedCluster,
+): ClusterState {
+  // A recovery has to fence every host that answers.
+  if (state.intent.recovery !== undefined) return state;
+  const answering = listAnsweringLostHosts(state);
+  if (answering.length === 0) return state;
+
+  // What such a machine says about itself may be wrong, so each host is mapped to its Node without asking it.
+  const notAsked = new Map(answering.map(({ entry }) => [entry.host.name, NOT_ASKED]));
+  const resolved = resolve(withUnreachable(state, notAsked));
+
+  const unusable = new Map<string, Unreachable>();
+  for (const { entry, machine } of answering) {
+    const observation = findSubstituteObservation({ ...resolved, entry, machine });
+    if (observation !== null) unusable.set(entry.host.name, observation);
+  }
+  return unusable.size === 0 ? state : withUnreachable(state, unusable);
+}
+
+/** The hosts that were reached, although this run or an earlier one may have given them up. */
+function listAnsweringLostHosts({ desired, observed }: ClusterState): readonly Pick<Candidate, 'entry' | 'machine'>[] {
+  const records = [...observed.servers.values()].map(({ record }) => valueOr(record, null));
+  const deferred = new Set(records.flatMap((record) => record?.pending?.deferred ?? []));
+  return desired.hosts.flatMap((entry) => {
+    const { name, role } = entry.host;
+    // A drift check has no edit, so only `fleet_role_lost_hosts` itself shows it an unfinished replacement. A declared
+    // server in that list was lost in an earlier outage, and is back.
+    const isListedAsLost = desired.cluster.lostHosts?.includes(name) && role !== 'server';
+    const mayBeGivenUp =
+      isDeclaredLost(desired, entry) || isListedAsLost || deferred.has(name) || entry.listedAt !== undefined;
+    const machine = observed.hosts.get(name);
+    return machine?.kind === 'reached' && mayBeGivenUp ? { entry, machine } : [];
+  });
+}
 
 /** Replaces the observations of these hosts, and forgets what they answered as servers. */
 export function withUnreachable(state: ClusterState, replaced: ReadonlyMap<string, Unreachable>): ClusterState {
@@ -54,48 +73,51 @@ export function withUnreachable(state: ClusterState, replaced: ReadonlyMap<strin
   return { ...state, observed: { ...observed, hosts, servers } };
 }
 
-interface Suspect extends Found {
-  readonly state: ClusterState;
-  readonly entry: DesiredHost;
-  /** What answered at the host's address. */
-  readonly machine: ReachedHost;
-}
-
-/** Null if the observation stands. */
-function judge(suspect: Suspect): Unreachable | null {
-  const { state, entry, machine } = suspect;
+/** Null if the real observation stands. */
+function findSubstituteObservation(candidate: Candidate): Unreachable | null {
+  const { state, entry, machine } = candidate;
   const { name } = entry.host;
   // A machine that left the inventory earlier may have another use by now. That must not block the cluster either.
   const isFormerHost = entry.listedAt !== undefined;
-  if (!isFormerHost && !isFailedServer(suspect)) return null;
-  if (!isFormerHost && isOtherMachine(suspect)) {
-    const message = `The machine at the address of ${name} reports the node name ${machine.nodeName?.slice(0, MAX_NAME_LENGTH)}.`;
+  if (!isFormerHost && !isFailedServer(candidate)) return null;
+  if (!isFormerHost && isOtherMachine(candidate)) {
+    const reported = machine.nodeName?.slice(0, MAX_NAME_LENGTH);
+    const message = `The machine at the address of ${name} reports the node name ${reported}.`;
     return { kind: 'unreachable', answersSsh: true, message };
   }
   const message = whyUnusable(name, machine, state.observed.stepFailures?.get(name));
-  // A server that serves a second cluster must stay visible.
+  // A server that serves a second cluster should stay visible. This test cannot find one, because `state` lacks what
+  // the candidates answered as servers.
   if (message === null || state.observed.servers.get(name)?.identity.kind === 'known') return null;
   return { kind: 'unreachable', answersSsh: true, message, inspected: machine };
 }
 
-/** The host's member is silent and declared lost, or has been removed while the host was still set up as a server. */
-function isFailedServer({ state, members, mapping, entry }: Suspect): boolean {
+/**
+ * The host's member is silent and declared lost, or has been removed while the host was still set up as a server.
+ * `wasGivenUp` asks nearly the same, but of the finished `Facts`, which are built from this answer.
+ */
+function isFailedServer({ state, members, mapping, entry }: Candidate): boolean {
   if (members.nodes === null || members.untrustedReason !== null) return false;
   const nodeName = mapping.names.get(entry.host.name) ?? null;
   const member = members.memberOf({ ...entry.host, nodeName });
-  const isDeclared = isDeclaredLost(state.desired, entry);
-  if (member !== null) return isDeclared && state.observed.activity?.get(member.name) === 'silent';
+  if (member !== null) return isLostAndSilent(state, entry, member);
+  // Any unmatched member may belong to a host whose node name is unknown.
   if (nodeName === null && !members.areAllMatched) return false;
   const node = members.nodes.get(nodeName ?? '');
+  if (node !== undefined) return node.hasServerMetadata;
   // The run that removes the host from the cluster has deleted its Node by the time of its last observation.
-  return node === undefined ? entry.leaving && (!isDeclared || entry.host.role === 'server') : node.hasServerMetadata;
+  const isLostAgent = isDeclaredLost(state.desired, entry) && entry.host.role !== 'server';
+  return entry.leaving && !isLostAgent;
 }
 
-function isOtherMachine({ state, members, mapping, entry, machine }: Suspect): boolean {
-  const [nodeName, reported] = [mapping.names.get(entry.host.name) ?? null, machine.nodeName];
+/** Whether the machine that answers at the host's address is not that host. */
+function isOtherMachine({ state, members, mapping, entry, machine }: Candidate): boolean {
+  const nodeName = mapping.names.get(entry.host.name) ?? null;
+  const reported = machine.nodeName;
   if (nodeName === null || reported === null || reported === nodeName) return false;
   const hasMember = members.memberOf({ ...entry.host, nodeName }) !== null;
-  if (hasMember || [...mapping.names.values()].includes(reported)) return true;
+  const isOtherHostsName = [...mapping.names.values()].includes(reported);
+  if (hasMember || isOtherHostsName) return true;
   // Once the member is gone, the host may return under a new name. It then has fleet-role's files, or was reinstalled
   // as an agent and has registered.
   if (machine.clusterId === members.identity || machine.roleFile === 'nobody') return false;

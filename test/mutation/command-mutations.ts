@@ -35,8 +35,8 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: the larger side is preferred',
-    file: 'src/state/members.ts',
-    from: '!this.recoveries.oldServers.has(name)',
+    file: 'src/state/managed-cluster.ts',
+    from: '!recoveries.oldServers.has(name)',
     to: 'true',
     test: modelTest('are reported'),
   },
@@ -259,14 +259,14 @@ const deadTest = (name: string) => ({ file: 'test/commands/dead-server.test.ts',
 const LOST_HOSTS: readonly Mutation[] = [
   {
     name: 'lost: etcd is not asked',
-    file: 'src/state/absence.ts',
+    file: 'src/state/giving-up.ts',
     from: "host.memberActivity === 'silent'",
     to: 'true',
     test: lostTest('etcd still hears'),
   },
   {
     name: 'lost: a host that could start unguarded is given up',
-    file: 'src/state/absence.ts',
+    file: 'src/state/giving-up.ts',
     from: '!mayStartUnguarded(facts, host)',
     to: 'true',
     test: deadTest('without guards'),
@@ -274,7 +274,7 @@ const LOST_HOSTS: readonly Mutation[] = [
   {
     name: 'lost: another machine is taken for the host',
     file: 'src/state/unusable-hosts.ts',
-    from: '!isFormerHost && isOtherMachine(suspect)',
+    from: '!isFormerHost && isOtherMachine(candidate)',
     to: 'false',
     test: deadTest('stranger.*one merge'),
   },

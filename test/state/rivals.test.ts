@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rivalsOf } from '../../src/state/rivals.js';
+import { findOtherClusterDatastores } from '../../src/state/rivals.js';
 import { stop } from '../model/events.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { withHost } from '../model/support.js';
@@ -20,5 +20,5 @@ test.each([
     (each, [name, patch]) => withHost(each, name, () => patch),
     observeFleet(stop(fleetOf(change), 'n3')),
   );
-  expect(rivalsOf({ desired: desiredOf(change), observed }, ['n1', 'n2'])).toEqual(rivals);
+  expect(findOtherClusterDatastores({ desired: desiredOf(change), observed }, ['n1', 'n2'])).toEqual(rivals);
 });

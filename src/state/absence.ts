@@ -12,8 +12,8 @@ import { isDriftCheck, runOf } from './run.js';
 // two parts. The reason says why the host is absent, and the treatment says what the run does about that.
 //
 // For example, the server n3 dies. An apply of an unrelated edit needs n3, and is refused (`unexplained`, `required`).
-// The edit that declares n3 lost and makes it an agent has its member removed without it (`lost`, `removed`). The rest of
-// its demotion is left to the first apply that reaches it again (`deferred`).
+// The edit that declares n3 lost and makes it an agent has its member removed without it (`lost`, `removed`). The rest
+// of its demotion is left to the first apply that reaches it again (`deferred`).
 
 export interface Absence {
   /**
@@ -62,7 +62,9 @@ function findReason(facts: Facts, host: HostFacts): Absence['reason'] | null {
   return null;
 }
 
-/** Whether to leave alone a node that is taken out and down. A start of k3s could interrupt the operator's work on it. */
+/**
+ * Whether to leave alone a node that is taken out and down. A start of k3s could interrupt the operator's work on it.
+ */
 function isOfflineForMaintenance(facts: Facts, host: HostFacts): boolean {
   const { state, members, ties } = facts;
   if (host.isInService || host.wasStarted) return false;
@@ -159,8 +161,8 @@ function hasInventoryProblem({ state }: Facts, host: HostFacts): boolean {
 }
 
 /**
- * A new machine must be an agent before it can replace a dead server, so the edit that adds it has to succeed while that
- * server is down. Its commit is then the base of the replacement.
+ * A new machine must be an agent before it can replace a dead server, so the edit that adds it has to succeed while
+ * that server is down. Its commit is then the base of the replacement.
  */
 function mayStayDown(facts: Facts, server: HostFacts): boolean {
   const { host, node, entry } = server;

@@ -1,8 +1,9 @@
 import type { CaBundle, ReachedHost } from './observation.js';
 
 /**
- * A rotation keeps the earlier root in the new bundle, so that nodes work until they are restarted. A second cluster
- * can share a custom root too, but it was bootstrapped after this one, so its signing CA is the later one.
+ * Whether `later` is the result of a rotation of the CA `earlier`. A rotation keeps the earlier root in the new bundle,
+ * so that nodes work until they are restarted. A second cluster can share a custom root too, but it was bootstrapped
+ * after this one, so its signing CA is the later one.
  */
 export function isRotationOf(later: CaBundle | undefined, earlier: CaBundle | undefined): boolean {
   if (later === undefined || earlier === undefined) return false;

@@ -13,8 +13,8 @@ import {
   SYSTEM_NAMESPACE,
 } from './workloads.js';
 
-// A Ready Node does not mean that what ran on it works again. Before a node is taken out of service, its baseline counts
-// the ready pods of each workload that has one there. The next node waits until those counts are reached again.
+// A Ready Node does not mean that what ran on it works again. Before a node is taken out of service, its baseline
+// counts the ready pods of each workload that has one there. The next node waits until those counts are reached again.
 //
 // For example, a Deployment has two ready replicas, one of them on n1. The baseline of n1 is 2, so n2 is not drained
 // while the evicted replica is still starting. Had the replica on n2 been unready all along, the baseline would be 1.
@@ -23,12 +23,15 @@ import {
 // kube-system.
 
 /**
- * The number of ready pods by `KIND NAMESPACE/NAME` of their workload. A custom resource's kind ends with its API group.
- * A DaemonSet's pods count only on the node itself, and those on other nodes have a key with the suffix `ELSEWHERE`.
+ * The number of ready pods by `KIND NAMESPACE/NAME` of their workload. A custom resource's kind ends with its API
+ * group. A DaemonSet's pods count only on the node itself, and those on other nodes have a key with the suffix
+ * `ELSEWHERE`.
  */
 export type Baseline = Readonly<Record<string, number>>;
 
 const ELSEWHERE = ' on other nodes';
+/** The group of the pods that count for no workload. */
+const NO_WORKLOAD = '';
 const KEY = new RegExp(`^([A-Za-z][-.\\w]*) ([^/]+)/(\\S+)(${ELSEWHERE})?$`);
 
 export interface Workload extends NamespacedName {
@@ -55,7 +58,7 @@ export interface ReplicaSet extends NamespacedName {
   readonly replicas: number;
 }
 
-/** Each list covers the whole cluster. */
+/** The objects from which ready pods are counted. Each list covers the whole cluster. */
 export interface Census {
   readonly pods: readonly Pod[];
   readonly replicaSets: readonly ReplicaSet[];
@@ -63,39 +66,52 @@ export interface Census {
 }
 
 /** The pods that count for the baseline of `node`, by workload. A Deployment has those of all its ReplicaSets. */
-function podsByWorkload({ pods, replicaSets }: Census, node: string): ReadonlyMap<string, readonly Pod[]> {
+function groupPodsByWorkload({ pods, replicaSets }: Census, node: string): ReadonlyMap<string, readonly Pod[]> {
   const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${keyOf(set)}`, set]));
   return Map.groupBy(pods.filter(isCurrent), (pod) => {
-    if (pod.controller === null) return '';
+    if (pod.controller === null) return NO_WORKLOAD;
     const own = workloadKey(pod.namespace, pod.controller);
     if (!isEvictable(pod)) return pod.node === node ? own : own + ELSEWHERE;
     const set = sets.get(own);
-    // A rollout has scaled the ReplicaSet down, so its pod is about to be deleted although it is still ready.
-    if (set?.replicas === 0) return '';
+    // A Deployment's update has scaled the ReplicaSet down, so its pod is about to be deleted although it is still
+    // ready.
+    if (set?.replicas === 0) return NO_WORKLOAD;
     return set?.controller ? workloadKey(pod.namespace, set.controller) : own;
   });
 }
 
-const readyAmong = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
+const countReady = (pods: readonly Pod[] = []): number => pods.filter(({ ready }) => ready).length;
 
-export interface Turn {
+/** The node that is about to be taken out of service. */
+export interface BaselineTarget {
   readonly node: string;
+  /** It will start as a server afterwards, so its baseline includes all of kube-system. */
   readonly startsServer: boolean;
   /** The keys of the pods that match runner-selector. */
   readonly runners: readonly string[];
 }
 
-/** A second drain finds some pods already evicted, so it never lowers an `earlier` count. */
-export function baselineOf(census: Census, { node, startsServer, runners }: Turn, earlier: Baseline): Baseline {
+/**
+ * The baseline of a node before its drain. A second drain finds some pods already evicted, so it never lowers an
+ * `earlier` count.
+ */
+export function baselineOf(
+  census: Census,
+  { node, startsServer, runners }: BaselineTarget,
+  earlier: Baseline,
+): Baseline {
   // Jobs and runners end by themselves.
-  const endures = (pod: Pod): boolean =>
-    pod.controller?.kind !== 'Job' && !(hasRunnerOwner(pod) || isWorkflowPod(pod) || runners.includes(keyOf(pod)));
+  const endsByItself = (pod: Pod): boolean =>
+    pod.controller?.kind === 'Job' || hasRunnerOwner(pod) || isWorkflowPod(pod) || runners.includes(keyOf(pod));
   const isAffected = (pod: Pod): boolean =>
     pod.node === node || (startsServer && pod.namespace === SYSTEM_NAMESPACE && pod.controller?.kind !== 'Node');
-  const counts = [...podsByWorkload(census, node)]
-    .filter(([key, group]) => key !== '' && group.some((pod) => isAffected(pod) && pod.ready && endures(pod)))
-    .map(([key, group]) => [key, Math.max(readyAmong(group), earlier[key] ?? 0)] as const);
-  return { ...earlier, ...Object.fromEntries(counts) };
+  const mustReturn = (pod: Pod): boolean => isAffected(pod) && pod.ready && !endsByItself(pod);
+
+  const baseline = { ...earlier };
+  for (const [key, pods] of groupPodsByWorkload(census, node)) {
+    if (key !== NO_WORKLOAD && pods.some(mustReturn)) baseline[key] = Math.max(countReady(pods), earlier[key] ?? 0);
+  }
+  return baseline;
 }
 
 /**
@@ -104,31 +120,36 @@ export function baselineOf(census: Census, { node, startsServer, runners }: Turn
  */
 export interface Shortfall extends Workload {
   readonly key: string;
+  /** Its count in the baseline. */
   readonly before: number;
   readonly pods: readonly Pod[];
 }
 
 export function shortfallsOf(baseline: Baseline, node: string, census: Census): readonly Shortfall[] {
-  const groups = podsByWorkload(census, node);
+  const groups = groupPodsByWorkload(census, node);
   return Object.entries(baseline).flatMap(([stored, before]) => {
-    const key = successorOf(stored, census);
-    const [workload, pods = []] = [parseWorkload(key), groups.get(key)];
-    return workload === null || (readyAmong(pods) >= before && !isSystemDeployment(key))
-      ? []
-      : { ...workload, key, before, pods };
+    const key = migrateKey(stored, census);
+    const workload = parseWorkload(key);
+    if (workload === null) return [];
+    const pods = groups.get(key) ?? [];
+    const needsCheck = countReady(pods) < before || isSystemDeployment(key);
+    return needsCheck ? { ...workload, key, before, pods } : [];
   });
 }
 
-/** Earlier releases stored a Deployment's ReplicaSet. If a rollout has deleted that, its name still shows the Deployment. */
-function successorOf(key: string, { replicaSets }: Census): string {
-  const stemOf = (text: string): string => text.replace(/-\w+$/, '');
+/**
+ * Earlier releases of fleet-role stored a Deployment's ReplicaSet. If an update of the Deployment has deleted that, its
+ * name still shows the Deployment.
+ */
+function migrateKey(key: string, { replicaSets }: Census): string {
+  const withoutHash = (text: string): string => text.replace(/-\w+$/, '');
   const set =
     replicaSets.find((each) => key === `ReplicaSet ${keyOf(each)}`) ??
-    replicaSets.find((each) => stemOf(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
+    replicaSets.find((each) => withoutHash(key) === `ReplicaSet ${each.namespace}/${each.controller?.name}`);
   return set?.controller ? workloadKey(set.namespace, set.controller) : key;
 }
 
-/** What a workload's own object says. */
+/** What a workload's own object says about the number of pods that it wants. */
 export interface Demand {
   /** Null if it declares no number, as for most operators. */
   readonly replicas: number | null;
@@ -142,9 +163,12 @@ export interface Demand {
   readonly isOver: boolean;
 }
 
+/** The cluster while a run waits for the workloads of `node` to reach their baseline. */
 export interface Recovery extends Census {
   readonly node: string;
-  /** Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or is stranded. */
+  /**
+   * Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or no node can run it.
+   */
   readonly skipsShutOut: boolean;
   /** Whether to disregard every pod that the scheduler has rejected, because a node that it may need is taken out. */
   readonly skipsRejected?: boolean;
@@ -157,15 +181,20 @@ export interface Recovery extends Census {
 export function describeShortfall(shortfall: Shortfall, demand: Demand | null, recovery: Recovery): string | null {
   const { key, before, pods } = shortfall;
   const excused = pods.filter((pod) => !pod.ready && isExcused(pod, recovery));
-  const ready = Math.min(readyAmong(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
-  const needed = Math.min(before, wantedBy(shortfall, demand, recovery) - excused.length);
+  const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
+  const needed = Math.min(before, countWantedPods(shortfall, demand, recovery) - excused.length);
   if (needed > 0 && demand?.isEditPending) return `${key} (its rollout has not begun)`;
   if (ready >= needed) return null;
   const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
-  return `${key} (${ready} of ${needed} pods ready${example === undefined ? '' : `: ${describeUnready(example)}`})`;
+  const detail = example === undefined ? '' : `: ${describeUnready(example)}`;
+  return `${key} (${ready} of ${needed} pods ready${detail})`;
 }
 
-function wantedBy({ kind, namespace, name, before, pods }: Shortfall, demand: Demand | null, census: Census): number {
+function countWantedPods(
+  { kind, namespace, name, before, pods }: Shortfall,
+  demand: Demand | null,
+  census: Census,
+): number {
   if (demand?.isOver) return 0;
   // The API does not show whether a static pod's file is still on the node.
   if (demand === null || kind === 'Node') return pods.length;
@@ -178,6 +207,7 @@ function wantedBy({ kind, namespace, name, before, pods }: Shortfall, demand: De
   return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 
+/** Whether the run need not wait for this unready pod. */
 function isExcused(pod: Pod, { node, nodes, skipsShutOut, skipsRejected }: Recovery): boolean {
   // Another node may have gone to sleep, and nothing replaces its DaemonSet pods.
   if (!isEvictable(pod)) return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);

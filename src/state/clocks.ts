@@ -9,7 +9,7 @@ import type { ClockOffset } from './observation.js';
 const TOLERANCE_MILLISECONDS = 30_000;
 const RUNNER: ClockOffset = { min: 0, max: 0 };
 
-/** Errors are the milliseconds by which a clock is ahead. */
+/** Which clocks are wrong. An error is the number of milliseconds by which a clock is ahead. */
 export interface Clocks {
   /** Only the hosts with a wrong clock, by inventory name. */
   readonly hostErrors: ReadonlyMap<string, number>;
@@ -20,8 +20,12 @@ export interface Clocks {
 }
 
 const middleOf = ({ min, max }: ClockOffset): number => (min + max) / 2;
+const widthOf = ({ min, max }: ClockOffset): number => max - min;
 
-/** Only a gap to the whole range is proven, so a slow connection never looks like a wrong clock. */
+/**
+ * Whether a clock may have this offset. A slow connection widens the measured range, so only the distance to the nearer
+ * end of that range counts.
+ */
 function agrees({ min, max }: ClockOffset, offset: number): boolean {
   return Math.max(min - offset, offset - max) <= TOLERANCE_MILLISECONDS;
 }
@@ -34,13 +38,14 @@ export const clocksOf = memoize(({ hosts }: Facts): Clocks => {
   const votesFor = (offset: number): number => all.filter((each) => agrees(each, offset)).length;
   const hasMajority = (offset: number): boolean => votesFor(offset) > all.length / 2;
   // The most precise reading comes first, which is the runner's own.
-  const offsets = all.toSorted((a, b) => a.max - a.min - (b.max - b.min)).map(middleOf);
+  const offsets = all.toSorted((a, b) => widthOf(a) - widthOf(b)).map(middleOf);
   const agreed = offsets.find(hasMajority);
-  const right = agreed ?? 0;
-  const wrong = measured.filter((each) => !agrees(each, right));
+  // Without a majority, the hosts are compared with the runner.
+  const reference = agreed ?? 0;
+  const wrong = measured.filter((each) => !agrees(each, reference));
   return {
-    hostErrors: new Map(wrong.map((each) => [each.name, middleOf(each) - right])),
-    runnerError: agrees(RUNNER, right) ? 0 : -right,
+    hostErrors: new Map(wrong.map((each) => [each.name, middleOf(each) - reference])),
+    runnerError: agrees(RUNNER, reference) ? 0 : -reference,
     isCertain: agreed !== undefined,
   };
 });

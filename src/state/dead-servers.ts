@@ -5,8 +5,8 @@ import { isLostAndSilent } from './lost-hosts.js';
 
 // Finds the voters that are down and that fleet-role cannot repair, and the agents that are to replace them.
 //
-// For example, the disk of n3 has turned read-only, and its k3s has exited. n3 answers SSH, but no step can work there, so
-// it is a dead voter. If its k3s had merely been stopped, it would not be one, because an apply can start it.
+// For example, the disk of n3 has turned read-only, and its k3s has exited. n3 answers SSH, but no step can work there,
+// so it is a dead voter. If its k3s had merely been stopped, it would not be one, because an apply can start it.
 
 /**
  * A voter that an edit could declare lost. Either it does not answer SSH, or its k3s is down and what answers cannot be
@@ -36,7 +36,9 @@ function isExpectedVoterDown(facts: Facts, host: HostFacts): boolean {
   return isVoter && members.nodes?.get(name ?? '')?.ready === false;
 }
 
-/** The node name of the host's member. For a host with a name conflict, it may be the name that the host should have. */
+/**
+ * The node name of the host's member. For a host with a name conflict, it may be the name that the host should have.
+ */
 export function memberNodeOf({ members, ties }: Facts, { name, host }: HostFacts): string | null {
   return members.memberOf(host)?.nodeName ?? ties.conflicts.get(name)?.expected ?? null;
 }
@@ -78,8 +80,8 @@ export function isAddedAgent({ entry, desiredRole }: HostFacts): boolean {
 }
 
 /**
- * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as running
- * while it waits for its server.
+ * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as
+ * running while it waits for its server.
  */
 export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
   if (current === null || runningRole !== 'agent' || host.role !== 'agent') return false;

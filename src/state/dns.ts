@@ -9,6 +9,7 @@ export function isDnsPod(pod: Pod): boolean {
   return pod.namespace === SYSTEM_NAMESPACE && pod.labels['k8s-app'] === 'kube-dns' && isCurrent(pod);
 }
 
+/** A drain has released the pod from its ReplicaSet, so that it keeps answering while its replacement starts. */
 export function isReleased({ labels }: Pod): boolean {
   return RELEASED_LABEL in labels;
 }
@@ -20,7 +21,7 @@ export function readyDnsPods(pods: readonly Pod[], nodes: readonly SchedulingNod
   );
 }
 
-/** The arguments of kubectl. */
+/** The arguments of kubectl that scale the DNS Deployment. */
 export function scaleDnsArguments(replicas: number): readonly string[] {
   return ['scale', 'deployment', '-n', SYSTEM_NAMESPACE, '-l', DNS_SELECTOR, `--replicas=${replicas}`];
 }

@@ -4,22 +4,30 @@ import type { Members } from './members.js';
 import { valueOr } from './observation.js';
 import type { ClusterState } from './state.js';
 
+// An endpoint is a join URL that is not simply a server's address, such as a virtual address, a DNS record or a proxy.
+// A host keeps joining through one unless there is evidence that it is down, or that it will stop working.
+//
+// For example, the agents join through https://k3s.lan:6443, and an edit demotes n1. If that name resolves only to n1,
+// the URL has to be replaced. If it resolves to an address that no host has, it is taken for a load balancer, and kept.
+
+/** The parts of `Facts` that join URLs depend on. */
 export interface JoinFacts {
   readonly hosts: readonly HostFacts[];
   readonly members: Members;
   readonly state: ClusterState;
 }
 
-/** Judges the join URLs that are not simply a server's, such as a virtual address, a DNS record or a proxy. */
+/** Judges the endpoints of one cluster. */
 export class Endpoints {
   readonly #facts: JoinFacts;
+  /** The results of `#outlastsChange`, by URL. */
   readonly #lasting = new Map<string, boolean>();
 
   constructor(facts: JoinFacts) {
     this.#facts = facts;
   }
 
-  /** Null if that is not known. */
+  /** Whether the URL answered a connection attempt; null if that is not known. */
   answers(url: string): boolean | null {
     const probe = this.#facts.state.observed.endpoints?.get(url);
     return probe === undefined ? null : valueOr(probe.answers, null);
@@ -28,15 +36,23 @@ export class Endpoints {
   /** Whether the host can go on joining through the URL. Only positive evidence counts against it. */
   isUsable(url: string, host: HostFacts): boolean {
     if (!this.#lasting.has(url)) this.#lasting.set(url, this.#outlastsChange(url));
-    return this.#lasting.get(url) === true && (this.answers(url) !== false || this.#mayReturn(host));
+    if (!this.#lasting.get(url)) return false;
+    return this.answers(url) !== false || this.#canWaitForEndpoint(host);
   }
 
-  /** A virtual address goes down with the control plane. A host that has to join now cannot wait for it. */
-  #mayReturn(host: HostFacts): boolean {
+  /**
+   * A virtual address goes down with the control plane, and may return with it. A working node can wait for that, but a
+   * host that has to join now cannot.
+   */
+  #canWaitForEndpoint(host: HostFacts): boolean {
     const { hosts, state } = this.#facts;
     if (state.intent.recovery !== undefined) return true;
-    const isDisturbed = hosts.some((each) => each.isMember && (!each.isHealthyVoter || each.did('start-service')));
-    return isDisturbed && host.runningRole === host.desiredRole && !host.needsRejoin && host.node?.ready === true;
+    const isControlPlaneDisturbed = hosts.some(
+      (each) => each.isMember && (!each.isHealthyVoter || each.did('start-service')),
+    );
+    return (
+      isControlPlaneDisturbed && host.runningRole === host.desiredRole && !host.needsRejoin && host.node?.ready === true
+    );
   }
 
   /** False for a URL that leads to one machine only, unless that machine is a server and stays one. */
@@ -44,29 +60,41 @@ export class Endpoints {
     const { hosts, members, state } = this.#facts;
     const name = parseJoinUrl(url)?.host;
     if (name === undefined) return false;
-    const at = (address: string): HostFacts | undefined =>
-      hosts.find(({ host, entry: { before } }) =>
-        [host.name, host.nodeName, host.address, before?.address].some((each) => each?.toLowerCase() === address),
-      );
-    const stays = (host: HostFacts): boolean => host.desiredRole === 'server' && !host.needsRejoin;
-    const named = at(name);
-    if (named !== undefined) return stays(named) && this.answers(url) === true;
-    // The inventory may have dropped the machine of such a Node.
-    const owners = [...(members.nodes ?? [])].filter(
-      ([node, { addresses }]) => `${name}.`.startsWith(`${node}.`) || addresses?.includes(name),
-    );
-    if (owners.length === 1) return hosts.some((host) => host.host.nodeName === owners[0]?.[0] && stays(host));
-    const reporting = (address: string): HostFacts | undefined => {
-      const all = hosts.filter(({ node }) => node?.addresses?.includes(address));
-      return all.length === 1 ? all[0] : undefined;
+
+    const namedHost = this.#findHostCalled(name);
+    if (namedHost !== undefined) return staysServer(namedHost) && this.answers(url) === true;
+
+    // The URL may name a Node whose machine the inventory has dropped.
+    const [namedNode, ...otherNodes] = [...(members.nodes ?? [])]
+      .filter(([node, { addresses }]) => `${name}.`.startsWith(`${node}.`) || addresses?.includes(name))
+      .map(([node]) => node);
+    if (namedNode !== undefined && otherNodes.length === 0) {
+      return hosts.some((host) => host.host.nodeName === namedNode && staysServer(host));
+    }
+
+    // Any other name is judged by the addresses that it resolves to. A proxy can run on an agent, so the name fails
+    // only if all of them belong to departing servers.
+    const addresses = state.observed.endpoints?.get(url)?.addresses ?? [];
+    const leadsToDepartingServer = (address: string): boolean => {
+      const host = this.#findHostCalled(address) ?? this.#findOnlyHostReporting(address);
+      return host !== undefined && !staysServer(host) && (host.isMember || host.entry.before?.role === 'server');
     };
-    const resolved = state.observed.endpoints?.get(url)?.addresses.map((each) => at(each) ?? reporting(each)) ?? [];
-    // A proxy can run on an agent, so only a departing server counts against a name.
-    return (
-      resolved.length === 0 ||
-      resolved.some(
-        (host) => host === undefined || stays(host) || (!host.isMember && host.entry.before?.role !== 'server'),
-      )
+    return addresses.length === 0 || !addresses.every(leadsToDepartingServer);
+  }
+
+  /** The host that has this inventory name, node name or address, or had this address before the edit. */
+  #findHostCalled(name: string): HostFacts | undefined {
+    return this.#facts.hosts.find(({ host, entry: { before } }) =>
+      [host.name, host.nodeName, host.address, before?.address].some((each) => each?.toLowerCase() === name),
     );
   }
+
+  #findOnlyHostReporting(address: string): HostFacts | undefined {
+    const reporting = this.#facts.hosts.filter(({ node }) => node?.addresses?.includes(address));
+    return reporting.length === 1 ? reporting[0] : undefined;
+  }
+}
+
+function staysServer(host: HostFacts): boolean {
+  return host.desiredRole === 'server' && !host.needsRejoin;
 }

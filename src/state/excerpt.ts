@@ -2,19 +2,24 @@ import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { hostsNamed } from './host-index.js';
 import { memoize } from './memoize.js';
-import { known, type NodeObservation, type Observation } from './observation.js';
+import { type HostObservation, known, type NodeObservation, type Observation } from './observation.js';
 import type { ClusterState } from './state.js';
 
-// An excerpt is a cluster's state without some of its hosts and their Nodes. The planner's work on it does not depend on
-// the number of hosts that were left out. `desired.cluster` and the cluster's records still list them.
+// Cuts a cluster's state down to a subset of its hosts and their Nodes, and merges such subsets again. The planner's
+// work on a subset does not depend on the number of hosts that were left out. `desired.cluster` and the cluster's
+// records still list them.
+//
+// For example, a plan that restarts 1,000 agents simulates each restart in a subset, instead of rebuilding the facts of
+// all hosts after every step.
 
 type Servers = Observation['servers'];
 
-/** The state of `hosts` alone. `servers` supplies the members and the records, and may be that of an earlier excerpt. */
+/** The state of `hosts` alone. `servers` supplies the members and the records, and may be that of an earlier subset. */
 export function excerptOf(whole: Facts, hosts: readonly HostFacts[], servers: Servers): ClusterState {
   const { desired, observed, intent } = whole.state;
   const names = hosts.map(({ name }) => name);
-  const observations = new Map(hosts.flatMap(({ name, observation }) => (observation ? [[name, observation]] : [])));
+  const observations = new Map<string, HostObservation>();
+  for (const { name, observation } of hosts) if (observation !== null) observations.set(name, observation);
   const nodes = new Map(nodesWithoutHost(whole));
   for (const { host, node } of hosts) if (node !== null) nodes.set(host.nodeName ?? '', node);
   const done = hosts.flatMap(({ doneSteps }) => doneSteps);
@@ -25,15 +30,16 @@ export function excerptOf(whole: Facts, hosts: readonly HostFacts[], servers: Se
   };
 }
 
-/** The whole observation, with each host and Node as the last of `excerpts` that has it shows it. */
-export function mergeExcerpts({ state, members }: Facts, excerpts: readonly Facts[]): Observation {
+/** The whole observation, with each host and Node as the last of `subsets` that has it shows it. */
+export function mergeExcerpts({ state, members }: Facts, subsets: readonly Facts[]): Observation {
   const { observed } = state;
-  const hosts = new Map([...observed.hosts, ...excerpts.flatMap((each) => [...each.state.observed.hosts])]);
-  const nodes = new Map([...(members.nodes ?? []), ...excerpts.flatMap((each) => [...(each.members.nodes ?? [])])]);
-  const latest = excerpts.at(-1)?.state.observed ?? observed;
+  const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
+  const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);
+  const latest = subsets.at(-1)?.state.observed ?? observed;
   return { ...latest, hosts, servers: withNodes(latest.servers, nodes), done: observed.done };
 }
 
+/** The Nodes that belong to no host of the inventory. Every subset keeps them. */
 const nodesWithoutHost = memoize(({ hosts, members }: Facts) => {
   const names = new Set(hosts.map(({ host }) => host.nodeName));
   return [...(members.nodes ?? [])].filter(([name]) => !names.has(name));

@@ -10,12 +10,13 @@ import type { NodeMapping } from './observation.js';
 import type { ClusterState, DesiredHost } from './state.js';
 import { withoutUnusableHosts } from './unusable-hosts.js';
 
-// `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read. It
-// settles two questions first, because all others depend on them: which node each host is, and which of the responding
-// servers form the managed cluster.
+// `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read.
+// It settles two questions first, because all others depend on them: which node each host is, and which of the
+// responding servers form the managed cluster.
 //
-// For example, the inventory declares n4 as a server. The host reports the node name "mini-4" and runs an agent, and the
-// cluster has a Node of that name but no etcd member. `facts.host('n4')` then has that Node, and `needsJoin` is true.
+// For example, the inventory declares n4 as a server. The host reports the node name "mini-4" and runs an agent, and
+// the cluster has a Node of that name but no etcd member. `facts.host('n4')` then has that Node, and `needsJoin` is
+// true.
 
 /** Returns the reason why a membership change is unsafe now, or null if the rule allows it. */
 export type SafetyRule = (facts: Facts, host: HostFacts) => Refusal | null;

@@ -5,8 +5,8 @@ import { type ReachedHost, valueOr } from './observation.js';
 // Decides whether a run may give a host up, which means to continue without it and to remove its etcd member. That
 // cannot be undone, so an entry in `fleet_role_lost_hosts` is checked against the cluster.
 //
-// For example, a pull request declares n3 lost, and n3 comes back before the merge. etcd hears from its member again, so
-// the apply does not give it up, even if its SSH is still down.
+// For example, a pull request declares n3 lost, and n3 comes back before the merge. etcd hears from its member again,
+// so the apply does not give it up, even if its SSH is still down.
 
 /**
  * For an unreachable host. `force-unreachable` is taken at its word. An edit may be days old when it is merged, so the
@@ -22,8 +22,8 @@ export function mayGiveUp(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * Whether k3s could start again as a server that no guard holds, on a lost host that has not been powered off. A removed
- * server would then join again, or bootstrap a second cluster.
+ * Whether k3s could start again as a server that no guard holds, on a lost host that has not been powered off. A
+ * removed server would then join again, or bootstrap a second cluster.
  */
 export function mayStartUnguarded({ isAdopted }: Facts, { observation }: HostFacts): boolean {
   if (observation?.kind !== 'unreachable' || !observation.answersSsh) return false;

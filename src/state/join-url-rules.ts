@@ -1,10 +1,17 @@
 import type { HostFacts } from './host-facts.js';
 import type { Members } from './members.js';
 
+// The rules that choose one host's join URL. They prefer the inventory's URL, then the one that the host has, and then
+// any server that stays. A shared endpoint is a URL that names no host, such as that of a load balancer.
+//
+// For example, the inventory makes n4 the server to join, but n4 is still an agent. A host that joins through n2 keeps
+// that URL if n2 stays a voter. If n2 is being demoted, the host gets another voter until n4 has been promoted.
+
 /** What the choice of one host's join URL depends on. */
 interface Situation {
   readonly hosts: readonly HostFacts[];
   readonly members: Members;
+  /** False in an offline plan. */
   readonly isObserved: boolean;
   readonly host: HostFacts;
   /** The URL that the inventory asks for, and the one that the host has. */
@@ -20,7 +27,10 @@ interface Situation {
 /** A URL, or the server to join. */
 type Choice = string | HostFacts;
 
-/** The first rule that applies decides. */
+/**
+ * The first rule that applies decides. The rules that keep `written` for lack of knowledge come before those that would
+ * replace it.
+ */
 export function chooseJoinUrl(situation: Situation): Choice {
   const { host, members, declared, written, declaredTarget, currentTarget } = situation;
   if (hasUsableFixedUrl(situation)) return declared;
@@ -31,27 +41,30 @@ export function chooseJoinUrl(situation: Situation): Choice {
   if (declaredTarget !== undefined && staysJoinable(situation, declaredTarget)) return declaredTarget;
   if (currentTarget !== undefined && staysJoinable(situation, currentTarget)) return written;
   if (startsFromDatastore(host)) return written;
-  return interimServer(situation) ?? written;
+  return findInterimServer(situation) ?? written;
 }
 
 /** The inventory gives an explicit server URL or a shared endpoint, and nothing speaks against it. */
 function hasUsableFixedUrl(situation: Situation): boolean {
   const { host, members, declared, declaredTarget: target } = situation;
-  const isFixed = host.host.serverUrl !== null || (declared !== '' && target === undefined);
+  const isEndpoint = declared !== '' && target === undefined;
+  if (host.host.serverUrl === null && !isEndpoint) return false;
+
   // During a recovery, such a URL may lead to a lost server or to the old cluster.
-  const isSuspect =
-    members.recoveries.pending.length > 0 &&
-    (target === undefined ? host.desiredRole === 'server' && !host.isMember : !target.isMember);
-  const isOut =
-    target === undefined ? bypassesEndpoint(situation) : target.desiredRole === 'server' && isDown(situation, target);
-  return isFixed && !isSuspect && !isOut;
+  const isRecovering = members.recoveries.pending.length > 0;
+  if (target === undefined) {
+    const isJoiningServer = host.desiredRole === 'server' && !host.isMember;
+    return !(isRecovering && isJoiningServer) && !bypassesEndpoint(situation);
+  }
+  if (isRecovering && !target.isMember) return false;
+  return target.desiredRole !== 'server' || !isDown(situation, target);
 }
 
 /** An endpoint can go down with a server, as a DNS name for it does. An agent then joins another one, and keeps it. */
 function bypassesEndpoint(situation: Situation): boolean {
   const { hosts, host, isEndpointDead, currentTarget } = situation;
   if (!isEndpointDead || !hosts.some((each) => each.isMember && staysDown(each))) return false;
-  return awaitsServer(situation) || (host.desiredRole === 'agent' && currentTarget?.isHealthyVoter === true);
+  return dependsOnJoinUrl(situation) || (host.desiredRole === 'agent' && currentTarget?.isHealthyVoter === true);
 }
 
 /** A connection setting of the declared server could not be read, and it may be its address. */
@@ -80,17 +93,19 @@ function staysJoinable(situation: Situation, server: HostFacts): boolean {
 }
 
 /**
- * A new URL is reached before it is written, so a server that is down or not yet promoted has to wait. A working node
- * knows the other servers, so it keeps its current URL while that server sleeps.
+ * Whether the server is too unhealthy to be this host's target. A new URL is tested before it is written, so it cannot
+ * name a server that is down or not yet promoted.
  */
 function isDown(situation: Situation, server: HostFacts): boolean {
   const { isObserved, members, currentTarget } = situation;
   if (!isObserved || members.isSqlite || server.isHealthyVoter) return false;
-  return server !== currentTarget || (awaitsServer(situation) && staysDown(server));
+  if (server !== currentTarget) return true;
+  // A working node knows the other servers, so it keeps its current URL while that server is down.
+  return dependsOnJoinUrl(situation) && staysDown(server);
 }
 
 /** An agent that has not joined may know no other server, and k3s then retries its URL indefinitely. */
-function awaitsServer({ host, members }: Situation): boolean {
+function dependsOnJoinUrl({ host, members }: Situation): boolean {
   const isAgent = host.desiredRole === 'agent' && !host.isMember;
   return isAgent && members.nodes !== null && members.recoveries.pending.length === 0 && !host.isInService;
 }
@@ -109,12 +124,11 @@ function startsFromDatastore(host: HostFacts): boolean {
  * Any server that stays. When every voter is being replaced, there is none yet. The current target then remains in use
  * until it is removed, unless it is unhealthy: such a member is removed before any host can join.
  */
-function interimServer(situation: Situation): HostFacts | undefined {
+function findInterimServer(situation: Situation): HostFacts | undefined {
   const { hosts, host, currentTarget: target } = situation;
+  const staying = hosts.find((other) => staysJoinable(situation, other));
+  if (staying !== undefined) return staying;
   const leavesFirst = target?.needsMemberRemoval === true && !target.isHealthyVoter;
-  return (
-    hosts.find((other) => staysJoinable(situation, other)) ??
-    (target !== host && target?.member === 'voter' && !leavesFirst ? target : undefined) ??
-    hosts.find((other) => other !== host && other.isHealthyVoter)
-  );
+  if (target !== host && target?.member === 'voter' && !leavesFirst) return target;
+  return hosts.find((other) => other !== host && other.isHealthyVoter);
 }

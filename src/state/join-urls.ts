@@ -25,6 +25,7 @@ export class JoinUrls {
   // Most hosts have the same few URLs, so each URL is resolved once.
   readonly #byAddress = new Map<string, HostFacts | undefined>();
   readonly #byAlias = new Map<string, HostFacts | undefined>();
+  /** Undefined until `#domain` is first read. */
   #knownDomain: string | null | undefined;
 
   constructor(hosts: readonly HostFacts[], members: Members, state: ClusterState) {
@@ -37,9 +38,10 @@ export class JoinUrls {
 
   /** The URL of a server, by name or by address to match the cluster's existing join URLs. */
   #urlOf({ address, nodeName }: Host): string {
-    const domain = nodeName === null ? null : this.#domain;
+    if (nodeName === null) return this.#urlAt(address);
+    const domain = this.#domain;
     if (domain === null) return this.#urlAt(address);
-    return this.#urlAt(nodeName?.includes('.') ? nodeName : `${nodeName}${domain}`);
+    return this.#urlAt(nodeName.includes('.') ? nodeName : `${nodeName}${domain}`);
   }
 
   /** The domain suffix after the node name in the existing join URLs; null if they use addresses. */
@@ -49,17 +51,18 @@ export class JoinUrls {
   }
 
   #findDomain(): string | null {
-    const urls = [...new Set(this.#hosts.map(({ current }) => current?.joinUrl ?? ''))];
+    const urlsOn = (hosts: readonly HostFacts[]): readonly string[] => [
+      ...new Set(hosts.map(({ current }) => current?.joinUrl ?? '')),
+    ];
     // Names are used only if no host joins by address.
-    if (urls.some((url) => this.#hostAt(url) !== undefined)) return null;
+    if (urlsOn(this.#hosts).some((url) => this.#hostAt(url) !== undefined)) return null;
     const domainsOn = (hosts: readonly HostFacts[]): readonly string[] =>
-      [...new Set(hosts.map(({ current }) => current?.joinUrl ?? ''))].flatMap((url) =>
-        this.#hosts.flatMap((host) => this.#domainSuffix(host, url) ?? []),
-      );
-    const [ofServer] = domainsOn(this.#hosts.filter(({ runningRole }) => runningRole !== 'agent'));
+      urlsOn(hosts).flatMap((url) => this.#hosts.flatMap((host) => this.#domainSuffix(host, url) ?? []));
+    const [onServer] = domainsOn(this.#hosts.filter(({ runningRole }) => runningRole !== 'agent'));
+    if (onServer !== undefined) return onServer;
     // Other hosts would send their token to that domain, so one agent cannot choose it against the others.
-    const [ofAgents = null, ...more] = new Set(domainsOn(this.#hosts));
-    return ofServer ?? (more.length === 0 ? ofAgents : null);
+    const [onAgents = null, ...otherDomains] = new Set(domainsOn(this.#hosts));
+    return otherDomains.length === 0 ? onAgents : null;
   }
 
   #urlAt(address: string): string {
@@ -96,20 +99,27 @@ export class JoinUrls {
     return this.#byAlias.get(url);
   }
 
-  /** A previous SSH address still counts, unless it is an IP address that the cluster no longer reports. */
+  /**
+   * Whether this is another address of a host for which the inventory has only an SSH address. Those that its Node and
+   * its member report count.
+   */
   #hasAddress({ host, node, entry: { before } }: HostFacts, address: string): boolean {
     if (!isAddressAssumed(host)) return false;
     const reported = [...(node?.addresses ?? []), ...(this.#members.memberOf(host)?.addresses ?? [])];
     if (reported.includes(address)) return true;
-    const isGone = reported.length > 0 && /^[\d.]+$|:/.test(address);
+    // A previous SSH address still counts, unless it is an IP address that the cluster no longer reports.
+    const isIpAddress = /^[\d.]+$|:/.test(address);
+    const isGone = isIpAddress && reported.length > 0;
     return before?.address.toLowerCase() === address && hasNewSshAddress(before, host) && !isGone;
   }
 
   /** The server that a host would join at its next start. Provisioning tools refer to it by address or by name. */
   #joinTarget({ host, current }: HostFacts): HostFacts | undefined {
     const url = current?.joinUrl ?? '';
+    const atAddress = this.#hostAt(url);
+    if (atAddress !== undefined) return atAddress;
     // A declared URL may be a shared endpoint whose name only happens to start with a node name.
-    return this.#hostAt(url) ?? (sameJoinUrl(url, host.joinUrlFile ?? '') ? undefined : this.#hostByAlias(url));
+    return sameJoinUrl(url, host.joinUrlFile ?? '') ? undefined : this.#hostByAlias(url);
   }
 
   /** The suffix after the host's node name in the URL; null if the URL does not refer to the host by name. */
@@ -136,33 +146,45 @@ export class JoinUrls {
     const onApiPort = target.port === this.#apiPort ? declared : this.#urlAt(target.host);
     if (this.#hostAt(onApiPort) !== undefined) return onApiPort;
     if (host.joinPortVariable) return declared;
-    // A load balancer need not listen on the servers' port.
-    const uses = ({ current }: HostFacts): boolean =>
+    // A load balancer need not listen on the servers' port, so the port is taken from a host that joins through it.
+    const usesEndpoint = ({ current }: HostFacts): boolean =>
       current !== null &&
       parseJoinUrl(current.joinUrl)?.host === target.host &&
       this.#endpoints.isUsable(current.joinUrl, facts);
-    return (uses(facts) ? facts : this.#hosts.find(uses))?.current?.joinUrl ?? onApiPort;
+    const example = usesEndpoint(facts) ? facts : this.#hosts.find(usesEndpoint);
+    return example?.current?.joinUrl ?? onApiPort;
   }
 
   /** The working endpoint that the host joins through although the inventory does not declare it; null if none. */
   undeclaredFor(facts: HostFacts): string | null {
-    const { host, current } = facts;
+    if (!this.#isObserved || !this.#hasDefaultUrl(facts)) return null;
+    const isWorkingEndpoint = (url: string): boolean =>
+      this.targetOf(url) === undefined && this.#endpoints.isUsable(url, facts);
+    const written = facts.current?.joinUrl ?? '';
+    if (isWorkingEndpoint(written)) return written;
+
+    // A host without a URL, and a server that becomes an agent, join as all the others do.
+    const isDemoted = facts.desiredRole === 'agent' && facts.isMember;
+    const followsOthers = !facts.host.bootstrap && (written === '' || isDemoted);
+    if (!followsOthers) return null;
+    const others = this.#hosts.filter((other) => other !== facts && !(other.entry.before ?? other.host).bootstrap);
+    const [shared = '', ...otherUrls] = new Set(others.flatMap((other) => other.current?.joinUrl || []));
+    if (otherUrls.length > 0) return null;
+    return isWorkingEndpoint(shared) && this.#endpoints.answers(shared) === true ? shared : null;
+  }
+
+  /** Whether the host needs a URL, and the inventory sets none, so that it defaults to a server's address. */
+  #hasDefaultUrl(facts: HostFacts): boolean {
+    const { host } = facts;
+    if (host.serverUrl !== null) return false;
     const declared = this.#declaredFor(facts);
     // The only server has no URL in the inventory, but needs one until it has joined.
     const mustJoin = facts.member === 'none' || facts.isLearner || facts.runningRole === 'agent';
     const isDerived = declared === '' ? mustJoin : this.#hostAt(declared) !== undefined;
-    if (!this.#isObserved || host.serverUrl !== null || !isDerived) return null;
-    // The bootstrap server's URL is always derived, even if the others have a declared endpoint.
+    if (!isDerived) return false;
+    // The bootstrap server's URL is always derived, so only the other hosts show whether an endpoint is declared.
     const peers = host.bootstrap ? this.#hosts : [facts];
-    if (peers.some((each) => each.host.joinAddressVariable && each.host.serverUrl === null)) return null;
-    const isKept = (url: string): boolean => this.targetOf(url) === undefined && this.#endpoints.isUsable(url, facts);
-    const written = current?.joinUrl ?? '';
-    if (isKept(written)) return written;
-    // A host without a URL, and a server that becomes an agent, join as all the others do.
-    if (host.bootstrap || (written !== '' && !(facts.desiredRole === 'agent' && facts.isMember))) return null;
-    const others = this.#hosts.filter((other) => other !== facts && !(other.entry.before ?? other.host).bootstrap);
-    const [shared = '', ...more] = new Set(others.flatMap((other) => other.current?.joinUrl || []));
-    return more.length === 0 && isKept(shared) && this.#endpoints.answers(shared) === true ? shared : null;
+    return !peers.some((each) => each.host.joinAddressVariable && each.host.serverUrl === null);
   }
 
   /** Whether the URL is an endpoint that was observed not to answer. */
@@ -179,17 +201,17 @@ export class JoinUrls {
   desiredFor(host: HostFacts): string {
     const declared = this.undeclaredFor(host) ?? this.#declaredFor(host);
     const written = host.current?.joinUrl ?? '';
-    const [declaredTarget, currentTarget] = [this.#hostAt(declared), this.#joinTarget(host)];
-    const cluster = { hosts: this.#hosts, members: this.#members, isObserved: this.#isObserved };
-    const isEndpointDead = this.isDead(declared);
+    const currentTarget = this.#joinTarget(host);
     const choice = chooseJoinUrl({
-      ...cluster,
+      hosts: this.#hosts,
+      members: this.#members,
+      isObserved: this.#isObserved,
       host,
       declared,
       written,
-      declaredTarget,
+      declaredTarget: this.#hostAt(declared),
       currentTarget,
-      isEndpointDead,
+      isEndpointDead: this.isDead(declared),
     });
     if (typeof choice === 'string') return choice;
     // Keep the provisioning tool's spelling of a URL that already points to the right server.

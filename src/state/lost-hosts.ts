@@ -7,7 +7,9 @@ export function isDeclaredLost({ cluster, base }: Desired, { host }: DesiredHost
   return base !== null && addsLostHost(base, cluster, host.name);
 }
 
-/** Whether the edit declares the host lost, and etcd agrees, because the other members hear nothing from its `member`. */
+/**
+ * Whether the edit declares the host lost, and etcd agrees, because the other members hear nothing from its `member`.
+ */
 export function isLostAndSilent({ desired, observed }: ClusterState, entry: DesiredHost, member: Member): boolean {
   return isDeclaredLost(desired, entry) && observed.activity?.get(member.name) === 'silent';
 }

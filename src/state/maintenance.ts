@@ -2,13 +2,19 @@ import type { ActiveHost, MaintenanceRecord, NodeBeforeRestart } from '../operat
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 
-/** The run that continues a restart may be the first to allow unchanged nodes. Its writes and its advice keep that. */
+// The progress of an unfinished restart or upgrade, which the cluster stores so that a later run can continue it. The
+// active host is the one whose restart has begun.
+
+/** The stored record; null if no restart or upgrade is unfinished. */
 export function maintenanceOf({ members, state }: Facts): MaintenanceRecord | null {
   const record = members.record?.maintenance ?? null;
   const request = state.intent.maintenance;
-  const adds =
-    request?.allowsUnchanged && record?.usesCommand && record.mode === request.mode && record.host === request.host;
-  return adds ? { ...record, allowsUnchanged: true } : record;
+  if (record === null || request === undefined) return record;
+  // A run that continues a restart may be the first to allow unchanged nodes. The option is added to the record, so
+  // that it is stored, and so that advice to continue includes it.
+  const continuesRecord = record.mode === request.mode && record.host === request.host;
+  if (continuesRecord && record.usesCommand && request.allowsUnchanged) return { ...record, allowsUnchanged: true };
+  return record;
 }
 
 /** The time until which another run's command may be changing the active host; null if none can be. */
@@ -24,23 +30,21 @@ export function hasActiveGuards(host: HostFacts): boolean {
 
 /** What a host is compared with after its restart. A second attempt must restore what the first one found. */
 export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
-  const earlier = maintenanceOf(facts)?.active;
   const instance = host.service(host.host.role)?.instance ?? '';
-  return {
+  const found = {
     host: host.name,
     member: facts.members.memberOf(host.host)?.name ?? null,
     guarded: hasActiveGuards(host),
     ...nodeBeforeRestart(host),
-    ...(earlier?.host === host.name && earlier),
-    ...(earlier?.host === host.name && earlier.instance !== instance && { hasRestarted: true }),
-    instance,
-    deadline: null,
-    failed: false,
-    isLate: false,
   };
+  const newAttempt = { instance, deadline: null, failed: false, isLate: false };
+  const earlier = maintenanceOf(facts)?.active;
+  if (earlier?.host !== host.name) return { ...found, ...newAttempt };
+  if (earlier.instance === instance) return { ...found, ...earlier, ...newAttempt };
+  return { ...found, ...earlier, hasRestarted: true, ...newAttempt };
 }
 
-/** If a rollout has left the node's turn open, a restart must restore what that rollout found. */
+/** If a rollout has begun to restart the node and has not finished, a restart must restore what that rollout found. */
 export function nodeBeforeRestart({ node }: HostFacts): NodeBeforeRestart {
   return node?.beforeRestart ?? { version: node?.version ?? undefined, address: node?.address };
 }

@@ -14,8 +14,8 @@ import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
 
 // Decides which of the responding servers belong to the managed cluster. Servers are grouped by cluster identity and
-// member names. The group whose identity most declared servers have recorded in their files is the managed cluster. If no
-// group clearly wins, the cluster counts as not responding.
+// member names. The group whose identity most declared servers have recorded in their files is the managed cluster. If
+// no group clearly wins, the cluster counts as not responding.
 //
 // For example, n1 is wiped, and a playbook bootstraps it again. n1 then responds with a new identity and one member,
 // while n2 and n3 respond with the identity that both have recorded. n2 and n3 are the managed cluster, and n1 is a
@@ -98,7 +98,8 @@ function groupServers({ desired, observed }: ClusterState, servers: Servers): re
     );
     const members = listing === undefined ? [] : valueOr(listing.members, []);
     const memberNames = members.map(({ name, addresses }) => name || addresses.join());
-    // A server that is restored from a disk image taken before the migration to etcd has the same identity, but no member.
+    // A server that is restored from a disk image taken before the migration to etcd has the same identity, but no
+    // member.
     const isOnSqlite = hasDatastore(observed, host.name, 'sqlite');
     const key = `${identity} ${isOnSqlite ? 'sqlite' : memberNames.sort().join()}`;
     const group = groups.get(key) ?? { identity, hosts: [] };

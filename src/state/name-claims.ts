@@ -10,8 +10,8 @@ import type { DesiredHost } from './state.js';
 // believed. node-names.ts has the overview.
 //
 // For example, the agent n4 is cloned from n3, and both report the name n3. The Node n3 exists, so the rules for a
-// registered name apply. `checkDuplicate` finds that n3 has the better evidence, so n4 gets the conflict `duplicate`. No
-// rule objects to n3, which keeps its name.
+// registered name apply. `checkDuplicate` finds that n3 has the better evidence, so n4 gets the conflict `duplicate`.
+// No rule objects to n3, which keeps its name.
 
 /** One host, and the node name that it reports. */
 interface Report {
@@ -141,8 +141,8 @@ function checkOtherOwner(sources: NameSources, { entry, reported }: Report): Obj
 
 /**
  * A recovery record has the inventory name of the survivor, and its member. If only this machine has the record, it is
- * that survivor, even if it answers at another host's address. Without this rule, a restore drill on an agent could pass
- * for a declared server's recovery.
+ * that survivor, even if it answers at another host's address. Without this rule, a restore drill on an agent could
+ * pass for a declared server's recovery.
  */
 function checkRecoveryRecord(sources: NameSources, { entry, reported }: Report): Objection | null {
   const { record } = recoveryFilesOf(sources.observationOf(entry));
@@ -162,7 +162,9 @@ function checkMemberName(sources: NameSources, { entry, reported }: Report): Obj
   return earlier && !sources.isUsedByAnyHost(earlier) ? { kind: 'renamed', expected: earlier } : null;
 }
 
-/** Nothing contradicts the name, but it may be that of a machine outside the inventory, so a second source must agree. */
+/**
+ * Nothing contradicts the name, but it may be that of a machine outside the inventory, so a second source must agree.
+ */
 function checkConfirmation(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (isNameConfirmed(sources, entry, reported)) return null;
   return { kind: sources.findAbandonedNode(entry) === undefined ? 'unconfirmed' : 'renamed' };

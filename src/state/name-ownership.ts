@@ -143,7 +143,9 @@ function isOwnerByElimination(sources: NameSources, node: string): boolean {
   return [...sources.evidence.registered].every(hasHost);
 }
 
-/** Whether a step may use the name. None does if the node works in its declared role and the run does not restart it. */
+/**
+ * Whether a step may use the name. None does if the node works in its declared role and the run does not restart it.
+ */
 function mayActOnNode(sources: NameSources, entry: DesiredHost, node: string): boolean {
   const { host, leaving } = entry;
   const { state } = sources;

@@ -118,8 +118,9 @@ export class NameSources {
   }
 
   /**
-   * On a mesh VPN, the inventory may have neither the name nor the address of a Node. If the hostname then changes, only
-   * the node password shows which Node the machine had. Each test of a password is slow, so this is the last resort.
+   * On a mesh VPN, the inventory may have neither the name nor the address of a Node. If the hostname then changes,
+   * only the node password shows which Node the machine had. Each test of a password is slow, so this is the last
+   * resort.
    */
   #findNodeByPassword(entry: DesiredHost, isCandidate: (node: string) => boolean): string | undefined {
     const candidates = [...this.evidence.registered].filter(isCandidate);

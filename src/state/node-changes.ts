@@ -7,9 +7,10 @@ export const ETCD_LABEL = 'node-role.kubernetes.io/etcd';
 export const SERVER_LABELS = ['node-role.kubernetes.io/control-plane', ETCD_LABEL, 'node-role.kubernetes.io/master'];
 
 /** What one step of a plan changes about the pods that a Node admits. */
-export type NodeChange = { readonly node: string } & (
+export type NodeChange = { readonly node: string } & ( // A role change adds or removes the server labels.
   | { readonly role: Role }
   | { readonly labels: { readonly add: readonly string[]; readonly remove: readonly string[] } }
+  // These are taints.
   | { readonly add: readonly string[]; readonly remove: readonly string[] }
 );
 
@@ -23,12 +24,12 @@ export function applyChanges(
   changes: readonly NodeChange[],
 ): readonly SchedulingNode[] {
   // The labels of a server depend on the k3s release, so a new one gets those that the others have.
-  const ofServer = SERVER_LABELS.filter((key) => key === ETCD_LABEL || nodes.some(({ labels }) => key in labels));
+  const serverLabels = SERVER_LABELS.filter((key) => key === ETCD_LABEL || nodes.some(({ labels }) => key in labels));
   const apply = (node: SchedulingNode, change: NodeChange): SchedulingNode => {
     if ('role' in change) {
-      const own = Object.entries(node.labels).filter(([key]) => !SERVER_LABELS.includes(key));
-      const ofRole = change.role === 'server' ? ofServer.map((key) => [key, 'true']) : [];
-      return { ...node, labels: Object.fromEntries([...own, ...ofRole]) };
+      const others = Object.entries(node.labels).filter(([key]) => !SERVER_LABELS.includes(key));
+      const roleLabels = change.role === 'server' ? serverLabels.map((key) => [key, 'true']) : [];
+      return { ...node, labels: Object.fromEntries([...others, ...roleLabels]) };
     }
     if ('labels' in change) {
       const removed = new Map(change.labels.remove.map(parseLabel));

@@ -133,7 +133,8 @@ function collectEvidence(entry: DesiredHost, lists: NodeLists, index: Index): Re
   const before = entry.before ?? entry.host;
   const addresses = listIdentifyingAddresses(entry, index);
 
-  // After a renumbering, a member keeps its former address. An address that was another host's therefore does not count.
+  // After a renumbering, a member keeps its former address. An address that was another host's therefore does not
+  // count.
   const peerAddresses = addresses.filter((each) => each === addressOf(before) || !index.formerHostsAt.has(each));
   for (const member of lists.all) {
     if (member.addresses.some((each) => peerAddresses.includes(each))) add(member.nodeName, 'hasMemberAddress');
@@ -153,7 +154,9 @@ function collectEvidence(entry: DesiredHost, lists: NodeLists, index: Index): Re
   return byNode;
 }
 
-/** The host's address after the edit and before it. Hosts behind one NAT gateway share an address, which is left out. */
+/**
+ * The host's address after the edit and before it. Hosts behind one NAT gateway share an address, which is left out.
+ */
 function listIdentifyingAddresses(entry: DesiredHost, { hostsAt, formerHostsAt }: Index): readonly string[] {
   const current = addressOf(entry.host);
   const former = addressOf(entry.before ?? entry.host);

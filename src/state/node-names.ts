@@ -8,10 +8,10 @@ import type { ClusterState, Desired, DesiredHost } from './state.js';
 
 // Maps each host to its Node and its etcd member, both of which go by the node name. No other code may decide that.
 //
-// The inventory rarely declares that name, so it comes from the host, which can be wrong. A reported name is used only if
-// no other host has a better right to it, and a second source agrees: the inventory name, the address of the member or
-// the Node, or the node password. Otherwise the host has a name conflict, and its report is not used. The name of a host
-// that cannot be asked is inferred from the inventory and the cluster.
+// The inventory rarely declares that name, so it comes from the host, which can be wrong. A reported name is used only
+// if no other host has a better right to it, and a second source agrees: the inventory name, the address of the member
+// or the Node, or the node password. Otherwise the host has a name conflict, and its report is not used. The name of a
+// host that cannot be asked is inferred from the inventory and the cluster.
 //
 // For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
 // an etcd member, and an apply would remove the member of the healthy n3.
@@ -84,7 +84,8 @@ function inferMissingNames(sources: NameSources, checked: NodeMapping): Names {
 
 /**
  * On a mesh VPN, the inventory may have neither the name nor the address of a server that has died. It is still certain
- * which node that was, if the cluster has one server that is down and matches no host, and only one host may be that one.
+ * which node that was, if the cluster has one server that is down and matches no host, and only one host may be that
+ * one.
  */
 function findDeadServerByElimination(
   sources: NameSources,

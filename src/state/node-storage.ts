@@ -1,6 +1,8 @@
 import type { Role } from '../fleet/fleet.js';
 
 // Under Compose, each role has a container and mounts of its own, so a Node that keeps its name does not keep its disk.
+// For example, when an agent is promoted, its local-path volumes have to be copied from the agent's mount to the
+// server's.
 
 /** Where k3s keeps local-path volumes, as a container sees it. */
 export const STORAGE = '/var/lib/rancher/k3s/storage';
@@ -32,6 +34,7 @@ export interface LeftoverVolumes {
   readonly command: string;
 }
 
+/** The measurements for a copy of the local-path volumes to the other role's mount. */
 export interface StorageCopy {
   readonly bytes: number;
   /** Of the file system that receives the copy. */
@@ -39,14 +42,17 @@ export interface StorageCopy {
   readonly totalBytes: number;
   /** Deletes the copies that were set aside. */
   readonly reclaimCommand: string;
+  /** There are such copies. */
   readonly hasRetired: boolean;
 }
 
+/** Asks a host what a new container would do to the node's files. */
 export interface StorageRequest {
   /** The role of the node's next container. */
   readonly role: Role;
   /** The current container has that role too. */
   readonly isRestart: boolean;
+  /** The paths on the node that pods use. The answer says which of them would be lost. */
   readonly paths: readonly string[];
   /** Gives up measuring the volumes after a few seconds. */
   readonly isBrief?: true;
@@ -57,7 +63,9 @@ export interface StorageEvidence {
   /** Null if there is nothing to copy. */
   readonly copy: StorageCopy | 'unmeasured' | null;
   readonly leftovers: readonly LeftoverVolumes[];
-  /** Those of the requested paths whose files the new container will not have. `isEmpty` is false if that is unknown. */
+  /**
+   * Those of the requested paths whose files the new container will not have. `isEmpty` is false if that is unknown.
+   */
   readonly lostPaths: readonly { readonly path: string; readonly isEmpty: boolean }[];
   /** The imported images and image archives that the new role will not have. */
   readonly lostImages: readonly string[];

@@ -11,6 +11,7 @@ export interface Unknown {
   readonly why: string;
 }
 
+/** The result of an observation that can fail. */
 export type Known<T> = { readonly kind: 'known'; readonly value: T } | Unknown;
 
 export function known<T>(value: T): Known<T> {
@@ -26,19 +27,21 @@ export function valueOr<T, F>(fact: Known<T>, fallback: F): T | F {
   return fact.kind === 'known' ? fact.value : fallback;
 }
 
-// --- One host
-
+/** A host that could not be inspected, or a lost host that answers but is planned as if it did not. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   /** The cause and the fix, in whole sentences. */
   readonly message: string;
   /** The machine is up: its sshd answered, although the login or the inspection failed. */
   readonly answersSsh?: true;
-  /** What ssh printed, if the connection failed for no reason that fleet-role could name. */
+  /** What ssh printed, if the connection failed for no reason that fleet-role could name. Reports quote it. */
   readonly sshOutput?: string;
-  /** sshd answers, but admits no user until the machine has booted. */
+  /** sshd answers, but admits no user until the machine has booted. The wait for a reboot then continues. */
   readonly isBooting?: true;
-  /** What could be read on a host that has been given up and cannot be changed. See unusable-hosts.ts. */
+  /**
+   * Set for a lost host that was inspected but cannot be changed: what could be read there. It shows whether the host
+   * is guarded, and whether it can still be fenced.
+   */
   readonly inspected?: ReachedHost;
 }
 
@@ -78,6 +81,7 @@ export interface CaBundle {
  */
 export type ServiceState = 'running' | 'starting' | 'held' | 'stopped' | 'absent';
 
+/** The flags with which k3s runs only a part of the server role. */
 export const SPLIT_FLAGS = ['disable-etcd', 'disable-apiserver', 'disable-agent'] as const;
 export type SplitFlag = (typeof SPLIT_FLAGS)[number];
 
@@ -103,16 +107,20 @@ export interface ServiceObservation {
   readonly restarts: number;
   /** k3s keeps exiting. The state is `starting`, or `running` for the moment between a start and the next exit. */
   readonly isCrashLooping?: boolean | undefined;
-  /** k3s runs after repeated crashes, but not yet long enough to rule out a slow crash loop. */
+  /**
+   * k3s runs after repeated crashes, but not yet long enough to rule out a slow crash loop. The run watches such a
+   * service for a while.
+   */
   readonly isOnProbation?: boolean;
   /** Changes with every start, so that a step can detect a service that was started after it was observed. */
   readonly instance: string;
-  /** The k3s binary that a systemd unit starts. It need not be on the PATH. */
+  /** The k3s binary that a systemd unit starts, which need not be on the PATH. A container has none. */
   readonly program?: string | undefined;
   /** The `etcd-snapshot-dir` of a systemd unit, if it has one. */
   readonly snapshotDir?: string | undefined;
   /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
   readonly splitFlag?: SplitFlag | undefined;
+  /** Set while the collection's memory regrading runs this server at a reduced level, and so has cordoned it. */
   readonly regradeLevel?: RegradeLevel | undefined;
   /** The role taints in the service's `node-taint`; undefined if its configuration was not read. */
   readonly taints?: readonly string[] | undefined;
@@ -121,6 +129,7 @@ export interface ServiceObservation {
 /** Determined by etcd's write-ahead log, or else the SQLite file. Their directories alone prove nothing. */
 export type DatastoreObservation = 'none' | 'sqlite' | 'etcd';
 
+/** The files that a recovery writes on a host: a marker while it is in progress, and a record of the finished reset. */
 export interface RecoveryFiles {
   readonly marker: RecoveryMarker | null;
   readonly record: RecoveryRecord | null;
@@ -132,75 +141,51 @@ export interface ClockOffset {
   readonly max: number;
 }
 
+/**
+ * What an inspection over SSH found on one host, which runs k3s under systemd or under Docker Compose.
+ *
+ * An optional field is missing where it does not apply, as under the other runtime, and most are missing in an offline
+ * plan. A missing flag counts as false.
+ */
 export interface ReachedHost {
   readonly kind: 'reached';
-  /** Undefined unless the host has a server unit that can be rewritten for another position. */
-  readonly serverForm?: ServerForm | undefined;
-  /** Unknown if systemd or Docker did not respond. */
+
+  // --- The k3s services
+
+  /** The unit or container of each role. Unknown if systemd or Docker did not respond. */
   readonly services: Known<{ readonly [R in Role]: ServiceObservation }>;
-  /** Set if that is why `services` is unknown. */
+  /** Compose: set if `services` is unknown because the Docker engine is stopped or hung. */
   readonly engine?: EngineFault | undefined;
-  /** The Compose project's other services that should have a container and have none, with the command that creates them. */
-  readonly missingServices?: { readonly names: readonly string[]; readonly command: string } | undefined;
+  /** Why this host's services cannot be changed, and the fix; null if they can. */
+  readonly obstacle: string | null;
+  /** systemd: pods are running that would outlive k3s. They have to be stopped when the host leaves the cluster. */
+  readonly hasPods?: boolean;
   /**
-   * Of the certificates that a restart of the running k3s renews, the one that expires first. Undefined if none could be
-   * read, or if k3s is stopped or has just started, because it then renews them anyway.
+   * Compose: set if the node's containers were removed, as by `docker compose down`. Advice quotes the shell commands
+   * that `start` the node again, and that only `create` its container.
    */
-  readonly firstExpiry?: Certificate | undefined;
-  /** Digests of the commands in a systemd agent's unit, except the stock ones. Undefined without such a unit. */
-  readonly agentCommands?: readonly string[] | undefined;
-  /** What the clock showed where k3s runs, such as in Docker's virtual machine. Milliseconds, rounded down to a second. */
-  readonly time?: number | undefined;
-  readonly clockOffset?: ClockOffset | undefined;
-  readonly roleFile: RoleFile;
-  /** The role that fleet-role last wrote on an eligible host. The collection's controller changes only the role file. */
-  readonly appliedRole?: string | undefined;
-  /**
-   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the
-   * collection writes as well.
-   */
-  readonly managedFiles: 'own' | 'shared' | 'none';
-  /** The collection needs the role file, so `remove-guards` leaves it in place. */
-  readonly keepsRoleFile?: boolean;
-  /** The URL that the container was created with, if a new `joinUrl` would leave it outdated. */
-  readonly containerJoinUrl?: string | undefined;
-  /** The running agent container has an older URL than `joinUrl`, and uses it until it is recreated. */
-  readonly hasStaleJoinUrl?: boolean;
-  /** The variables of the running server container that a rollout, or the collection's playbook, would change. */
-  readonly staleSettings?: readonly string[];
-  /** The server container has an outdated URL, so `remove-guards` keeps the join-url file that overrides it. */
-  readonly needsJoinUrlFile?: boolean;
-  /** The role file, as the running server container reads it, allows a server. That can lag behind `roleFile`. */
-  readonly containerAllowsServer?: boolean;
-  /** For a node whose containers were removed: the shell commands that start it, and that only create its container. */
   readonly takenDown?: { readonly role: Role; readonly start: string; readonly create: string } | undefined;
-  /** The shell commands that recreate a role's container after an edit of `.env`. */
-  readonly recreateCommands?: { readonly [R in Role]?: string | undefined };
-  /** The stopped server's database lists no other etcd member. It is read only in an outage. */
-  readonly isOnlyMember?: boolean;
-  /** fleet-role itself runs on this host. Observed only for a run with an operator's command. */
-  readonly isOwnMachine?: Known<boolean>;
-  /** The server container runs the Headscale control server of the cluster's own mesh. */
-  readonly hostsHeadscale?: boolean;
-  /** The host has no usable server configuration, so a promotion must derive one from another systemd server. */
-  readonly needsServerPeer?: boolean;
-  /** The agent configuration from before a promotion is still saved. `write-identity` discards it. */
-  readonly hasAgentBackup?: boolean;
   /**
-   * The current version of the guards is installed. A running service may need a restart to activate them; see
-   * `ServiceObservation.guarded`.
+   * Compose: the project's other services that should have a container and have none. They are reported with the
+   * command that creates them.
    */
-  readonly hasGuards: boolean;
-  /** `hasGuards` is false only because the guards are those of an earlier release. They are intact. */
-  readonly hasEarlierGuards?: boolean | undefined;
-  /** Every container's entrypoint enforces the role file, and is not one of fleet-role's. */
-  readonly hasForeignGuards?: boolean;
-  /** How the guards differ from those of every release, in clauses such as "PATH is missing". */
-  readonly guardDifferences?: readonly string[] | undefined;
-  /** The server's settings and units on a host that is set up as an agent, such as "cluster-init in PATH". */
-  readonly serverLeftovers?: readonly string[] | undefined;
-  /** The files with a secret that other users can read, on a host whose role an earlier release changed. */
-  readonly readableSecrets?: readonly string[] | undefined;
+  readonly missingServices?: { readonly names: readonly string[]; readonly command: string } | undefined;
+  /** Compose: the shell commands that recreate a role's container after an edit of `.env`. Advice quotes them. */
+  readonly recreateCommands?: { readonly [R in Role]?: string | undefined };
+
+  // --- Which node it is, and of which cluster
+
+  /** The node name that k3s uses; null if it cannot be determined. It is unchecked: `Facts` has the name to use. */
+  readonly nodeName: string | null;
+  /**
+   * systemd: `nodeName` is the hostname, because the configuration has no `node-name`. Advice on a name conflict then
+   * says to change the hostname.
+   */
+  readonly isNamedByHostname?: boolean;
+  /** The node passwords on the host, one per container under Compose; undefined if they could not be read. Secret. */
+  readonly nodePasswords?: readonly string[] | undefined;
+  /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
+  readonly clusterId: string | null;
   /** The SHA-256 of the CA that the node trusts. k3s fetches it at each start. Undefined if none could be read. */
   readonly trustedCa?: string | undefined;
   /** The SHA-256 of the CA that this host serves with as a server. Undefined if none could be read. */
@@ -208,41 +193,150 @@ export interface ReachedHost {
   /** The files behind `trustedCa` and `serverCa`, which show a CA rotation. Undefined if they could not be parsed. */
   readonly trustedBundle?: CaBundle | undefined;
   readonly serverBundle?: CaBundle | undefined;
-  /** The port on which this host's server accepts nodes; undefined if it has no server or the port is not known. */
-  readonly apiPort?: number | undefined;
-  /** The URL that k3s would join at its next start; empty if there is none. */
-  readonly joinUrl: string;
-  /** The configured TLS SANs of one of the collection's systemd servers, whose playbook derives them from the inventory. */
-  readonly tlsSans?: readonly string[] | undefined;
-  /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
-  readonly clusterId: string | null;
-  /** Undefined if the host has neither file; unknown if one is damaged. */
-  readonly recovery?: Known<RecoveryFiles> | undefined;
-  /** The node name that k3s uses; null if it cannot be determined. */
-  readonly nodeName: string | null;
-  /** Under systemd, `nodeName` is the hostname, because the configuration has no `node-name`. */
-  readonly isNamedByHostname?: boolean;
-  /** Undefined under systemd, and for a Compose host whose containers are missing or unknown. */
-  readonly storage?: NodeStorage | undefined;
+  /**
+   * Of the certificates that a restart of the running k3s renews, the one that expires first. Undefined if none could
+   * be read, or if k3s is stopped or has just started, because it then renews them anyway.
+   */
+  readonly firstExpiry?: Certificate | undefined;
+
+  // --- Its data
+
   /** The configured k3s data directory. */
   readonly dataDir: string;
   /** `none` only if every possible location was inspected. */
   readonly datastore: Known<DatastoreObservation>;
   /** k3s has recorded that its member was removed. The datastore must not be used again. */
   readonly tombstone: Known<boolean>;
-  /** The node passwords on the host, one per container under Compose; undefined if they could not be read. Secret. */
-  readonly nodePasswords?: readonly string[] | undefined;
-  /** Pods are running that would outlive k3s. */
-  readonly hasPods?: boolean;
+  /**
+   * The stopped server's database lists no other etcd member, so it may be a restored copy of the cluster. It is read
+   * only in an outage.
+   */
+  readonly isOnlyMember?: boolean;
+  /** A recovery's marker and record. Undefined if the host has neither file; unknown if one is damaged. */
+  readonly recovery?: Known<RecoveryFiles> | undefined;
+  /**
+   * Compose: which role's mounts have the node's local-path volumes, which a role change may have to copy. Undefined if
+   * the containers are missing or unknown.
+   */
+  readonly storage?: NodeStorage | undefined;
+
+  // --- The role file and the guards
+
+  /** The role that the guards allow to start. */
+  readonly roleFile: RoleFile;
+  /**
+   * The role that fleet-role last wrote, on a host whose role the collection's controller may swap. The controller
+   * changes only the role file, so a difference shows such a swap.
+   */
+  readonly appliedRole?: string | undefined;
+  /**
+   * Compose: the role file, as the running server container reads it, allows a server. That can lag behind `roleFile`,
+   * and a fence is not enforced until it has caught up.
+   */
+  readonly containerAllowsServer?: boolean;
+  /**
+   * The current version of the guards is installed. A running service may need a restart to activate them; see
+   * `ServiceObservation.guarded`.
+   */
+  readonly hasGuards: boolean;
+  /**
+   * `hasGuards` is false only because the guards are those of an earlier release. They are intact, so an apply updates
+   * them, but they are no drift.
+   */
+  readonly hasEarlierGuards?: boolean | undefined;
+  /**
+   * Compose: every container's entrypoint enforces the role file, and is not one of fleet-role's. Such an entrypoint is
+   * not replaced.
+   */
+  readonly hasForeignGuards?: boolean;
+  /**
+   * How the guards differ from those of every release, in clauses such as "PATH is missing". A drift report lists them.
+   */
+  readonly guardDifferences?: readonly string[] | undefined;
+  /**
+   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the
+   * collection writes as well.
+   */
+  readonly managedFiles: 'own' | 'shared' | 'none';
+  /** The collection needs the role file, so `remove-guards` leaves it in place. */
+  readonly keepsRoleFile?: boolean;
+
+  // --- How it joins the cluster
+
+  /** The URL that k3s would join at its next start; empty if there is none. */
+  readonly joinUrl: string;
+  /**
+   * Compose: the URL that the container was created with, if a new `joinUrl` would leave it outdated. A plan compares
+   * the two to predict a rollout.
+   */
+  readonly containerJoinUrl?: string | undefined;
+  /** Compose: the running agent container has an older URL than `joinUrl`, and uses it until a rollout recreates it. */
+  readonly hasStaleJoinUrl?: boolean;
+  /**
+   * Compose: the server container has an outdated URL, so `remove-guards` keeps the join-url file that overrides it.
+   */
+  readonly needsJoinUrlFile?: boolean;
   /** Whether a join token is configured. */
   readonly token: Known<boolean>;
-  /** Why this host's services cannot be changed, and the fix; null if they can. */
-  readonly obstacle: string | null;
+  /** The port on which this host's server accepts nodes; undefined if it has no server or the port is not known. */
+  readonly apiPort?: number | undefined;
+
+  // --- The rest of its k3s configuration
+
+  /**
+   * Compose: the variables of the running server container that a rollout, or the collection's playbook, would change.
+   */
+  readonly staleSettings?: readonly string[];
+  /**
+   * systemd: whether the server is configured as the first server or as one that joins. Undefined unless fleet-role can
+   * rewrite its unit from one form to the other.
+   */
+  readonly serverForm?: ServerForm | undefined;
+  /**
+   * systemd: the configured TLS SANs of one of the collection's servers. Its playbook derives them from the inventory,
+   * so an apply updates them after a move.
+   */
+  readonly tlsSans?: readonly string[] | undefined;
+  /** systemd: the host has no usable server configuration, so a promotion must derive one from another server. */
+  readonly needsServerPeer?: boolean;
+  /**
+   * systemd: digests of the commands in the agent's unit, except the stock ones; undefined without such a unit. The
+   * agents are compared by them before one serves as the template for another.
+   */
+  readonly agentCommands?: readonly string[] | undefined;
+  /** systemd: the agent configuration from before a promotion is still saved. `write-identity` discards it. */
+  readonly hasAgentBackup?: boolean;
+  /**
+   * A server's settings and units on a host that is set up as an agent, such as "cluster-init in PATH". An apply
+   * removes them.
+   */
+  readonly serverLeftovers?: readonly string[] | undefined;
+  /**
+   * systemd: the files with a secret that other users can read, on a host whose role an earlier release changed. An
+   * apply protects them.
+   */
+  readonly readableSecrets?: readonly string[] | undefined;
+
+  // --- The machine
+
+  /**
+   * What the clock showed where k3s runs, such as in Docker's virtual machine. Milliseconds, rounded down to a second.
+   */
+  readonly time?: number | undefined;
+  /** `time` compared with the runner's clock. A host whose clock disagrees with most others is reported. */
+  readonly clockOffset?: ClockOffset | undefined;
+  /**
+   * fleet-role itself runs on this host. Observed only for a restart or an upgrade with an operator's command, which
+   * could reboot it.
+   */
+  readonly isOwnMachine?: Known<boolean>;
+  /**
+   * Compose: the server container runs the Headscale control server of the cluster's own mesh VPN, which stops with it.
+   */
+  readonly hostsHeadscale?: boolean;
 }
 
 export type HostObservation = ReachedHost | Unreachable;
-
-// --- The cluster
 
 /** An etcd member. Its 64-bit ID is omitted because JavaScript would round it. */
 export interface Member {
@@ -272,7 +366,10 @@ export interface ServerObservation {
   readonly members: Known<readonly Member[]>;
   /** Whether /readyz, including its etcd checks, returned ok. Unknown if the server did not answer in time. */
   readonly ready: Known<boolean>;
-  /** The server's etcd member has a leader. It is asked only if no API server answers. */
+  /**
+   * The server's etcd member has a leader, so the silence of its API does not show a lost quorum. It is asked only if
+   * no API server answers.
+   */
   readonly hasEtcdLeader?: true;
   /** The cluster's Nodes by node name. */
   readonly nodes: Known<ReadonlyMap<string, NodeObservation>>;
@@ -297,9 +394,9 @@ export interface NodeObservation {
   readonly cordonedBy: string | null;
   /** The node flags that k3s last started with, except those that identify the machine. */
   readonly flags?: readonly Flag[] | undefined;
-  /** The taints that are not in `taints`, if it has any. */
+  /** The taints that do not belong to the server role, if it has any. */
   readonly otherTaints?: readonly string[] | undefined;
-  /** The Node's role taints, if it has any. */
+  /** The taints that belong to the server role, such as `CriticalAddonsOnly`, if it has any. */
   readonly taints?: readonly string[] | undefined;
   /** Tests a password against the node's stored hash; undefined if there is none or it could not be read. */
   readonly acceptsPassword?: ((password: string) => boolean) | undefined;
@@ -319,16 +416,25 @@ export interface NodeObservation {
   readonly addresses?: readonly string[] | undefined;
   /** The first InternalIP. */
   readonly address?: string | undefined;
-  /** A run has taken the node out of service, and has not seen its workloads recover. */
+  /**
+   * The Node has a workload baseline: a run has taken it out of service, and has not seen its workloads recover. The
+   * next run continues that wait.
+   */
   readonly hasBaseline?: boolean | undefined;
-  /** From `fleet-role drain`. It counts only while the Node is cordoned, because `kubectl uncordon` leaves it behind. */
+  /**
+   * From `fleet-role drain`. It counts only while the Node is cordoned, because `kubectl uncordon` leaves it behind.
+   */
   readonly takenOut?: TakenOut | undefined;
-  /** Set while the node's turn in a rollout is open, and while it is taken out. */
+  /**
+   * How the Node was before its restart, to be compared afterwards. Set while a rollout has not finished that restart,
+   * and while the node is taken out.
+   */
   readonly beforeRestart?: NodeBeforeRestart | undefined;
-  /** Set if k3s was started with `vpn-auth`. */
+  /** Set if k3s was started with `vpn-auth`, which some k3s releases have known issues with. */
   readonly vpn?: { readonly hasNodeIp: boolean } | undefined;
 }
 
+/** The annotation with which `fleet-role drain` marks a Node as taken out of service. */
 export interface TakenOut {
   /** In ISO 8601; null if the stored time is unreadable. */
   readonly since: string | null;
@@ -348,11 +454,12 @@ export const PLAIN_NODE: NodeObservation = {
   version: null,
 };
 
-/** The last complete apply of a cluster. */
+/** The apply record, which the cluster stores: the last complete apply, and the work that is unfinished. */
 export interface LastAppliedRecord {
   readonly commit: string;
   readonly repository: string;
   readonly pending?: PendingWork | undefined;
+  /** Set while a restart or an upgrade is unfinished. */
   readonly maintenance?: MaintenanceRecord | undefined;
 }
 
@@ -381,7 +488,8 @@ export interface UrlProbe {
 export interface NameConflict {
   /**
    * - `declared`: the inventory declares another name for the host, and the reported one is in use.
-   * - `duplicate`: `other` reports the name too, and is its owner. `undecided`: nothing shows which of the two is.
+   * - `duplicate`: `other` reports the name too, and is its owner.
+   * - `undecided`: `other` reports the name too, and nothing shows which of the two is its owner.
    * - `taken`: `other` does not report the name, but the cluster or the inventory has it for that host.
    * - `renamed`: the cluster has the host under the name `expected`.
    * - `borrowed`: the host's k3s runs as the node of `other`, which is stopped.
@@ -416,13 +524,19 @@ export interface Observation {
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
   /** By member name. Measured only while a host that is declared lost may be a member. */
   readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
-  /** By inventory name, why a step of this run has failed on a lost host. */
+  /** By inventory name, why a step of this run has failed on a lost host. The run then continues without that host. */
   readonly stepFailures?: ReadonlyMap<string, string> | undefined;
-  /** By the inventory name of each dead voter. It is kept from a run's first observation. */
+  /**
+   * By the inventory name of each dead voter, the agent that advice proposes in its place. It is kept from a run's
+   * first observation.
+   */
   readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
-  /** The inventory name of the etcd leader. Only a restart or an upgrade that has not begun looks it up. */
+  /**
+   * The inventory name of the etcd leader, which affects the order of the servers. Only a restart or an upgrade that
+   * has not begun looks it up.
+   */
   readonly leader?: string | undefined;
-  /** A predicted state has no evidence of its own, so it keeps the ties of the observation that it began with. */
+  /** Set only in a simulated state, which reuses the host-to-Node mapping of the observation that it began with. */
   readonly ties?: NodeMapping;
   /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
@@ -435,12 +549,13 @@ export interface DoneStep {
 
 export const NO_PENDING_WORK: PendingWork = { commits: [], latest: null, unverified: [], deferred: [], removed: [] };
 
+/** Compares by value, whatever the order of the keys. */
 export function isSameWork(one: PendingWork, other: PendingWork): boolean {
   const keys = [...Object.keys(NO_PENDING_WORK), 'host', 'commit'];
   return JSON.stringify(one, keys) === JSON.stringify(other, keys);
 }
 
-/** Whether the provisioning tool's own files give a server a join URL, and `cluster-init`. */
+/** Whether the provisioning tool's own files give a server a join URL (`joins`), and `cluster-init` (`initsEtcd`). */
 export interface ServerForm {
   readonly joins: boolean;
   readonly initsEtcd: boolean;

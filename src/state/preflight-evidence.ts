@@ -1,6 +1,7 @@
 import type { Role } from '../fleet/fleet.js';
-import type { ClockOffset } from './observation.js';
-import { type Known, unknown } from './observation.js';
+import { type ClockOffset, type Known, unknown } from './observation.js';
+
+// What is measured on the hosts and in the cluster for the preflight checks, in addition to the observation.
 
 export interface Endpoint {
   /** A name or an IP address, without brackets. */
@@ -76,8 +77,9 @@ export interface BinaryEvidence {
   readonly path: string;
   /** What the unit would start now, which need not be what it runs. */
   readonly installed: Known<string>;
-  /** These two concern the target of an upgrade. The archives are air-gap images, none of which is of that release. */
+  /** Why the target release of an upgrade cannot be installed; null if it can. */
   readonly obstacle: BinaryObstacle | null;
+  /** The host's air-gap image archives, if none of them is of the target release. */
   readonly staleArchives: readonly string[];
   /** The mirror's URL, if the target crosses a network without TLS. */
   readonly insecureMirror?: string | undefined;
@@ -87,6 +89,7 @@ export interface BinaryEvidence {
 export interface StartEvidence {
   /** Null under systemd. */
   readonly image: ImageEvidence | null;
+  /** Set under systemd, for a unit that is about to restart. */
   readonly binary?: BinaryEvidence;
   /** Null if there is nothing to check, as when fleet-role takes the token from a server. */
   readonly token: Known<TokenDigest> | null;

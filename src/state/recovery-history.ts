@@ -7,27 +7,35 @@ import {
   type Observation,
   type ReachedHost,
   type RecoveryFiles,
-  unknown,
   valueOr,
 } from './observation.js';
 import type { ClusterState, Desired, DesiredHost } from './state.js';
 
-const NO_FILES: RecoveryFiles = { marker: null, record: null };
-const NO_LIST = unknown('the host runs no server');
+// A recovery resets the cluster from one server, the survivor. It has no API to store its progress in, so it writes two
+// files on the hosts: a marker while it is in progress, and a record of the finished reset. This file decides which of
+// them to believe.
+//
+// For example, n1 has a record of the latest reset, and n2 was off at the time. n2 comes back without the record, so
+// its datastore is superseded, and an apply stops it. If only the agent n4 had the record, it would be ignored, because
+// n4 may merely have been used for a restore drill.
 
+const NO_FILES: RecoveryFiles = { marker: null, record: null };
+
+/** A host that was not reached, or that has a damaged file, counts as having neither file. */
 export function recoveryFilesOf(host: HostObservation | null | undefined): RecoveryFiles {
-  return host?.kind === 'reached' && host.recovery !== undefined ? valueOr(host.recovery, NO_FILES) : NO_FILES;
+  if (host?.kind !== 'reached' || host.recovery === undefined) return NO_FILES;
+  return valueOr(host.recovery, NO_FILES);
 }
 
 /** A marker or a record, and the host that has it. */
-interface HeldFile<File extends RecoveryRecord = RecoveryRecord> {
+interface FileOnHost<File extends RecoveryRecord = RecoveryRecord> {
   readonly file: File;
   readonly entry: DesiredHost;
   readonly current: ReachedHost;
 }
 
 /** The file of a recovery that no server confirms. */
-export interface StrayRecovery {
+export interface UnconfirmedRecovery {
   /** The inventory name of the host that has it. */
   readonly holder: string;
   readonly record: RecoveryRecord;
@@ -45,51 +53,54 @@ export class RecoveryHistory {
   readonly pending: readonly RecoveryMarker[];
   /** The servers that respond for the cluster as it was before the latest reset. */
   readonly oldServers: ReadonlySet<string>;
-  /** The files that would change the above if they were believed, newest first. */
-  readonly stray: readonly StrayRecovery[];
+  /** The files that are not believed, although they would change the above. They are listed newest first. */
+  readonly stray: readonly UnconfirmedRecovery[];
   readonly #desired: Desired;
   readonly #observed: Observation;
 
   constructor({ desired, observed }: Pick<ClusterState, 'desired' | 'observed'>) {
     this.#desired = desired;
     this.#observed = observed;
-    const [markers, records] = [this.#filesOf('marker'), this.#filesOf('record')];
-    this.lastReset = records.find((held) => this.#isConfirmed(held, [...markers, ...records]))?.file ?? null;
-    const latest = this.lastReset?.id ?? 0;
+    const markers = this.#listFiles('marker');
+    const records = this.#listFiles('record');
+
+    this.lastReset = records.find((held) => this.#isRecordConfirmed(held, [...markers, ...records]))?.file ?? null;
+    this.oldServers = new Set(this.lastReset === null ? [] : this.#findOldServers(this.lastReset));
+    const lastId = this.lastReset?.id ?? 0;
+
     // A host is marked before it gets the record, so a record without a marker shows that the recovery ended.
     const hasEnded = records.some(
-      ({ file, current }) => file.id === latest && recoveryFilesOf(current).marker?.id !== latest,
+      ({ file, current }) => file.id === lastId && recoveryFilesOf(current).marker?.id !== lastId,
     );
-    const open = markers.filter(({ file: { id } }) => id > latest || (id === latest && !hasEnded));
-    // A marker only keeps other runs out, so any host that may be a server can confirm it.
-    const begun = open.filter(
-      (held) => isServer(held) || holdsServerData(held.current, true) || this.#isSurvivorAway(held.file),
-    );
-    const isBegun = ({ file }: HeldFile): boolean =>
-      file.id === latest || begun.some((each) => each.file.id === file.id);
-    this.pending = open.filter(isBegun).map(({ file }) => file);
-    this.oldServers = new Set(this.lastReset === null ? [] : this.#findOldServers(this.lastReset));
-    this.stray = [
-      ...records.filter(({ file }) => file.id > latest && !this.#describesServers(file)),
-      ...open.filter((held) => !isBegun(held)),
-    ].map(({ file, entry }) => ({ holder: entry.host.name, record: file }));
+    const openMarkers = markers.filter(({ file: { id } }) => id > lastId || (id === lastId && !hasEnded));
+    const confirmedIds = openMarkers.filter((held) => this.#isMarkerConfirmed(held)).map(({ file }) => file.id);
+    const isBelieved = ({ file }: FileOnHost): boolean => file.id === lastId || confirmedIds.includes(file.id);
+    this.pending = openMarkers.filter(isBelieved).map(({ file }) => file);
+
+    const ignoredRecords = records.filter(({ file }) => file.id > lastId && !this.#describesServers(file));
+    const ignoredMarkers = openMarkers.filter((held) => !isBelieved(held));
+    this.stray = [...ignoredRecords, ...ignoredMarkers].map(({ file, entry }) => ({
+      holder: entry.host.name,
+      record: file,
+    }));
   }
 
   /** Whether the host has the record of the latest reset. True if there was none. */
   isCurrent(name: string): boolean {
-    return this.lastReset === null || this.#holds(name, this.lastReset);
+    return this.lastReset === null || this.#hasRecord(name, this.lastReset);
   }
 
-  #holds(name: string, { id }: RecoveryRecord): boolean {
+  #hasRecord(name: string, { id }: RecoveryRecord): boolean {
     return recoveryFilesOf(this.#observed.hosts.get(name)).record?.id === id;
   }
 
   /** The files of this cluster, newest first. */
-  #filesOf<Kind extends keyof RecoveryFiles>(kind: Kind): readonly HeldFile<NonNullable<RecoveryFiles[Kind]>>[] {
+  #listFiles<Kind extends keyof RecoveryFiles>(kind: Kind): readonly FileOnHost<NonNullable<RecoveryFiles[Kind]>>[] {
     const { isLive, hosts } = this.#observed;
+    if (!isLive) return [];
     // A plan asks at each of its steps, and most clusters have no such file.
     const holders: string[] = [];
-    for (const [name, host] of isLive ? hosts : []) if (recoveryFilesOf(host)[kind] !== null) holders.push(name);
+    for (const [name, host] of hosts) if (recoveryFilesOf(host)[kind] !== null) holders.push(name);
     return hostsNamed(this.#desired.hosts, holders)
       .flatMap((entry) => {
         const current = hosts.get(entry.host.name);
@@ -112,39 +123,52 @@ export class RecoveryHistory {
       ...recorded.filter((host) => holdsServerData(host, true)).map(({ clusterId }) => clusterId),
     ];
     const agreeing = identities.filter((identity) => identity === record.identity).length;
-    // The holder agrees with itself, so a record of an unlisted survivor needs most of the datastores.
-    if (hostsNamed(this.#desired.hosts, [record.host]).length === 0) return agreeing * 2 > identities.length;
+    // The host with the file agrees with itself, so a record of an unlisted survivor needs most of the datastores.
+    if (!this.#isListed(record.host)) return agreeing * 2 > identities.length;
     return agreeing > 0 || identities.length === 0;
   }
 
-  #isConfirmed(held: HeldFile, all: readonly HeldFile[]): boolean {
+  #isListed(name: string): boolean {
+    return hostsNamed(this.#desired.hosts, [name]).length > 0;
+  }
+
+  /** A marker only keeps other runs out, so any host that may be a server can confirm it. */
+  #isMarkerConfirmed(held: FileOnHost): boolean {
+    return isOnServer(held) || holdsServerData(held.current, true) || this.#isSurvivorAway(held.file);
+  }
+
+  /** A record needs more proof the more it would stop. `all` has the markers and records of every host. */
+  #isRecordConfirmed(held: FileOnHost, all: readonly FileOnHost[]): boolean {
     const { file, entry, current } = held;
-    const opposed = this.#findOldServers(file);
-    const hasData = valueOr(current.datastore, null) === 'etcd';
+    const wouldStop = this.#findOldServers(file);
     // A record without an identity may be any cluster's, unless it names a listed host.
-    if (file.identity === null && hostsNamed(this.#desired.hosts, [file.host]).length === 0) return false;
-    const isShared = all.some(
+    if (file.identity === null && !this.#isListed(file.host)) return false;
+    const isOnOtherHost = all.some(
       (other) => other.entry !== entry && other.file.id === file.id && other.file.host === file.host,
     );
-    if (!isShared && this.#mayBePromotedDrill(held)) return false;
-    if (opposed.length === 0) return isServer(held) || this.#isSurvivorAway(file);
-    if (!isServer(held) || !hasData) return false;
+    if (!isOnOtherHost && this.#mayBePromotedDrill(held)) return false;
+    if (wouldStop.length === 0) return isOnServer(held) || this.#isSurvivorAway(file);
+
+    // The record would stop servers that respond, so it must be on a server that has an etcd datastore.
+    if (!isOnServer(held) || valueOr(current.datastore, null) !== 'etcd') return false;
     // A survivor cannot serve the cluster that it replaced. If it seems to, its address may lead to another machine.
-    const isContradicted = opposed.includes(file.host);
-    if (!isContradicted && !hostsNamed(this.#desired.hosts, opposed).some(isOrWasServer)) return true;
+    const stopsSurvivor = wouldStop.includes(file.host);
+    const stopsDeclaredServer = hostsNamed(this.#desired.hosts, wouldStop).some(isOrWasServer);
+    if (!stopsSurvivor && !stopsDeclaredServer) return true;
+
     // An edit may have made a server of a drill's machine. A real survivor was a member, or has told other hosts.
-    const oldMembers = opposed.flatMap((name) => this.#membersOn(name));
+    const oldMembers = wouldStop.flatMap((name) => this.#membersOn(name));
     const wasMember = oldMembers.some(
       ({ name, nodeName }) => name === file.formerMember || nodeName === current.nodeName,
     );
-    return wasMember || isShared;
+    return wasMember || isOnOtherHost;
   }
 
   /**
    * In an outage, an operator promotes an agent that once restored a snapshot as a drill. That edit must not cost the
    * stopped servers their datastores. The record shows that the host was no member, and the base that it was an agent.
    */
-  #mayBePromotedDrill({ file, entry }: HeldFile): boolean {
+  #mayBePromotedDrill({ file, entry }: FileOnHost): boolean {
     if (file.formerMember !== null || file.host !== entry.host.name || entry.before?.role !== 'agent') return false;
     return [...this.#observed.hosts].some(
       ([name, host]) =>
@@ -175,17 +199,21 @@ export class RecoveryHistory {
   }
 
   #membersOn(name: string): readonly Member[] {
-    return valueOr(this.#observed.servers.get(name)?.members ?? NO_LIST, []);
+    const server = this.#observed.servers.get(name);
+    return server === undefined ? [] : valueOr(server.members, []);
   }
 
-  /** Both sides have the same cluster identity, but no etcd member in common. */
+  /**
+   * The servers that respond for the cluster as it was before this reset. It has the same identity as the recovered
+   * cluster, but no etcd member in common with it.
+   */
   #findOldServers(record: RecoveryRecord): readonly string[] {
     const { identity, formerMember, member } = record;
     const servers = [...this.#observed.servers].flatMap(([name, server]) =>
       server.identity.kind === 'known' && (identity === null || server.identity.value === identity) ? name : [],
     );
     const recovered = servers.filter(
-      (name) => this.#holds(name, record) && !this.#memberNamesOn(name).includes(formerMember ?? ''),
+      (name) => this.#hasRecord(name, record) && !this.#memberNamesOn(name).includes(formerMember ?? ''),
     );
     const members = new Set([member, ...recovered.flatMap((name) => this.#memberNamesOn(name))]);
     return servers.filter(
@@ -195,10 +223,11 @@ export class RecoveryHistory {
 }
 
 /** An agent whose promotion is pending is no server yet. */
-function isServer({ entry, current }: HeldFile): boolean {
+function isOnServer({ entry, current }: FileOnHost): boolean {
   return isOrWasServer(entry) && !isSetUpAsAgent(current);
 }
 
+/** Of two files of one recovery, the one that has the survivor's new member was written later. */
 function newestFirst(a: RecoveryRecord, b: RecoveryRecord): number {
   return b.id - a.id || Number(a.member === null) - Number(b.member === null);
 }

@@ -8,7 +8,9 @@ export interface RecoveryRequest {
   readonly id: number;
   /** Unique to this run. */
   readonly run: string;
+  /** The etcd snapshot to restore; null to reset the survivor's own database. */
   readonly snapshot: string | null;
+  /** Give up the unfinished recovery instead of continuing it. */
   readonly abandons: boolean;
   readonly timeoutSeconds: number;
   readonly evidence: RecoveryEvidence;
@@ -39,10 +41,13 @@ export interface SourceEvidence {
   readonly token: 'matches' | 'differs' | 'missing';
   /** The source lacks the expected cluster identity. */
   readonly isForeign: boolean;
+  /** The server's own etcd member name; null if it could not be read. */
   readonly member: string | null;
   /** The etcd member names in the server's own database. They may include recently removed ones. */
   readonly members?: readonly string[] | undefined;
+  /** The hash of the server's cluster CA; null if it could not be read. */
   readonly authority: string | null;
+  /** The disk space that the recovery needs on this server, and the space that it has. */
   readonly neededBytes: number;
   readonly freeBytes: number;
 }

@@ -9,18 +9,19 @@ import type { ClusterState, DesiredHost } from './state.js';
 // Finds conflicting datastores: two of them may each be the cluster's, and nothing shows which one is. An apply would
 // set one of them aside, so the operator has to choose instead. Datastores conflict in two ways.
 //
-// 1. They belong to different clusters, and no host has recorded the cluster identity yet. The cluster that responds, or
-//    has the most servers, may be one that a playbook bootstrapped by accident. What does tell the two apart is that the
-//    older one still has a Node for each host that was reinstalled, while the newer one has none for a server that never
-//    joined it.
+// 1. They belong to different clusters, and no host has recorded the cluster identity yet. The cluster that responds,
+// or
+//    has the most servers, may be one that a playbook bootstrapped by accident. What does tell the two apart is that
+//    the older one still has a Node for each host that was reinstalled, while the newer one has none for a server that
+//    never joined it.
 //
-//    For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data, but
-//    no quorum. The new cluster has no Node n3, so the datastore of n3 conflicts with it.
+//    For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data,
+//    but no quorum. The new cluster has no Node n3, so the datastore of n3 conflicts with it.
 //
 // 2. One is a restored copy of the other. A copy has the same identity, so only its member list gives it away.
 //
-//    For example, n1 is restored from an image of the time when it was the only member, and responds while n2 and n3 are
-//    stopped. It does not list them, so their datastores conflict with it.
+//    For example, n1 is restored from an image of the time when it was the only member, and responds while n2 and n3
+//    are stopped. It does not list them, so their datastores conflict with it.
 //
 // Hosts are given by inventory name. `servers` are the hosts on which the seemingly managed cluster responds.
 
@@ -83,14 +84,15 @@ export function findOtherClusterDatastores(state: State, servers: readonly strin
     const sharesCa = responding.some((each) => each.serverCa !== undefined && !haveDifferentCas(each, host));
     if (host.serverCa !== undefined && sharesCa) return false;
 
-    // The agent on such a host has joined the cluster that responds, so its Node proves nothing. Its datastore conflicts
-    // unless its CA was issued later. That shows an accident of the installation, such as a first run without a URL.
+    // The agent on such a host has joined the cluster that responds, so its Node proves nothing. Its datastore
+    // conflicts unless its CA was issued later. That shows an accident of the installation, such as a first run without
+    // a URL.
     if (isDisplacedServer(host) && !responding.some((each) => hasLaterCa(host, each))) return true;
     if (!isServerWithDatastore(host)) return false;
     if (hasNodeFor(state, servers, host.name) === false) return true;
 
-    // The agents may trust this host's CA instead of the responding cluster's. An agent's CA can also belong to a cluster
-    // that was bootstrapped by accident. Such a cluster responds, so consider only the servers that do not.
+    // The agents may trust this host's CA instead of the responding cluster's. An agent's CA can also belong to a
+    // cluster that was bootstrapped by accident. Such a cluster responds, so consider only the servers that do not.
     const responds = state.observed.servers.get(host.name)?.identity.kind === 'known';
     return lacksAgents && isTrustedByAgents(host) && !responds;
   };

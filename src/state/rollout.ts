@@ -3,25 +3,31 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { type ReachedHost, valueOr } from './observation.js';
 import type { ClusterState } from './state.js';
 
-type Run = Pick<ClusterState, 'desired' | 'intent'>;
+// Some changes take effect only when k3s restarts, such as the guards of a container. A rollout restarts those nodes at
+// the end of an apply.
+
+type RunSettings = Pick<ClusterState, 'desired' | 'intent'>;
 
 /** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
-export function rolloutOf({ desired, intent }: Run): 'none' | 'servers' | 'all' {
+export function rolloutOf({ desired, intent }: RunSettings): 'none' | 'servers' | 'all' {
   if (intent.skipsRollout) return 'none';
   // The inventory's setting concerns an apply and its plan. A repair must not restart other nodes, or wait for that.
   const { run, report } = COMMANDS[intent.mode];
   const isDeclared =
     desired.cluster.settings?.rollsOut === true && run === 'apply' && ['proposal', 'change'].includes(report);
-  return isDeclared || intent.rolloutAgents ? 'all' : intent.rollout ? 'servers' : 'none';
+  if (isDeclared || intent.rolloutAgents) return 'all';
+  return intent.rollout ? 'servers' : 'none';
 }
 
 /** What this run's rollout has to activate on a node that keeps its role, such as `guards`; null if nothing. */
-export function pendingActivation(run: Run, role: Role, host: ReachedHost | null): string | null {
+export function pendingActivation(run: RunSettings, role: Role, host: ReachedHost | null): string | null {
   const rollout = rolloutOf(run);
   if (rollout === 'none' || host === null) return null;
   const lacksGuards = valueOr(host.services, null)?.[role].guarded === false;
-  if (role === 'agent')
-    return host.hasStaleJoinUrl ? 'new join URL' : lacksGuards && rollout === 'all' ? 'guards' : null;
+  if (role === 'agent') {
+    if (host.hasStaleJoinUrl) return 'new join URL';
+    return lacksGuards && rollout === 'all' ? 'guards' : null;
+  }
   if (lacksGuards) return 'guards';
   return host.staleSettings?.length ? `new ${host.staleSettings.join(' and ')}` : null;
 }

@@ -75,7 +75,10 @@ export function settled(node: SchedulingNode): SchedulingNode {
 
 const NO_VOLUME = 'without its volume';
 
-/** Why a new `pod` with these `volumes` cannot run on `node` beside `residents`; null if no reason is known. */
+/**
+ * Why a new `pod` with these `volumes` cannot run on `node`, which already has the pods `residents`; null if no reason
+ * is known.
+ */
 export function placementObstacle(
   pod: Placeable,
   node: SchedulingNode,
@@ -95,6 +98,7 @@ export function placementObstacle(
       residents.some((other) => namespaces.includes(other.namespace) && selects(labelSelector, other.labels)),
   );
   if (isRepelled) return 'excluded by pod anti-affinity';
+  // The scheduler preempts other pods for a critical one.
   if (pod.isCritical) return null;
   const scarce = (['cpu', 'memory'] as const).find(
     (name) =>
@@ -109,6 +113,7 @@ const NAMED_NODES = 3;
 /** Finds nodes for pods in one state of a cluster, such as during a drain or after a plan. */
 export class Placement {
   readonly nodes: readonly SchedulingNode[];
+  /** The pods on each node, by node name. */
   readonly #residents: Map<string, readonly Pod[]>;
   readonly #volumes: readonly Volume[];
 
@@ -120,7 +125,7 @@ export class Placement {
 
   /** The first node that admits the pod. */
   nodeFor(pod: Placeable): string | undefined {
-    const obstacleOn = this.#judge(pod);
+    const obstacleOn = this.#obstacleFinder(pod);
     return this.nodes.find((node) => obstacleOn(node) === null)?.name;
   }
 
@@ -135,23 +140,28 @@ export class Placement {
 
   /** Whether none of the nodes can reach the pod's volumes. */
   lacksVolumeOf(pod: Placeable): boolean {
-    return this.nodes.length > 0 && this.nodes.map(this.#judge(pod)).every((obstacle) => obstacle === NO_VOLUME);
+    return (
+      this.nodes.length > 0 && this.nodes.map(this.#obstacleFinder(pod)).every((obstacle) => obstacle === NO_VOLUME)
+    );
   }
 
   /** Why no node admits the pod, such as `n4 is tainted with role:NoSchedule; no other node has its volume`. */
   explain(pod: Placeable): string {
     if (this.nodes.length === 0) return 'no other node remains';
     if (this.lacksVolumeOf(pod)) return 'no other node has the volume';
-    const byObstacle = Map.groupBy(this.nodes, this.#judge(pod));
-    const ofVolume = byObstacle.delete(NO_VOLUME) ? ['no other node has its volume'] : [];
+    const byObstacle = Map.groupBy(this.nodes, this.#obstacleFinder(pod));
+    // The nodes without the volume are not named, and come last.
+    const anyLacksVolume = byObstacle.delete(NO_VOLUME);
     const causes = [...byObstacle].map(([obstacle, nodes]) => {
       const names = [...new Set(nodes.map(({ name }) => name))];
       return `${listNames(names, NAMED_NODES)} ${names.length === 1 ? 'is' : 'are'} ${obstacle}`;
     });
-    return [...causes, ...ofVolume].join('; ');
+    if (anyLacksVolume) causes.push('no other node has its volume');
+    return causes.join('; ');
   }
 
-  #judge(pod: Placeable): (node: SchedulingNode) => string | null {
+  /** Returns `placementObstacle` for this pod, with its volumes looked up once for all nodes. */
+  #obstacleFinder(pod: Placeable): (node: SchedulingNode) => string | null {
     const volumes = this.#volumes.filter(
       ({ claim }) => claim?.namespace === pod.namespace && pod.claims.includes(claim.name),
     );

@@ -3,13 +3,18 @@ import type { RecoveryEvidence } from './recovery-request.js';
 import { metricsOf, type StatusEvidence } from './status-evidence.js';
 import { isCrashing } from './voters.js';
 
-/** Why a server cannot vote although it has a datastore. A crash may have a cause that can be fixed; damage has not. */
+/**
+ * Why a server cannot vote although it has a datastore.
+ * - `damaged`: its database is corrupt, which cannot be fixed.
+ * - `crashing`: k3s keeps exiting, for a cause that the operator may be able to fix.
+ */
 export type ServerFault = 'damaged' | 'crashing';
 
-/** Only a status has `evidence`. */
+/** Null if the server has neither fault. Only `status` gathers the `evidence`. */
 export function faultOf(host: HostFacts, evidence: StatusEvidence | undefined): ServerFault | null {
   if (evidence?.datastores.get(host.name)?.isDamaged) return 'damaged';
-  return isCrashing(host, evidence !== undefined && metricsOf(evidence, host.name) !== null) ? 'crashing' : null;
+  const etcdAnswers = evidence !== undefined && metricsOf(evidence, host.name) !== null;
+  return isCrashing(host, etcdAnswers) ? 'crashing' : null;
 }
 
 /** `isCrashing`, with a recovery's probe of the etcd member. */

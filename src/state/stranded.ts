@@ -12,8 +12,10 @@ import {
   type Workloads,
 } from './workloads.js';
 
-// A pod or a runner scale set is stranded if no node would admit it, even with every node Ready and uncordoned.
+// Finds the pods and runner scale sets that are unschedulable for good: no node would admit them, even with every node
+// Ready and uncordoned. For example, a pod may not tolerate the taint that its only suitable node got with a promotion.
 
+/** The name in a list of pods. Only a pod has a `uid`, so anything else is a scale set. */
 export function nameOf(placeable: Placeable): string {
   return 'uid' in placeable ? keyOf(placeable) : `those of the runner scale set ${keyOf(placeable)}`;
 }
@@ -25,7 +27,7 @@ export function lastingPods({ pods }: Workloads): readonly Pod[] {
   );
 }
 
-/** The pods that get a replacement, which needs a node. A scale set stands for its runners. */
+/** The pods that get a replacement, which needs a node. Runners are left out if their scale set is checked instead. */
 export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] {
   const hasScaleSet = ({ namespace, controller }: Pod): boolean =>
     controller?.kind === 'EphemeralRunner' && valueOr(scaleSets, []).some((set) => set.namespace === namespace);
@@ -36,17 +38,19 @@ export function replaceablePods({ pods, scaleSets }: Workloads): readonly Pod[] 
 
 export const STRANDED_FIX = 'Add the toleration, label or capacity that is missing.';
 
-/** Names what is stranded now, with the fix; null if nothing is known to be. */
+/** Names what is unschedulable now, with the fix; null if nothing is known to be. */
 export function describeStranded(workloads: Workloads): string | null {
   const { nodes, volumes, scaleSets } = workloads;
   if (nodes.kind === 'unknown') return null;
   const placement = new Placement(nodes.value.map(settled), lastingPods(workloads), valueOr(volumes, []));
   const unscheduled = replaceablePods(workloads).filter((pod) => pod.node === '' && !placement.admits(pod));
-  const stranded = [...unscheduled, ...valueOr(scaleSets, []).filter((set) => !placement.admits(set))].map(
+  const scaleSetsWithoutNode = valueOr(scaleSets, []).filter((set) => !placement.admits(set));
+  const descriptions = [...unscheduled, ...scaleSetsWithoutNode].map(
     (each) => `${nameOf(each)} (${placement.explain(each)})`,
   );
+  if (descriptions.length === 0) return null;
   // A StatefulSet applies a new template to a pod only once that pod is ready.
   const isStateful = unscheduled.some(({ controller }) => controller?.kind === 'StatefulSet');
   const hint = isStateful ? ' After editing a StatefulSet, delete its Pending pod.' : '';
-  return stranded.length === 0 ? null : `No node can run these pods: ${abbreviate(stranded)}. ${STRANDED_FIX}${hint}`;
+  return `No node can run these pods: ${abbreviate(descriptions)}. ${STRANDED_FIX}${hint}`;
 }

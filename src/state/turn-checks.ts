@@ -1,14 +1,18 @@
 import { optionValue } from '../options.js';
 import type { Intent } from './state.js';
 
-/** The checks around each node's turn that `ignore-preflight` lifts, although they do not run before the first step. */
+/**
+ * The checks before and after each node's restart. They are no preflight checks, because they do not run before the
+ * first step, but `ignore-preflight` lifts them too.
+ */
 export const TURN_CHECKS = ['cordoned-server', 'node-address', 'workloads'] as const;
 
 export type TurnCheck = (typeof TURN_CHECKS)[number];
 
-/** Some preflight checks apply again at each node's turn. */
+/** The restart checks, and the preflight checks that apply again at each node's restart. */
 type Check = TurnCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
 
+/** Whether the operator has lifted the check with `ignore-preflight`. */
 export function ignores({ ignorePreflight }: Intent, check: Check): boolean {
   return ignorePreflight?.includes(check) === true;
 }

@@ -5,6 +5,10 @@ import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { memoize } from './memoize.js';
 
+// Applies the rules for upgrade paths and the known issues of k3s releases to the observed cluster. An issue affects
+// only hosts with certain settings, its exposures. For example, some releases break a node that uses k3s's `vpn-auth`.
+
+/** How the node uses k3s's VPN integration: null if it does not, and undefined if the host has no Node to show that. */
 function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
   if (!host?.node) return undefined;
   if (host.node.vpn === undefined) return null;
@@ -12,6 +16,7 @@ function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
   return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(isMeshAddress) };
 }
 
+/** The exposures of the servers and of the agents, with the VPN settings that their Nodes show. */
 export const observedExposures = memoize(
   (facts: Facts): Exposures =>
     exposuresByRole(
@@ -28,6 +33,7 @@ export function upgradeFaultsOf(facts: Facts, { host, node, isMember }: HostFact
 interface UpgradeIssue {
   readonly cause: string;
   readonly fix: string;
+  /** The issue probably affects this release, but that is not confirmed. */
   readonly isInferred: boolean;
 }
 
@@ -40,8 +46,7 @@ export function upgradeIssuesOf(facts: Facts, host: HostFacts): readonly Upgrade
     .filter(({ issue }) => !present.includes(issue))
     .map(({ effect, isInferred, fixedIn }) => ({
       cause: `k3s ${target} ${isInferred ? 'probably ' : ''}${effect}.`,
-      fix:
-        fixedIn === null ? `Choose another release: see ${KNOWN_ISSUES_GUIDE}.` : wayTo(`${fixedIn}+k3s1`, facts, host),
+      fix: describeFix(facts, host, fixedIn),
       isInferred,
     }));
 }
@@ -50,10 +55,16 @@ const memberVersions = memoize((facts: Facts): readonly string[] =>
   facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''),
 );
 
-/** The fix may lie beyond an etcd stepping stone: every release with etcd 3.5.26 has the issue `vpn-auth`. */
-function wayTo(fixed: string, facts: Facts, host: HostFacts): string {
+/**
+ * `fixedIn` is the next patch release without the issue. The servers may be unable to go there directly, because etcd
+ * must pass through 3.5.26, and every release with that version has the issue `vpn-auth`.
+ */
+function describeFix(facts: Facts, host: HostFacts, fixedIn: string | null): string {
+  if (fixedIn === null) return `Choose another release: see ${KNOWN_ISSUES_GUIDE}.`;
+  const fixed = `${fixedIn}+k3s1`;
   const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
   if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
   if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
-  return `The servers cannot skip to ${fixed}. ${nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`}`;
+  const advice = nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`;
+  return `The servers cannot skip to ${fixed}. ${advice}`;
 }

@@ -5,6 +5,13 @@ import type { HostFacts } from './host-facts.js';
 import { quorumOf } from './members.js';
 import { memoize } from './memoize.js';
 
+// Estimates which hosts are the cluster's etcd voters. That is easy while a server returns the member list, but in an
+// outage only the hosts' files and the inventory are left.
+//
+// For example, no API server responds. n1 and n2 have the cluster's etcd datastore, the declared server n3 is
+// unreachable, and so is the declared agent n4. n1 and n2 are `certain`, n3 is `expected` as well, and n4 is only
+// `possible`.
+
 /**
  * Which hosts vote in the managed cluster. With a trusted member list, the three lists are equal. Without one, each
  * includes the one before it.
@@ -51,53 +58,68 @@ export function hasSignOfServer(host: HostFacts): boolean {
   return roles.includes('server') || host.hasServerData || host.isUp('server');
 }
 
+/** The host was reached, and its services and datastore could be read. */
 export function isObserved(host: HostFacts): boolean {
   return host.current !== null && host.unknownState === null;
 }
 
 /** Whether the host serves another cluster, is superseded, or has a datastore with another identity or CA. */
-export function isForeign({ members, hosts }: Facts, host: HostFacts): boolean {
-  if (members.servesForeignCluster(host.name) || host.isSuperseded) return true;
+export function isForeign(facts: Facts, host: HostFacts): boolean {
+  if (facts.members.servesForeignCluster(host.name) || host.isSuperseded) return true;
   if (!host.hasEtcdDatastore || host.runningRole === 'agent') return false;
+  return hasForeignCa(facts, host) || hasForeignIdentity(facts, host);
+}
+
+/**
+ * The record of the identity can outlive its datastore, and a reinstalled host has none. A cluster that such a host has
+ * bootstrapped still has a CA of its own, which differs from that of the servers that are known to be the cluster's.
+ */
+function hasForeignCa({ members, hosts }: Facts, host: HostFacts): boolean {
+  const hasRecordedIdentity = ({ current }: HostFacts): boolean => current?.clusterId != null;
+  const isKnownServer = (other: HostFacts): boolean => {
+    if (members.identity !== null) return members.apiServers.some(({ name }) => name === other.name);
+    // In an outage, the servers with a recorded identity count, but only against a host that has none.
+    if (hasRecordedIdentity(host)) return false;
+    return other.hasEtcdDatastore && other.runningRole !== 'agent' && hasRecordedIdentity(other);
+  };
+  const servers = hosts.filter((other) => isKnownServer(other) && other.current?.serverCa !== undefined);
+  return servers.length > 0 && servers.every(({ current }) => haveDifferentCas(current, host.current));
+}
+
+function hasForeignIdentity({ members, hosts }: Facts, host: HostFacts): boolean {
   const recorded = host.current?.clusterId ?? null;
-  // The record of the identity can outlive its datastore, and a reinstalled host has none. A cluster that such a host
-  // has bootstrapped has a CA of its own, which shows against the responding servers, or else those with a record.
-  const isWitness = (other: HostFacts): boolean =>
-    members.identity === null
-      ? recorded === null && other.hasEtcdDatastore && other.runningRole !== 'agent' && other.current?.clusterId != null
-      : members.apiServers.some(({ name }) => name === other.name);
-  const witnesses = hosts.filter((other) => isWitness(other) && other.current?.serverCa !== undefined);
-  if (witnesses.length > 0 && witnesses.every(({ current }) => haveDifferentCas(current, host.current))) return true;
   if (recorded === null) return false;
-  if (members.identity !== null)
+  if (members.identity !== null) {
     return recorded !== members.identity && !members.apiServers.some(({ name }) => name === host.name);
-  const counts = Map.groupBy(
-    // An agent may have the file of another cluster, and says nothing about a server.
-    hosts.filter(hasSignOfServer).flatMap(({ current }) => current?.clusterId ?? []),
-    (identity) => identity,
-  );
-  return [...counts.values()].some(({ length }) => length > (counts.get(recorded)?.length ?? 0));
+  }
+  // In an outage, an identity is foreign if more servers have recorded another. An agent may have the file of another
+  // cluster, so it does not count.
+  const identities = hosts.filter(hasSignOfServer).flatMap(({ current }) => current?.clusterId ?? []);
+  const copies = Map.groupBy(identities, (identity) => identity);
+  const ownCount = copies.get(recorded)?.length ?? 0;
+  return [...copies.values()].some(({ length }) => length > ownCount);
 }
 
 /** The hosts that seem to be voters and could form a cluster with this one, including itself. */
-function peersOf(facts: Facts, host: HostFacts): readonly HostFacts[] {
+function listPeers(facts: Facts, host: HostFacts): readonly HostFacts[] {
   return membershipOf(facts).certain.filter(({ current }) => !haveDifferentCas(current, host.current));
 }
 
+/** Whether the host and its peers, once they all run, should be a majority of the cluster. */
 function mayRegainQuorum(facts: Facts, host: HostFacts): boolean {
   if (facts.members.rivalServers.length > 0) return false;
-  const peers = peersOf(facts, host);
+  const peers = listPeers(facts, host);
   // After a recovery, the inventory may still list the lost servers.
   const hasSurvivor = peers.some(({ name }) => name === facts.members.recoveries.lastReset?.host);
   return hasSurvivor || peers.length >= quorumOf(membershipOf(facts).expected.length);
 }
 
 /**
- * If the datastores have different CAs, some belong to another cluster, which may have quorum on its own. Only those of
- * a majority are then safe to start.
+ * Whether the host's datastore may belong to another cluster. If the datastores have different CAs, some do, and that
+ * cluster may have quorum on its own. Only those of a majority are then safe to start.
  */
 export function isDisputed(facts: Facts, host: HostFacts): boolean {
-  return peersOf(facts, host).length < membershipOf(facts).certain.length && !mayRegainQuorum(facts, host);
+  return listPeers(facts, host).length < membershipOf(facts).certain.length && !mayRegainQuorum(facts, host);
 }
 
 /** The stopped voters, if starting them may restore quorum. That loses nothing, so it comes before any reset. */
@@ -106,8 +128,8 @@ export function votersToStart(facts: Facts): readonly HostFacts[] {
 }
 
 /**
- * k3s also exits on a healthy server that has no quorum, but that server's etcd member answers between the exits.
- * `etcdAnswers` is false if it was not asked.
+ * Whether the server keeps exiting for a reason of its own. k3s also exits on a healthy server that has no quorum, but
+ * that server's etcd member answers between the exits. `etcdAnswers` is false if it was not asked.
  */
 export function isCrashing(host: HostFacts, etcdAnswers = false): boolean {
   return host.service('server')?.isCrashLooping === true && !etcdAnswers;
@@ -151,7 +173,7 @@ export function joinsAfterAdoption({ members, isAdopted }: Facts, host: HostFact
   return members.isSqlite || (host.member === 'none' && members.voters.length % 2 === 1);
 }
 
-/** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stray one. */
+/** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stale one. */
 export function sqliteOwners(facts: Facts): readonly HostFacts[] {
   const { possible } = membershipOf(facts);
   const hosts = possible.filter((host) => host.isOnSqlite && !isForeign(facts, host));

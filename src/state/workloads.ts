@@ -1,6 +1,7 @@
 import { listNames } from '../text/lists.js';
 import { type Known, known } from './observation.js';
 import type { Taint } from './taint.js';
+
 // The parts of Kubernetes objects that drains and workload checks read.
 
 export type Labels = Readonly<Record<string, string>>;
@@ -126,6 +127,7 @@ export function isTerminating(pod: Pod): boolean {
   return pod.deletionTimestamp !== '';
 }
 
+/** The pod has not finished, and is not being deleted. */
 export function isCurrent(pod: Pod): boolean {
   return !isFinished(pod) && !isTerminating(pod);
 }
@@ -137,8 +139,8 @@ export function describeUnready({ name, node, phase, waitingReason }: Pod): stri
 }
 
 /**
- * A pod of k3s's Helm controller that is at work. An interruption can leave its chart in `pending-upgrade`. A chart that
- * fails is retried for days, so a pod that waits for its next attempt does not count.
+ * A pod of k3s's Helm controller that is at work. An interruption can leave its chart in `pending-upgrade`. A chart
+ * that fails is retried for days, so a pod that waits for its next attempt does not count.
  */
 export function isRunningHelm(pod: Pod): boolean {
   const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
@@ -167,6 +169,7 @@ export function isReplica({ controller }: Pick<Pod, 'controller'>): boolean {
 
 const LIST_LIMIT = 20;
 
+/** Formats a list of Kubernetes objects, of which a message shows more than it does of hosts. */
 export function abbreviate(items: readonly string[]): string {
   return listNames(items, LIST_LIMIT);
 }
@@ -210,9 +213,14 @@ export interface DisruptedNode {
   readonly podsSurvive?: boolean;
   /** It is a server that starts with a release that no server runs yet. */
   readonly upgradesServer?: boolean;
-  /** The nodes that are not Ready, and that no step before its drain starts or deletes. */
+  /**
+   * The nodes that are not Ready, and that no step before its drain starts or deletes. Their replicas may use up a
+   * disruption budget.
+   */
   readonly deadNodes?: readonly string[];
-  /** How many of the plan's Node changes precede its drain. */
+  /**
+   * How many of the plan's Node changes precede its drain. Its pods must fit on the Nodes as those changes leave them.
+   */
   readonly earlierChanges?: number;
   /** The plan deletes the Node. */
   readonly isRemoved: boolean;

@@ -164,8 +164,8 @@ const TRUST: readonly Mutation[] = [
   {
     name: "trust: an agent's record of a recovery is believed",
     file: 'src/state/recovery-history.ts',
-    from: 'const opposed = this.#findOldServers(file);',
-    to: 'const opposed = []; return true;',
+    from: 'const wouldStop = this.#findOldServers(file);',
+    to: 'const wouldStop = []; return true;',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
   },
   {

@@ -10,10 +10,9 @@ import type { ClusterState, DesiredHost } from './state.js';
 // set one of them aside, so the operator has to choose instead. Datastores conflict in two ways.
 //
 // 1. They belong to different clusters, and no host has recorded the cluster identity yet. The cluster that responds,
-// or
-//    has the most servers, may be one that a playbook bootstrapped by accident. What does tell the two apart is that
-//    the older one still has a Node for each host that was reinstalled, while the newer one has none for a server that
-//    never joined it.
+//    or has the most servers, may be one that a playbook bootstrapped by accident. What does tell the two apart is
+//    that the older one still has a Node for each host that was reinstalled, while the newer one has none for a server
+//    that never joined it.
 //
 //    For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data,
 //    but no quorum. The new cluster has no Node n3, so the datastore of n3 conflicts with it.

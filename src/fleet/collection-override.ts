@@ -52,14 +52,14 @@ export function losesOverride(host: Declared): boolean {
 }
 
 /** The name of the variable that enables fleet-role for this host. */
-function switchOf({ sources }: Declared): string {
+function findSwitchVariable({ sources }: Declared): string {
   const deprecated = DEPRECATED_NAMES.get(ENABLED) ?? ENABLED;
   return sources.has(deprecated) ? deprecated : ENABLED;
 }
 
 /** The template for `compose_files`: the list that `own` evaluates to, and the override while fleet-role is enabled. */
 export function composeFilesTemplate(host: Declared, own?: string): string {
-  const override = `['${OVERRIDE}'] if ${switchOf(host)} | default(false) | bool else []`;
+  const override = `['${OVERRIDE}'] if ${findSwitchVariable(host)} | default(false) | bool else []`;
   return own === undefined ? `{{ ${override} }}` : `{{ ${own} + (${override}) }}`;
 }
 
@@ -77,17 +77,17 @@ export interface OverrideEdit {
   readonly line?: string;
 }
 
-function editFor(host: Declared): Omit<OverrideEdit, 'hosts'> {
+function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   const list = host.sources.get(COMPOSE_FILES);
   const isConditional = list?.value.includes(OVERRIDE) === true;
   const {
     file = null,
     line = null,
     source = '',
-  } = (isConditional ? null : list) ?? host.sources.get(switchOf(host)) ?? {};
+  } = (isConditional ? null : list) ?? host.sources.get(findSwitchVariable(host)) ?? {};
   const location = { file, line };
   // The bool filter accepts fewer spellings than Ansible does elsewhere: `y` is false.
-  if (isConditional) return { kind: 'enable', location, instruction: `Set ${switchOf(host)} to true.` };
+  if (isConditional) return { kind: 'enable', location, instruction: `Set ${findSwitchVariable(host)} to true.` };
   const isIni = /^(?:group|host) /.test(source) && !/\.(?:ya?ml|json)$/.test(file ?? '');
   const assign = (own?: string): string =>
     `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(host, own))}`;
@@ -113,7 +113,7 @@ function editFor(host: Declared): Omit<OverrideEdit, 'hosts'> {
 export function overrideEdits(hosts: readonly Declared[]): readonly OverrideEdit[] {
   const edits = new Map<string, OverrideEdit>();
   for (const host of hosts.filter((each) => losesOverride(each) && each.connectionProblem === null)) {
-    const edit = editFor(host);
+    const edit = buildEdit(host);
     const key = JSON.stringify(edit);
     edits.set(key, { ...edit, hosts: [...(edits.get(key)?.hosts ?? []), host.name] });
   }

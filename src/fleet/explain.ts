@@ -1,9 +1,8 @@
 import type { Inventory } from '../inventory/inventory.js';
-import { bootstrapUrl, roleReason, roleVariable } from './diff/causes.js';
+import { bootstrapUrl, describeRoleReason, roleVariable } from './diff/causes.js';
 import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import { assignRoles } from './topology/assign-roles.js';
-import { ROLE_SOURCE } from './topology/declared-host.js';
-import { isKnownVariable, PREFIX, sourceOf } from './variables.js';
+import { isKnownVariable, PREFIX, ROLE_SOURCE, sourceOf } from './variables.js';
 
 /** A host's role and variables, with their origins. */
 export interface Explanation {
@@ -50,7 +49,7 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
 }
 
 function explainRole(cluster: Cluster, host: Host): string {
-  const reason = roleReason(host);
+  const reason = describeRoleReason(host);
   const source = host.sources.get(roleVariable(host) ?? ROLE_SOURCE);
   const sentence = `${host.name} is ${withArticle(host.role)} because of ${reason}${at(source)}`;
   if (source !== undefined || cluster.settings === null) return `${sentence}.`;

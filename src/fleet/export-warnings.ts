@@ -23,14 +23,14 @@ export async function exportWarnings(
     const { file, origin } = dump;
     const faults = [
       ...secretsIn(file, inventory),
-      ...hiddenBy(file, inventory, nodes),
+      ...describeHiddenVariables(file, inventory, nodes),
       ...(origin === null || folderOf(origin) === folderOf(file)
         ? []
         : [`${file} does not follow the group_vars and host_vars beside ${origin}.`]),
       ...(inventory.exports.size === 0
         ? []
         : [`${file} is read together with an export, and may add outdated hosts to it.`]),
-      ...erasedIn(file, inventory, nodes),
+      ...describeErasableSettings(file, inventory, nodes),
     ];
     return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
   });
@@ -89,7 +89,7 @@ export function secretsIn(file: string, inventory: Inventory): readonly string[]
     : [`${file} holds ${listNames([...names])} in plain text. Change any secret that has been pushed.`];
 }
 
-function hiddenBy(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
+function describeHiddenVariables(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
   const hidden = new Map<string, Variable>();
   let hasCopies = false;
   for (const host of nodes) {
@@ -118,7 +118,7 @@ function isSame(a: Value, b: Value): boolean {
   return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
 }
 
-function erasedIn(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
+function describeErasableSettings(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
   const isOnlyThere = (values: readonly Variable[]): boolean =>
     values.length > 0 && values.every((each) => each.file === file);
   const names = [ENABLED, PINS].filter((name) => nodes.some((host) => isOnlyThere(inventory.valuesOf(host, name))));

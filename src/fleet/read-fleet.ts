@@ -73,7 +73,9 @@ export async function readFleet(
   const { commit } = files;
   const found =
     checkPlaybookDir(files, inputs) ??
-    (inputs.inventory === null ? await find(files, inputs, previousPath, isEdited) : await readNamed(files, inputs));
+    (inputs.inventory === null
+      ? await searchForInventory(files, inputs, previousPath, isEdited)
+      : await readNamedInventory(files, inputs));
   if ('code' in found) {
     const { paths = [], ...problem } = found;
     const problems = [{ ...problem, line: null, hosts: [] }];
@@ -97,18 +99,18 @@ function checkPlaybookDir({ entries }: CommitFiles, { playbookDir }: FindInputs)
 }
 
 /** Reads the inventory at the path in the `inventory` input. */
-async function readNamed(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
+async function readNamedInventory(files: CommitFiles, inputs: FindInputs): Promise<Candidate | NotFound> {
   const location = inventoryAt(files.entries, inputs.inventory ?? '');
   if (location === null) {
     const message = `The inventory ${inputs.inventory} is not in this commit. Correct the ${option('inventory')}, or add the file (with "git add --force" if .gitignore excludes it).`;
     return { code: 'no-inventory', message, file: null };
   }
-  const { found, broken, unclear, paths } = await scan(files, inputs, [location]);
+  const { found, broken, unclear, paths } = await scanSources(files, inputs, [location]);
   return found[0] ?? broken ?? { ...noClusterProblem(location.path, unclear), paths };
 }
 
 /** Searches for the inventory, and reports the other inventories and the files that the search skipped. */
-async function find(
+async function searchForInventory(
   files: CommitFiles,
   inputs: FindInputs,
   previousPath: string | null,
@@ -118,8 +120,8 @@ async function find(
   const configs = configPaths(entries);
   const rounds = searchRounds(entries, await files.read(configs));
   const scanned = new Map<readonly InventorySource[], ScanResult>();
-  const first = await select(files, inputs, rounds, previousPath, scanned);
-  const selected = (await enabledInstead(files, inputs, rounds, first, scanned)) ?? first;
+  const first = await selectFromRounds(files, inputs, rounds, previousPath, scanned);
+  const selected = (await findEnabledInventory(files, inputs, rounds, first, scanned)) ?? first;
   const skipped = [...rounds.skipped.byName, ...(scanned.has(rounds.others) ? rounds.skipped.others : [])];
   if ('code' in selected) {
     const message =
@@ -135,8 +137,8 @@ async function find(
         !isExample(path) && !files.some((file) => location.files.includes(file)) && files.some(isEdited),
     );
   const seconds = [
-    ...(await scan(files, inputs, unread(rounds.byName))).found,
-    ...(await scan(files, inputs, unread(rounds.others), true)).found,
+    ...(await scanSources(files, inputs, unread(rounds.byName))).found,
+    ...(await scanSources(files, inputs, unread(rounds.others), true)).found,
   ];
   const warnings = bestCandidates(seconds)
     .filter(({ clusters }) => clusters.some(({ readable }) => readable))
@@ -161,7 +163,7 @@ async function find(
  * After `init -i prod.ini`, that inventory is meant, even if the search finds several or ansible.cfg names another.
  * Returns the only one that enables fleet-role, or null if `first` stands.
  */
-async function enabledInstead(
+async function findEnabledInventory(
   files: CommitFiles,
   inputs: FindInputs,
   { byName, others }: SearchRounds,
@@ -170,10 +172,10 @@ async function enabledInstead(
 ): Promise<Candidate | null> {
   if ('code' in first ? first.code !== 'several-inventories' : isSetUp(first)) return null;
   const before = inputs.enabledBefore ? inventoryAt(files.entries, inputs.enabledBefore) : null;
-  const [earlier] = before === null ? [] : (await scan(files, inputs, [before])).found;
+  const [earlier] = before === null ? [] : (await scanSources(files, inputs, [before])).found;
   if (earlier !== undefined) return earlier;
-  const named = scanned.get(byName) ?? (await scan(files, inputs, byName));
-  const guessed = scanned.get(others) ?? (await scan(files, inputs, others, true));
+  const named = scanned.get(byName) ?? (await scanSources(files, inputs, byName));
+  const guessed = scanned.get(others) ?? (await scanSources(files, inputs, others, true));
   const enabled = bestCandidates([...named.found, ...guessed.found]).filter(
     (each) => !isExample(each.location.path) && hasEnabledCluster(each),
   );
@@ -191,7 +193,7 @@ function isSetUp({ inventory, clusters }: Candidate): boolean {
 }
 
 /** Scans the rounds in priority order until one has a real inventory. Each result is added to `scanned`. */
-async function select(
+async function selectFromRounds(
   files: CommitFiles,
   inputs: FindInputs,
   { configured, missing, byName, others }: SearchRounds,
@@ -204,12 +206,12 @@ async function select(
   let withoutPinnedGroups: Candidate | null = null;
   let examples: readonly Candidate[] = [];
   for (const round of [configured, before === null ? [] : [before], byName, others]) {
-    const result = await scan(files, inputs, round, round === others);
+    const result = await scanSources(files, inputs, round, round === others);
     scanned.set(round, result);
     if (round !== others) scans.push(result);
     const legacy = result.found.some(({ inventory }) => usesDeprecatedController(inventory));
     const fixed = legacy ? FIXED_INVENTORY_PATHS.find((path) => inventoryAt(entries, path) !== null) : undefined;
-    if (fixed !== undefined) return readNamed(files, { ...inputs, inventory: fixed });
+    if (fixed !== undefined) return readNamedInventory(files, { ...inputs, inventory: fixed });
     const best = bestCandidates(result.found);
     const [one] = best;
     if (one === undefined) {
@@ -267,7 +269,10 @@ async function withStaticAlternatives(
     inventory.problems.find(({ code }) => code === 'not-read');
   const dynamic = dynamicIn(selected);
   if (dynamic === undefined) return selected;
-  const found = [...(await scan(files, inputs, byName)).found, ...(await scan(files, inputs, others, true)).found];
+  const found = [
+    ...(await scanSources(files, inputs, byName)).found,
+    ...(await scanSources(files, inputs, others, true)).found,
+  ];
   const usable = bestCandidates(
     found.filter(
       (each) =>
@@ -306,7 +311,7 @@ interface ScanResult {
 }
 
 /** Reads inventories and their variables files. With `areGuesses`, skips files that do not look like inventories. */
-async function scan(
+async function scanSources(
   files: CommitFiles,
   inputs: FindInputs,
   places: readonly InventorySource[],

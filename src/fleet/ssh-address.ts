@@ -1,6 +1,5 @@
 import type { Host } from './fleet.js';
-import { ROLE_SOURCE } from './topology/declared-host.js';
-import { ENDPOINT_VARIABLES, PREFIX } from './variables.js';
+import { ENDPOINT_VARIABLES, PREFIX, ROLE_SOURCE } from './variables.js';
 
 /** Whether a host's node address is only assumed from its SSH address, which other nodes may be unable to reach. */
 export function isAddressAssumed({ sources, address }: Host): boolean {

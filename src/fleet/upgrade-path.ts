@@ -81,16 +81,18 @@ export function checkUpgradePath(
   if (!hasEtcd || start === null || end === null) return faults;
   for (const boundary of ETCD_BOUNDARIES) {
     const stone =
-      isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since) ? missedStone(start, boundary) : null;
+      isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since)
+        ? findMissedSteppingStone(start, boundary)
+        : null;
     if (stone === null) continue;
-    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseStone(stone.text, exposures)}`;
+    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, exposures)}`;
     faults.push({ kind: 'etcd-stepping-stone', message });
   }
   return faults;
 }
 
 /** Only the servers need a stepping stone. Its later patch releases have the same known issues. */
-function adviseStone(stone: string, exposures: Exposures): string {
+function adviseSteppingStone(stone: string, exposures: Exposures): string {
   const isAffected = (role: Role): boolean => issuesIn(stone, exposures[role]).length > 0;
   const preparation = isAffected('server') ? nodeIpAdvice(exposures.server) : '';
   if (preparation === null)
@@ -101,7 +103,7 @@ function adviseStone(stone: string, exposures: Exposures): string {
   return `${preparation} ${upgrade}`.trim();
 }
 
-function missedStone(from: K3sVersion, { steppingStones }: EtcdBoundary): K3sVersion | null {
+function findMissedSteppingStone(from: K3sVersion, { steppingStones }: EtcdBoundary): K3sVersion | null {
   const stone = steppingStones.flatMap((text) => parseK3sVersion(text) ?? []).find(({ minor }) => minor >= from.minor);
   // Without a revision, the version may be the first one.
   return stone !== undefined && compareK3sVersions({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;

@@ -40,11 +40,11 @@ export interface ConfidentialValue {
 }
 
 /** What went into a resolved value. */
-type Ingredient = 'confidential' | 'credential';
+type Sensitivity = 'confidential' | 'credential';
 
-interface Tracked {
+interface CachedValue {
   readonly value: Value;
-  readonly ingredients: ReadonlySet<Ingredient>;
+  readonly ingredients: ReadonlySet<Sensitivity>;
 }
 
 /** A variable after templating and decryption, or the reason why that failed. */
@@ -82,7 +82,7 @@ export class Inventory {
   /** By text. It grows as variables are resolved. */
   readonly confidential = new Map<string, ConfidentialValue>();
   /** Of the value that is being resolved. */
-  #ingredients = new Set<Ingredient>();
+  #sensitivities = new Set<Sensitivity>();
   readonly #reader: CommitReader;
   readonly #folders: readonly string[];
   readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
@@ -90,18 +90,18 @@ export class Inventory {
   readonly #groupLayers = new Map<string, { readonly inline: readonly Layer[]; readonly files: readonly Layer[] }>();
   readonly #layers = new Map<string, readonly Layer[]>();
   /** Resolved values by host and name. `undefined` marks a resolution in progress. */
-  readonly #values = new Map<string, Tracked | undefined>();
+  readonly #values = new Map<string, CachedValue | undefined>();
   readonly #repeated = new Map<Assignment, { readonly layer: Variables; readonly problem: Problem }>();
   /** Cached because every host of a group looks up the same assignments, and a value can be large. */
   readonly #isConfidential = new Map<Assignment, boolean>();
   #defined: ReadonlySet<string> | undefined;
   readonly #scope: TemplateScope = {
-    variable: (host, name) => this.#valueOf(host, name),
+    variable: (host, name) => this.#resolveForTemplate(host, name),
     group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
-    decrypt: (value) => this.#resolved(value, ''),
+    decrypt: (value) => this.#evaluate(value, ''),
     hasHost: (name) => this.groups.hosts.has(name),
     selected: (key) => {
-      if (isCredentialName(key)) this.#ingredients.add('credential');
+      if (isCredentialName(key)) this.#sensitivities.add('credential');
     },
     converted: (from, to) => {
       const { secrets } = this.#reader;
@@ -219,10 +219,10 @@ export class Inventory {
   resolve(host: string, name: string): Resolved | null {
     const variable = this.valuesOf(host, name)[0];
     if (variable === undefined) return null;
-    this.#ingredients = new Set(variable.isConfidential ? ['confidential'] : []);
+    this.#sensitivities = new Set(variable.isConfidential ? ['confidential'] : []);
     try {
-      const value = this.#resolved(variable.written, host);
-      const isConfidential = this.#ingredients.size > 0;
+      const value = this.#evaluate(variable.written, host);
+      const isConfidential = this.#sensitivities.size > 0;
       if (isConfidential) this.#reader.keepCredentials(name, value);
       // The sudo password is in no report. If it were a common word, hiding that word would give it away.
       if (isConfidential && !isCredentialName(name)) this.#keepConfidential(name, value);
@@ -239,7 +239,7 @@ export class Inventory {
       }
       if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
       const why =
-        error instanceof Unresolved ? error.wording.text(() => this.#ingredients.size > 0) : 'is nested too deeply';
+        error instanceof Unresolved ? error.wording.text(() => this.#sensitivities.size > 0) : 'is nested too deeply';
       const [locked] = error instanceof Missing ? this.locked : [];
       const hint =
         locked === undefined ? '' : ` (it may be in ${locked}, which requires the ${option('vault-password')})`;
@@ -254,7 +254,7 @@ export class Inventory {
   }
 
   #keepConfidential(variable: string, value: Value): void {
-    const isCredential = this.#ingredients.has('credential');
+    const isCredential = this.#sensitivities.has('credential');
     for (const text of textsIn(value))
       if (isCredential || !this.confidential.has(text)) this.confidential.set(text, { text, variable, isCredential });
   }
@@ -262,7 +262,7 @@ export class Inventory {
   /** Resolves part of a host's variable, such as one entry of a mapping; undefined if that fails. */
   render(host: string, value: Value): Value | undefined {
     try {
-      return this.#resolved(value, host);
+      return this.#evaluate(value, host);
     } catch (error) {
       if (error instanceof InventoryParseError || error instanceof Unresolved || error instanceof RangeError)
         return undefined;
@@ -272,9 +272,9 @@ export class Inventory {
 
   /** Like `render`, but also undefined if the value is encrypted or uses a confidential variable. */
   renderPublic(host: string, value: Value): Value | undefined {
-    this.#ingredients = new Set();
+    this.#sensitivities = new Set();
     const rendered = this.render(host, value);
-    return this.#ingredients.size === 0 ? rendered : undefined;
+    return this.#sensitivities.size === 0 ? rendered : undefined;
   }
 
   /**
@@ -312,40 +312,40 @@ export class Inventory {
   }
 
   /** Resolves a variable for a template. Throws `Unresolved` on a circular reference. */
-  #valueOf(host: string, name: string): Value | undefined {
+  #resolveForTemplate(host: string, name: string): Value | undefined {
     const variable = this.valuesOf(host, name)[0];
     if (variable === undefined) return undefined;
     const key = `${host} ${name}`;
     const known = this.#values.get(key);
     if (known !== undefined) {
-      for (const each of known.ingredients) this.#ingredients.add(each);
+      for (const each of known.ingredients) this.#sensitivities.add(each);
       return known.value;
     }
     if (this.#values.has(key)) throw new Unresolved(quoting`uses ${name}, which refers to itself`);
     this.#values.set(key, undefined);
-    const outer = this.#ingredients;
-    this.#ingredients = new Set(
+    const outer = this.#sensitivities;
+    this.#sensitivities = new Set(
       isCredentialName(name) ? ['credential'] : variable.isConfidential ? ['confidential'] : [],
     );
     try {
-      const value = this.#resolved(variable.written, host);
-      this.#values.set(key, { value, ingredients: this.#ingredients });
+      const value = this.#evaluate(variable.written, host);
+      this.#values.set(key, { value, ingredients: this.#sensitivities });
       return value;
     } catch (error) {
       this.#values.delete(key);
       throw error;
     } finally {
-      this.#ingredients = new Set([...outer, ...this.#ingredients]);
+      this.#sensitivities = new Set([...outer, ...this.#sensitivities]);
     }
   }
 
-  #resolved(value: Value, host: string): Value {
+  #evaluate(value: Value, host: string): Value {
     if (value instanceof SopsValue) throw new InventoryParseError('vault-locked', ownWords(value.why), null);
     if (value instanceof Vaulted) {
-      this.#ingredients.add('confidential');
+      this.#sensitivities.add('confidential');
       return this.#reader.decrypted(value.envelope);
     }
-    if (Array.isArray(value)) return value.map((item) => this.#resolved(item, host));
+    if (Array.isArray(value)) return value.map((item) => this.#evaluate(item, host));
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;
   }
 

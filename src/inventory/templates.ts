@@ -34,7 +34,7 @@ export function resolveTemplate(text: string, host: string, scope: TemplateScope
   if (/\{[%#]/.test(text)) throw new Unresolved('contains a Jinja statement or comment');
   const parts = text.split(/\{\{(.*?)\}\}/s);
   const results = parts.map((part, index) =>
-    index % 2 === 0 ? part : defined(new Expression(part, host, scope).evaluate()),
+    index % 2 === 0 ? part : requireDefined(new Expression(part, host, scope).evaluate()),
   );
   const [before, only, after] = results;
   if (parts.length === 3 && before === '' && /^\n?$/.test(String(after))) return only as Value;
@@ -72,7 +72,7 @@ class Lookup {
 
 type Result = Value | Missing | Lookup;
 
-function defined(result: Result): Value {
+function requireDefined(result: Result): Value {
   if (result instanceof Missing) throw result;
   if (result instanceof Lookup) throw new Unresolved('uses groups or hostvars without selecting an item');
   return result;
@@ -94,7 +94,7 @@ class Expression {
   }
 
   evaluate(): Result {
-    const result = this.#conditional();
+    const result = this.#parseConditional();
     if (this.#position < this.#text.length) throw this.#unsupported();
     return result;
   }
@@ -130,19 +130,19 @@ class Expression {
     return true;
   }
 
-  #conditional(): Result {
-    const result = this.#concatenated();
+  #parseConditional(): Result {
+    const result = this.#parseListSum();
     if (!this.#acceptWord('if')) return result;
-    const condition = this.#concatenated();
+    const condition = this.#parseListSum();
     if (!this.#acceptWord('else')) throw this.#unsupported();
-    const otherwise = this.#conditional();
-    return isTruthy(defined(condition)) ? result : otherwise;
+    const otherwise = this.#parseConditional();
+    return isTruthy(requireDefined(condition)) ? result : otherwise;
   }
 
-  #concatenated(): Result {
-    let result = this.#joined();
+  #parseListSum(): Result {
+    let result = this.#parseTextJoin();
     while (this.#accept('+')) {
-      const [left, right] = [defined(result), defined(this.#joined())];
+      const [left, right] = [requireDefined(result), requireDefined(this.#parseTextJoin())];
       if (!Array.isArray(left) || !Array.isArray(right))
         throw new Unresolved('applies + to something other than lists');
       result = [...left, ...right];
@@ -151,13 +151,13 @@ class Expression {
   }
 
   /** An undefined operand is an error only if the result is used, because both branches of a condition are evaluated. */
-  #joined(): Result {
-    const operands = [this.#filtered()];
-    while (this.#accept('~')) operands.push(this.#filtered());
+  #parseTextJoin(): Result {
+    const operands = [this.#parseFilters()];
+    while (this.#accept('~')) operands.push(this.#parseFilters());
     if (operands.length === 1) return operands[0] as Result;
     const missing = operands.find((each) => each instanceof Missing);
     if (missing !== undefined) return missing;
-    const values = operands.map(defined);
+    const values = operands.map(requireDefined);
     if (values.some((each) => typeof each === 'object' && each !== null))
       throw new Unresolved('applies ~ to a list or a mapping');
     const text = values.map((each) => (each === null ? 'None' : stringify(each))).join('');
@@ -165,8 +165,8 @@ class Expression {
     return text;
   }
 
-  #filtered(): Result {
-    let result = this.#item();
+  #parseFilters(): Result {
+    let result = this.#parseItemAccess();
     for (;;) {
       const before = this.#position;
       if (!this.#accept('|')) return result;
@@ -178,22 +178,22 @@ class Expression {
       }
       this.#position += this.#peek()?.[0].length ?? 0;
       if (convert !== undefined) {
-        const [fallback] = this.#arguments(name === 'int' ? ['default'] : []);
-        const value = defined(result);
+        const [fallback] = this.#parseArguments(name === 'int' ? ['default'] : []);
+        const value = requireDefined(result);
         if (typeof value === 'object' && value !== null)
           throw new Unresolved(quoting`applies ${String(name)} to a list or a mapping`);
-        result = convert(value, fallback === undefined ? undefined : defined(fallback));
+        result = convert(value, fallback === undefined ? undefined : requireDefined(fallback));
         this.#scope.converted?.(value, result);
         continue;
       }
-      const [fallback, alsoEmpty] = this.#arguments(['default_value', 'boolean']);
+      const [fallback, alsoEmpty] = this.#parseArguments(['default_value', 'boolean']);
       const isEmpty = result instanceof Missing || (alsoEmpty === true && !isTruthy(result));
       if (isEmpty) result = fallback ?? '';
     }
   }
 
   /** A filter's positional and keyword arguments, in the order of `names`. */
-  #arguments(names: readonly string[]): readonly (Result | undefined)[] {
+  #parseArguments(names: readonly string[]): readonly (Result | undefined)[] {
     const results: Result[] = [];
     if (!this.#accept('(')) return results;
     while (!this.#accept(')')) {
@@ -202,44 +202,44 @@ class Expression {
       const index = keyword === undefined ? results.length : names.indexOf(keyword);
       if (names[index] === undefined) throw this.#unsupported();
       this.#position += prefix.length;
-      results[index] = this.#joined();
+      results[index] = this.#parseTextJoin();
     }
     return results;
   }
 
   /** Evaluates a comma-separated list up to the closing symbol. */
-  #results(end: string): readonly Result[] {
+  #parseList(end: string): readonly Result[] {
     const results: Result[] = [];
     while (!this.#accept(end)) {
       if (results.length > 0) this.#expect(',');
-      results.push(this.#joined());
+      results.push(this.#parseTextJoin());
     }
     return results;
   }
 
-  #item(): Result {
-    let result = this.#primary();
+  #parseItemAccess(): Result {
+    let result = this.#parsePrimary();
     for (;;) {
       if (this.#accept('[')) {
-        const key = defined(this.#filtered());
+        const key = requireDefined(this.#parseFilters());
         this.#expect(']');
-        result = this.#itemOf(result, key);
+        result = this.#selectItem(result, key);
       } else if (this.#accept('.')) {
         const name = this.#peek();
         if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unsupported();
         this.#position += name[0].length;
-        result = this.#itemOf(result, name[1] ?? Number(name[2]));
+        result = this.#selectItem(result, name[1] ?? Number(name[2]));
       } else return result instanceof Vaulted ? this.#scope.decrypt(result) : result;
     }
   }
 
-  #primary(): Result {
+  #parsePrimary(): Result {
     if (this.#accept('(')) {
-      const result = this.#conditional();
+      const result = this.#parseConditional();
       this.#expect(')');
       return result;
     }
-    if (this.#accept('[')) return this.#results(']').map(defined);
+    if (this.#accept('[')) return this.#parseList(']').map(requireDefined);
     if (this.#accept('{')) {
       this.#expect('}');
       return {};
@@ -251,20 +251,22 @@ class Expression {
     if (number !== undefined) return Number(number);
     if (name === undefined) return (single ?? double ?? '').replace(/\\(.)/g, '$1');
     if (/^[Tt]rue$|^[Ff]alse$/.test(name)) return /^t/i.test(name);
-    return /^[Nn]one$/.test(name) ? null : this.#name(name);
+    return /^[Nn]one$/.test(name) ? null : this.#lookUpName(name);
   }
 
-  #name(name: string): Result {
+  #lookUpName(name: string): Result {
     const scope = this.#scope;
     if (name === 'groups') return new Lookup((group) => scope.group(group) ?? new Missing(quoting`the group ${group}`));
     if (name === 'hostvars') {
       return new Lookup((host) =>
-        scope.hasHost(host) ? new Lookup((key) => this.#variable(host, key)) : new Missing(quoting`the host ${host}`),
+        scope.hasHost(host)
+          ? new Lookup((key) => this.#lookUpVariable(host, key))
+          : new Missing(quoting`the host ${host}`),
       );
     }
     if (name === 'inventory_hostname') return this.#host;
     if (name === 'inventory_hostname_short') return this.#host.replace(/\..*/, '');
-    const result = this.#variable(this.#host, name);
+    const result = this.#lookUpVariable(this.#host, name);
     if (result instanceof Missing && RUNTIME.test(name)) {
       throw new Unresolved(quoting`uses ${name}, which has a value only while Ansible runs`);
     }
@@ -272,7 +274,7 @@ class Expression {
   }
 
   /** A variable whose template uses an undefined value is itself undefined. */
-  #variable(host: string, name: string): Result {
+  #lookUpVariable(host: string, name: string): Result {
     try {
       const value = this.#scope.variable(host, name);
       return value === undefined ? new Missing(host === this.#host ? name : `${name} of ${host}`) : value;
@@ -282,7 +284,7 @@ class Expression {
     }
   }
 
-  #itemOf(of: Result, key: Value): Result {
+  #selectItem(of: Result, key: Value): Result {
     if (of instanceof Missing) return of;
     if (of instanceof Lookup) return of.item(String(key));
     if (Array.isArray(of) && typeof key === 'number')

@@ -2,15 +2,14 @@ import { DEPRECATED_NAMES } from '../deprecated.js';
 import type { Cluster, Host } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
-import { ROLE_SOURCE } from '../topology/declared-host.js';
-import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX } from '../variables.js';
+import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';
 
 /** Maps a host's name in the head commit to the same host in the base commit. */
 export type HostPairs = ReadonlyMap<string, Host>;
 
 /** One edit between base and head, with the roles that would be assigned without it. */
-interface Edit {
+interface RevertedEdit {
   readonly cause: Cause;
   readonly without: Roles<Host>;
 }
@@ -40,7 +39,7 @@ export class CauseFinder {
   readonly #base: Cluster;
   readonly #head: Cluster;
   readonly #pairs: HostPairs;
-  #edits: readonly Edit[] | undefined;
+  #edits: readonly RevertedEdit[] | undefined;
   #appended: Roles<Host> | undefined;
 
   constructor(base: Cluster, head: Cluster, pairs: HostPairs) {
@@ -53,7 +52,7 @@ export class CauseFinder {
   get appended(): Roles<Host> {
     const isNew = (host: Host): boolean => !this.#pairs.has(host.name);
     const { hosts } = this.#head;
-    this.#appended ??= this.#rolesOf([...hosts.filter((host) => !isNew(host)), ...hosts.filter(isNew)]);
+    this.#appended ??= this.#assignRoles([...hosts.filter((host) => !isNew(host)), ...hosts.filter(isNew)]);
     return this.#appended;
   }
 
@@ -65,7 +64,7 @@ export class CauseFinder {
   ofRole(before: Host, after: Host): Cause {
     return (
       this.ownRoleEdit(before, after) ??
-      this.#find(({ roles }) => roles.get(after.name) === before.role) ??
+      this.#findEdit(({ roles }) => roles.get(after.name) === before.role) ??
       causeAtHost(after, `host order assigns the ${after.role} role to ${after.name}`)
     );
   }
@@ -95,25 +94,25 @@ export class CauseFinder {
       );
     }
     const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
-    const name = after?.name ?? (previous && removedName(previous, this.#head));
+    const name = after?.name ?? (previous && nameRemovedHost(previous, this.#head));
     return (
       (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
-      this.#find(({ bootstrap }) => bootstrap?.name === name) ??
+      this.#findEdit(({ bootstrap }) => bootstrap?.name === name) ??
       causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`, now?.name ?? null)
     );
   }
 
-  #rolesOf(hosts: readonly Host[], settings = this.#head.settings): Roles<Host> {
+  #assignRoles(hosts: readonly Host[], settings = this.#head.settings): Roles<Host> {
     if (settings === null) throw new Error('only readable clusters are compared');
     return assignRoles(hosts, settings);
   }
 
-  #find(explains: (without: Roles<Host>) => boolean): Cause | null {
+  #findEdit(explains: (without: Roles<Host>) => boolean): Cause | null {
     this.#edits ??= this.#listEdits();
     return this.#edits.find((edit) => explains(edit.without))?.cause ?? null;
   }
 
-  #listEdits(): readonly Edit[] {
+  #listEdits(): readonly RevertedEdit[] {
     const { hosts, settings } = this.#head;
     const edits: { cause: Cause; without: () => Roles<Host> }[] = [];
     for (const [short, key] of Object.entries(RULE_SETTINGS)) {
@@ -121,7 +120,7 @@ export class CauseFinder {
       const cause = before && after && findVariableEdit(before, after, [short]);
       if (!cause || settings === null || this.#base.settings === null) continue;
       const former = { ...settings, [key]: this.#base.settings[key] };
-      edits.push({ cause, without: () => this.#rolesOf(hosts, former) });
+      edits.push({ cause, without: () => this.#assignRoles(hosts, former) });
     }
     for (const [index, host] of hosts.entries()) {
       const before = this.#pairs.get(host.name);
@@ -130,17 +129,17 @@ export class CauseFinder {
           ? causeAtHost(host, `${host.name} was added`)
           : findVariableEdit(before, host, BOOTSTRAP_VARIABLES);
       const others = before === undefined ? [] : [{ ...before, name: host.name }];
-      if (cause !== null) edits.push({ cause, without: () => this.#rolesOf(hosts.toSpliced(index, 1, ...others)) });
+      if (cause !== null) edits.push({ cause, without: () => this.#assignRoles(hosts.toSpliced(index, 1, ...others)) });
     }
     const kept = new Set(this.#pairs.values());
     for (const removed of this.#base.hosts.filter((host) => !kept.has(host))) {
       const cause: Cause = {
         commit: 'base',
         ...removed.location,
-        reason: `${removedName(removed, this.#head)} was removed`,
-        subject: removedName(removed, this.#head),
+        reason: `${nameRemovedHost(removed, this.#head)} was removed`,
+        subject: nameRemovedHost(removed, this.#head),
       };
-      edits.push({ cause, without: () => this.#rolesOf(this.#reinsert(removed)) });
+      edits.push({ cause, without: () => this.#assignRoles(this.#reinsert(removed)) });
     }
     // Restore the base order, with new hosts last.
     const ranks = new Map(this.#base.hosts.map((host, index) => [host, index]));
@@ -155,7 +154,7 @@ export class CauseFinder {
           : `${former} is renamed to ${moved.name}, which has another position in the host list`;
       edits.push({
         cause: causeAtHost(moved, reason),
-        without: () => this.#rolesOf(ordered),
+        without: () => this.#assignRoles(ordered),
       });
     }
     return edits.length > MAX_EDITS ? [] : edits.map(({ cause, without }) => ({ cause, without: without() }));
@@ -165,18 +164,18 @@ export class CauseFinder {
   #reinsert(removed: Host): readonly Host[] {
     const preceding = new Set(this.#base.hosts.slice(0, this.#base.hosts.indexOf(removed)));
     const at = this.#head.hosts.findLastIndex((host) => preceding.has(this.#pairs.get(host.name) as Host));
-    return this.#head.hosts.toSpliced(at + 1, 0, { ...removed, name: removedName(removed, this.#head) });
+    return this.#head.hosts.toSpliced(at + 1, 0, { ...removed, name: nameRemovedHost(removed, this.#head) });
   }
 }
 
 /** The name of a removed host, with its address if another machine has that name now. */
-export function removedName({ name, connection }: Host, head: Cluster): string {
+export function nameRemovedHost({ name, connection }: Host, head: Cluster): string {
   return head.hosts.some((host) => host.name === name) ? `${name} at ${connection.host}` : name;
 }
 
 /** The edit to the first of these variables that differs between base and head for this host, or null. */
 export function findVariableEdit(before: Host, after: Host, shortNames: readonly string[]): Cause | null {
-  for (const name of shortNames.flatMap((short) => namesOf(short, before, after))) {
+  for (const name of shortNames.flatMap((short) => listSourceNames(short, before, after))) {
     const from = before.sources.get(name);
     const to = after.sources.get(name);
     if (from?.value === to?.value) continue;
@@ -214,7 +213,7 @@ const FALLBACK_VARIABLES: Readonly<Record<string, string>> = {
   node_address: 'ansible_host',
 };
 
-function namesOf(short: string, before: Host, after: Host): readonly string[] {
+function listSourceNames(short: string, before: Host, after: Host): readonly string[] {
   if (
     /^(?:ansible_|k3s_|fleet_role_)/.test(short) ||
     ENDPOINT_VARIABLES.includes(short) ||
@@ -243,7 +242,7 @@ export function roleVariable({ sources, declaredBootstrap, runtime }: Host): str
 }
 
 /** What determines a host's role, as a noun phrase. */
-export function roleReason(host: Host): string {
+export function describeRoleReason(host: Host): string {
   const variable = roleVariable(host);
   if (variable === null) return 'the order of hosts';
   return variable === ROLE_SOURCE ? (host.sources.get(ROLE_SOURCE)?.value ?? '') : `its ${variable}`;

@@ -11,7 +11,7 @@ import { formerServerReferences } from './former-servers.js';
 import { pairHosts, removedHosts } from './host-pairs.js';
 import { unknownLostHosts } from './lost-hosts.js';
 import { checkPin } from './pin-checks.js';
-import { lateLanAddresses, recreatedContainers, strandedArcVariables } from './playbook-effects.js';
+import { arcVariablesOnFormerServers, lateLanAddresses, recreatedContainers } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
 import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
@@ -55,7 +55,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
       ...rejectedServerCount(edit),
       ...nativeHostsWithoutDomain(edit),
       ...removedHeadscaleHosts(edit),
-      ...strandedArcVariables(edit),
+      ...arcVariablesOnFormerServers(edit),
       ...recreatedContainers(edit),
     ];
     return { ...after, warnings, versionChanges: versions.changes };

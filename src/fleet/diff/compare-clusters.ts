@@ -11,10 +11,10 @@ import {
   bootstrapUrl,
   CauseFinder,
   causeAtHost,
+  describeRoleReason,
   findVariableEdit,
   type HostPairs,
-  removedName,
-  roleReason,
+  nameRemovedHost,
 } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
 import { keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
@@ -40,12 +40,12 @@ export function compareClusters(
   noBaseReason = 'there is no base to compare with',
 ): Comparison {
   if (base === null) {
-    const changes = head.hosts.map((host) => added(host, noBaseReason));
+    const changes = head.hosts.map((host) => buildAddition(host, noBaseReason));
     return { changes, warnings: inlineTokenWarnings(head), leaving: [], pairs: new Map() };
   }
   const pairs = pairHosts(base, head);
   const leaving = removedHosts(base, pairs).map((host) => {
-    const name = removedName(host, head);
+    const name = nameRemovedHost(host, head);
     return name === host.name ? host : { ...host, name };
   });
   const finder = new CauseFinder(base, head, pairs);
@@ -54,8 +54,8 @@ export function compareClusters(
   for (const host of head.hosts) {
     const before = pairs.get(host.name);
     if (turnedOff && before !== undefined) changes.push(controllerOff(before, host));
-    else if (before === undefined) changes.push(added(host, additionReason(host, head)));
-    else changes.push(...hostChanges(base, head, before, host, finder));
+    else if (before === undefined) changes.push(buildAddition(host, describeAddition(host, head)));
+    else changes.push(...listHostChanges(base, head, before, host, finder));
   }
   for (const host of leaving) {
     const cause: Cause = {
@@ -74,7 +74,7 @@ export function compareClusters(
   }
   return {
     changes: withoutKeptJoinUrls(changes, head, pairs),
-    warnings: [...tokenWarnings(base, head, pairs), ...editWarnings(base, head, pairs, finder)],
+    warnings: [...tokenWarnings(base, head, pairs), ...listSideEffectWarnings(base, head, pairs, finder)],
     leaving,
     pairs,
   };
@@ -112,7 +112,7 @@ function withoutKeptJoinUrls(changes: readonly Change[], head: Cluster, pairs: H
   );
 }
 
-function added(host: Host, reason: string): Change {
+function buildAddition(host: Host, reason: string): Change {
   return {
     host: host.name,
     kind: 'added',
@@ -122,18 +122,18 @@ function added(host: Host, reason: string): Change {
   };
 }
 
-function additionReason(host: Host, { name }: Cluster): string {
+function describeAddition(host: Host, { name }: Cluster): string {
   const isNew = `${host.name} was added to ${name}`;
-  return host.role === 'server' ? `${isNew} as a server because of ${roleReason(host)}` : isNew;
+  return host.role === 'server' ? `${isNew} as a server because of ${describeRoleReason(host)}` : isNew;
 }
 
 function controllerOff(before: Host, host: Host): Change {
   const cause =
     findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is disabled', null);
-  return change(before, host, 'controller-off', cause);
+  return buildChange(before, host, 'controller-off', cause);
 }
 
-function change(before: Host, host: Host, kind: ChangeKind, cause: Cause): Change {
+function buildChange(before: Host, host: Host, kind: ChangeKind, cause: Cause): Change {
   return {
     host: host.name,
     kind,
@@ -143,7 +143,13 @@ function change(before: Host, host: Host, kind: ChangeKind, cause: Cause): Chang
   };
 }
 
-function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, finder: CauseFinder): readonly Change[] {
+function listHostChanges(
+  base: Cluster,
+  head: Cluster,
+  before: Host,
+  host: Host,
+  finder: CauseFinder,
+): readonly Change[] {
   const changes: Change[] = [];
   const keeps = keepsNodeName(before, host);
   if (before.name !== host.name || !keeps) {
@@ -152,23 +158,23 @@ function hostChanges(base: Cluster, head: Cluster, before: Host, host: Host, fin
       : `node ${before.nodeName} is renamed to ${host.nodeName}`;
     const cause = findVariableEdit(before, host, ['node_name']);
     changes.push(
-      change(before, host, 'renamed', cause === null ? causeAtHost(host, what) : { ...cause, reason: what }),
+      buildChange(before, host, 'renamed', cause === null ? causeAtHost(host, what) : { ...cause, reason: what }),
     );
   }
   const turnedOn = base.isEnabled === false && head.isEnabled === true;
   if (turnedOn) {
     const cause =
       findVariableEdit(before, host, [ENABLED, 'role_controller']) ?? causeAtHost(host, 'fleet-role is enabled', null);
-    changes.push(change(before, host, 'controller-on', cause));
+    changes.push(buildChange(before, host, 'controller-on', cause));
   }
   if (before.role !== host.role) {
     const kind = host.role === 'server' ? 'promotion' : 'demotion';
-    changes.push(change(before, host, kind, finder.ofRole(before, host)));
+    changes.push(buildChange(before, host, kind, finder.ofRole(before, host)));
   } else if (!hasSameJoinUrl(before, host)) {
-    changes.push(change(before, host, 'join-url', finder.ofJoinUrl(before, host)));
+    changes.push(buildChange(before, host, 'join-url', finder.ofJoinUrl(before, host)));
   }
-  const connectionCause = connectionEdit(before, host);
-  if (connectionCause !== null) changes.push(change(before, host, 'connection', connectionCause));
+  const connectionCause = findConnectionEdit(before, host);
+  if (connectionCause !== null) changes.push(buildChange(before, host, 'connection', connectionCause));
   return changes;
 }
 
@@ -214,7 +220,7 @@ function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
 }
 
 /** The edit that changed the host's connection or project location; null if neither changed. */
-function connectionEdit(before: Host, host: Host): Cause | null {
+function findConnectionEdit(before: Host, host: Host): Cause | null {
   if (hasSameAccess(before, host)) return null;
   return (
     findVariableEdit(before, host, ACCESS_VARIABLES) ??
@@ -228,7 +234,12 @@ export function declaredTolerance(cluster: Cluster): number {
 }
 
 /** Warnings about valid edits with side effects. For example, reordering hosts can change their roles. */
-function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: CauseFinder): readonly Warning[] {
+function listSideEffectWarnings(
+  base: Cluster,
+  head: Cluster,
+  pairs: HostPairs,
+  finder: CauseFinder,
+): readonly Warning[] {
   return [
     ...bootstrapWarning(base, head, pairs, finder),
     ...head.hosts.flatMap((host) => roleWarning(base, head, pairs, host, finder)),
@@ -240,7 +251,7 @@ function editWarnings(base: Cluster, head: Cluster, pairs: HostPairs, finder: Ca
 }
 
 /** Warnings must point into the head commit, so a cause in the base falls back to the host's entry. */
-function locationOf(cause: Cause, about: Host): SourceLocation {
+function locateInHead(cause: Cause, about: Host): SourceLocation {
   return cause.commit === 'head' ? { file: cause.file, line: cause.line } : about.location;
 }
 
@@ -260,9 +271,11 @@ function bootstrapWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder
   const cause = finder.ofBootstrap(now);
   const kept = head.hosts.find((host) => pairs.get(host.name) === previous);
   const fix = bootstrapFix(now, kept?.role === 'server' ? kept : undefined, finder);
-  const former = kept === undefined ? removedName(previous, head) : withFormerName(kept, pairs);
+  const former = kept === undefined ? nameRemovedHost(previous, head) : withFormerName(kept, pairs);
   const message = `Nodes will be configured to join through ${withFormerName(now, pairs)} instead of ${former}, because ${cause.reason}.${fix}`;
-  return [{ code: 'bootstrap-moved', message, ...locationOf(cause, now), hosts: [now.name, (kept ?? previous).name] }];
+  return [
+    { code: 'bootstrap-moved', message, ...locateInHead(cause, now), hosts: [now.name, (kept ?? previous).name] },
+  ];
 }
 
 /** `kept` is the previous bootstrap host, if it is still a server. */
@@ -289,7 +302,7 @@ function roleWarning(
   if (before === undefined || before.role === host.role || finder.ownRoleEdit(before, host) !== null) return [];
   const cause = finder.ofRole(before, host);
   const message = `${withFormerName(host, pairs)} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. ${keepRoleAdvice(base, head, pairs, host, before, finder)}`;
-  return [{ code: 'role-moved', message, ...locationOf(cause, host), hosts: [host.name] }];
+  return [{ code: 'role-moved', message, ...locateInHead(cause, host), hosts: [host.name] }];
 }
 
 /** Role assignment keeps the server count odd, so forcing one host's role moves another host, or two servers go. */
@@ -323,7 +336,7 @@ function toleranceWarning(base: Cluster, head: Cluster, pairs: HostPairs, finder
   const location =
     demoted === undefined || before === undefined
       ? { file: head.hosts[0]?.location.file ?? null, line: null }
-      : locationOf(finder.ofRole(before, demoted), demoted);
+      : locateInHead(finder.ofRole(before, demoted), demoted);
   const message = `Going from ${base.servers.length} to ${head.servers.length} servers lowers etcd's failure tolerance from ${previous} to ${now}. Keep ${2 * previous + 1} servers to preserve it.`;
   return [{ code: 'tolerance-lowered', message, ...location, hosts: head.servers }];
 }

@@ -13,7 +13,7 @@ export interface Edit {
 }
 
 /** The server to suggest in place of a former one. One that was a server before the edit has the cluster's data. */
-export function survivingServer({ kept, after }: Edit): string {
+export function findSurvivingServer({ kept, after }: Edit): string {
   const stays = kept.find(({ old, host }) => old.role === 'server' && host.role === 'server');
   return stays?.host.name ?? after.servers[0] ?? '';
 }

@@ -7,7 +7,7 @@ import { listNames } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { meansFirstServer } from '../discovery/role-groups.js';
 import { VariableReader } from '../variable-reader.js';
-import { type Edit, survivingServer } from './edit.js';
+import { type Edit, findSurvivingServer } from './edit.js';
 
 /** The meaning of these variables is known. */
 const UNDERSTOOD = /^(?:ansible|fleet_role|github_runner)_/;
@@ -31,7 +31,7 @@ function mayMarkFirstServer(inventory: Inventory, host: string, name: string): b
 export function lostFirstServerFlags(edit: Edit): readonly Warning[] {
   const { before, after, baseInventory, inventory, kept } = edit;
   const remaining = kept.filter(({ old, host }) => old.role === 'server' && host.role === 'server');
-  const successor = survivingServer(edit);
+  const successor = findSurvivingServer(edit);
   const formerServers = before.servers.filter((name) => !remaining.some(({ old }) => old.name === name));
   return formerServers.flatMap((server): Warning | [] => {
     const wasOnlyItsOwn = (name: string): boolean =>

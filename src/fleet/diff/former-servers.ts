@@ -12,7 +12,7 @@ import type { Host } from '../fleet.js';
 import { aliasesOf, mentions } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-url.js';
 import { PREFIX } from '../variables.js';
-import { type Edit, survivingServer } from './edit.js';
+import { type Edit, findSurvivingServer } from './edit.js';
 
 /** One assignment, and a host for which it takes effect. */
 interface Use {
@@ -21,7 +21,9 @@ interface Use {
 }
 
 /** These may name a machine of any role. Editing the collection's TLS SANs would also recreate the servers. */
-const ANY_ROLE = new RegExp(`^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|${PREFIX}(?:headscale_|tls_sans$|node_))`);
+const MAY_NAME_ANY_ROLE = new RegExp(
+  `^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|${PREFIX}(?:headscale_|tls_sans$|node_))`,
+);
 const EXPECTS_HOST =
   /(?:host(?:name)?|server|master|node|first|bootstrap|primary|leader|init|delegate|endpoint|url|ip|addr(?:ess)?|backend|peer)(?:e?s|_name)?$/i;
 const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
@@ -33,10 +35,10 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
   );
   if (former.length === 0) return [];
   const servers = after.hosts.filter(({ role }) => role === 'server');
-  const successor = survivingServer(edit);
+  const successor = findSurvivingServer(edit);
   const agents = before.hosts.filter(({ role }) => role === 'agent');
   const agentAliases = agents.flatMap((agent) => aliasesOf(baseInventory, agent));
-  const uses = usesIn(inventory);
+  const uses = listUses(inventory);
   return former.flatMap(({ old, host }) => {
     const server = host ?? old;
     const aliases = [...aliasesOf(baseInventory, old, servers), ...aliasesOf(inventory, server, servers)];
@@ -44,11 +46,11 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
       if ((user === server.name && isOwn(variable)) || isJoinAddress(edit, server, variable)) return false;
       // A group's `node_ip: "{{ ansible_host }}"` names each host to itself, so it is resolved for one that stays.
       const reader = user === server.name ? successor : user;
-      if (partsNaming(inventory, reader, variable, aliases).length === 0) return false;
+      if (findPartsNaming(inventory, reader, variable, aliases).length === 0) return false;
       if (host === null) return true;
       // A demoted host is still a node. It remains a jump host, and belongs in a list that has had the agents.
       const earlier = baseInventory.valuesOf(user, variable.name).find(({ source }) => source === variable.source);
-      const parts = partsNaming(baseInventory, reader, earlier ?? variable, aliases);
+      const parts = findPartsNaming(baseInventory, reader, earlier ?? variable, aliases);
       return !variable.name.startsWith('ansible_') && parts.some((text) => !mentions(text, agentAliases));
     };
     const stale = uses.filter(isStale).map(({ variable }) => variable);
@@ -63,7 +65,7 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
 }
 
 /** The text of each part of a variable that has one of the aliases. A part is a list, or an entry or the keys of a mapping. */
-function partsNaming(
+function findPartsNaming(
   inventory: Inventory,
   host: string,
   variable: Variable,
@@ -77,7 +79,7 @@ function partsNaming(
       return expectsHost ? [...visit(key, Object.keys(written)), ...entries] : entries;
     }
     const resolved = expectsHost ? inventory.render(host, written) : inventory.renderPublic(host, written);
-    const whole = textOf([written, resolved ?? null]);
+    const whole = flattenToText([written, resolved ?? null]);
     // Reporting that a secret equals a host's name would give it away, so it is searched only where a host is expected.
     const text = variable.isConfidential && !expectsHost ? (whole.match(URL_HOST)?.join() ?? '') : whole;
     // Likewise, a host named `master` is not meant by `branch: master`.
@@ -88,12 +90,12 @@ function partsNaming(
 }
 
 /** The keys and values at any depth, without credentials. Lists that include each other through templates are read once. */
-function textOf(value: Value, seen = new Set<Value>()): string {
+function flattenToText(value: Value, seen = new Set<Value>()): string {
   if (typeof value !== 'object' || value === null) return String(value);
   if (value instanceof Vaulted || seen.has(value)) return '';
   seen.add(value);
   const entries = Object.entries(value).filter(([key]) => !isCredentialName(key));
-  return entries.map(([key, item]) => `${key} ${textOf(item, seen)}`).join(' ');
+  return entries.map(([key, item]) => `${key} ${flattenToText(item, seen)}`).join(' ');
 }
 
 /** The warning `endpoint` or the refusal `joins-leaving` reports that already. */
@@ -105,11 +107,11 @@ function isJoinAddress({ after }: Edit, { address }: Host, { name }: Variable): 
 }
 
 /** Each assignment that takes effect, with the first host for which it does. */
-function usesIn(inventory: Inventory): readonly Use[] {
+function listUses(inventory: Inventory): readonly Use[] {
   const uses = new Map<string, Use>();
   for (const host of inventory.groups.hosts.keys()) {
     for (const name of inventory.namesOf(host)) {
-      const [variable] = ANY_ROLE.test(name) ? [] : inventory.valuesOf(host, name);
+      const [variable] = MAY_NAME_ANY_ROLE.test(name) ? [] : inventory.valuesOf(host, name);
       const key = `${variable?.source} ${name}`;
       if (variable !== undefined && !uses.has(key)) uses.set(key, { variable, host });
     }

@@ -11,7 +11,7 @@ type Key = (host: Host) => string | null;
  * The host's `fleet_role_previous_name`, if it counts for this edit. A line that is left from an earlier edit counts only
  * if it keeps the host under its name, because that reading changes no role.
  */
-export function previousNameOf(base: Cluster, host: Host): string | null {
+export function effectivePreviousName(base: Cluster, host: Host): string | null {
   const { name, previousName } = host;
   if (previousName === undefined || previousName === name) return previousName ?? null;
   // The line stays with the inventory name, or with the machine if the host is renamed again.
@@ -26,7 +26,7 @@ export function pairHosts(base: Cluster, head: Cluster): HostPairs {
   // Most reliable first. A name can be reused for another machine. A second key is the one for the head.
   const keys: readonly (readonly [Key, Key?])[] = [
     [(host) => `${host.name} ${projectOf(host)}`],
-    [nameOf, (host) => previousNameOf(base, host)],
+    [nameOf, (host) => effectivePreviousName(base, host)],
     [projectOf],
     [nameOf],
     [({ nodeName }) => nodeName],

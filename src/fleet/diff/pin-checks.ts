@@ -17,12 +17,12 @@ import { gainedGroups } from './removals.js';
 // and moving a node into it is refused. An edit of the pin itself is taken as the user's answer.
 
 /** A role, or membership where host order assigns the roles. Null for a host outside the cluster. */
-type Reading = Role | 'member' | null;
+type Placement = Role | 'member' | null;
 
 interface Disagreement {
   readonly host: string;
-  readonly pinned: Reading;
-  readonly found: Reading;
+  readonly pinned: Placement;
+  readonly found: Placement;
   /** Discovery's reason, such as `the group workers`. */
   readonly by: string | null;
 }
@@ -37,10 +37,13 @@ export function checkPin(edit: Edit, members: ReadonlySet<string>): PinFindings 
   const { before, after, baseInventory, inventory, removed } = edit;
   const [pin, earlierPin] = [after.groups, before.pinnedAt === undefined ? undefined : before.groups];
   if (after.pinnedAt === undefined || pin === undefined) return { problems: [], warnings: [] };
-  const contradictions = newContradictions(edit);
+  const contradictions = findNewContradictions(edit);
   if (earlierPin === undefined || contradictions.length > 0) return { problems: contradictions, warnings: [] };
-  const [earlier, current] = [compare(baseInventory, before, earlierPin), compare(inventory, after, pin)];
-  const byEarlierPin = readingsOf(readPin(inventory, after.name, earlierPin).members);
+  const [earlier, current] = [
+    compareWithDiscovery(baseInventory, before, earlierPin),
+    compareWithDiscovery(inventory, after, pin),
+  ];
+  const byEarlierPin = placementsByHost(readPin(inventory, after.name, earlierPin).members);
   const excludedIn = ({ groups }: Inventory, { exclude = [] }: Pin): ReadonlySet<string> =>
     new Set(exclude.flatMap((group) => groups.namesOf(group)));
   const [wasExcluded, isExcluded] = [excludedIn(baseInventory, earlierPin), excludedIn(inventory, pin)];
@@ -48,7 +51,7 @@ export function checkPin(edit: Edit, members: ReadonlySet<string>): PinFindings 
   const known = new Set(earlier.disagreements.map(keyOf));
   const isRemoved = (host: string): boolean => removed.some(({ name }) => name === host);
   const reported = new Set(current.disagreements.map(({ host }) => host));
-  const regrouped = regroupedOutsiders(edit, pin, members).filter(({ host }) => !reported.has(host));
+  const regrouped = findRegroupedNonMembers(edit, pin, members).filter(({ host }) => !reported.has(host));
   const introduced = [...current.disagreements, ...regrouped].filter(
     (each) =>
       !known.has(keyOf(each)) &&
@@ -58,9 +61,9 @@ export function checkPin(edit: Edit, members: ReadonlySet<string>): PinFindings 
   const findings = [
     ...Map.groupBy(
       introduced,
-      (each) => `${isRemoved(each.host)} ${each.pinned} ${each.found} ${groupOf(inventory, each)}`,
+      (each) => `${isRemoved(each.host)} ${each.pinned} ${each.found} ${findNarrowestGroup(inventory, each)}`,
     ).values(),
-  ].map((group) => describe(edit, pin, group as [Disagreement], isRemoved(group[0]?.host ?? '')));
+  ].map((group) => describeDisagreements(edit, pin, group as [Disagreement], isRemoved(group[0]?.host ?? '')));
   const isPinEdited = JSON.stringify(pin) !== JSON.stringify(earlierPin);
   const isNewlyUnclear = earlier.unclear === null && current.unclear !== null && !isPinEdited;
   return {
@@ -73,7 +76,7 @@ export function checkPin(edit: Edit, members: ReadonlySet<string>): PinFindings 
  * The hosts outside every cluster whose new group looks like one of nodes, although discovery does not count it. For a
  * former node, any group under the cluster's own does.
  */
-function regroupedOutsiders(
+function findRegroupedNonMembers(
   { baseInventory, inventory, after, removed }: Edit,
   pin: Pin,
   members: ReadonlySet<string>,
@@ -93,7 +96,7 @@ function regroupedOutsiders(
   });
 }
 
-function newContradictions({ before, after }: Edit): readonly Problem[] {
+function findNewContradictions({ before, after }: Edit): readonly Problem[] {
   const of = ({ warnings }: Cluster): readonly Warning[] => warnings.filter(({ code }) => code === 'contradicted-pin');
   const known = new Set(of(before).map(({ message }) => message));
   // A pin that is added to settle such a conflict is the user's answer.
@@ -106,12 +109,12 @@ function readPin(inventory: Inventory, name: string, pin: Pin): DiscoveredCluste
   return pinnedCluster(inventory, { name, pin, location: NO_LOCATION }, withoutPins);
 }
 
-function readingsOf(members: readonly Member[]): ReadonlyMap<string, Reading> {
+function placementsByHost(members: readonly Member[]): ReadonlyMap<string, Placement> {
   return new Map(members.map(({ name, role }) => [name, role ?? 'member']));
 }
 
 /** `unclear` is discovery's error, if it cannot read this cluster. */
-function compare(
+function compareWithDiscovery(
   inventory: Inventory,
   { name, hosts }: Cluster,
   pin: Pin,
@@ -120,7 +123,7 @@ function compare(
   const match = counterpartOf(hosts, all);
   const unclear = (match === undefined ? all : [match]).flatMap(({ problems }) => problems)[0] ?? null;
   if (match === undefined) return { disagreements: [], unclear };
-  const pinned = readingsOf(readPin(inventory, name, pin).members);
+  const pinned = placementsByHost(readPin(inventory, name, pin).members);
   const doubted = new Set(doubtedMembers(inventory, match).map((each) => each.name));
   const found = new Map(match.members.map((member) => [member.name, member]));
   const disagreements = [...new Set([...pinned.keys(), ...found.keys()])].flatMap((host): readonly Disagreement[] => {
@@ -134,14 +137,14 @@ function compare(
 }
 
 /** The narrowest group through which the pin can name the host. */
-function groupOf({ groups }: Inventory, { host, found, by }: Disagreement): string {
+function findNarrowestGroup({ groups }: Inventory, { host, found, by }: Disagreement): string {
   const direct = groups.directGroupsOf(host);
   const named = found === null ? undefined : /^the group (.*)$/.exec(by ?? '')?.[1];
   const within = direct.filter((each) => named === undefined || each === named || groups.ancestorsOf(each).has(named));
   return within.toSorted((a, b) => groups.namesOf(a).length - groups.namesOf(b).length)[0] ?? named ?? 'all';
 }
 
-function describe(
+function describeDisagreements(
   { inventory, after }: Edit,
   pin: Pin,
   disagreements: readonly [Disagreement, ...Disagreement[]],
@@ -150,7 +153,7 @@ function describe(
   const [first] = disagreements;
   const { pinned, found, by } = first;
   const hosts = disagreements.map(({ host }) => host);
-  const group = groupOf(inventory, first);
+  const group = findNarrowestGroup(inventory, first);
   const line = (key: 'servers' | 'agents' | 'hosts' | 'exclude'): string => {
     const listed = key === 'agents' && hasAutoAgents(inventory, pin) ? [] : (pin[key] ?? []);
     return `set "${key}: [${[...new Set([...listed, group])].join(', ')}]" under ${after.name} in ${PINS} (${after.pinnedAt?.file}:${after.pinnedAt?.line})`;
@@ -159,7 +162,7 @@ function describe(
   const isByVariable = by !== null && !by.startsWith('the group ');
   const subject = `${listNames(hosts)} (in ${group})`;
   const it = hosts.length === 1 ? 'it' : 'them';
-  const role = (reading: Reading): string =>
+  const role = (reading: Placement): string =>
     reading === 'server' || reading === 'agent' ? withArticle(reading) : 'a node';
   const evidence = `${isByVariable ? by : 'the groups'} ${isByVariable ? 'suggests' : 'suggest'} ${role(found)}`;
   // `exclude` can only name a group that has none of the other nodes.

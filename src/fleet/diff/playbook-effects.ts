@@ -73,7 +73,13 @@ function labelsOf(host: Host): string {
 /** A host with either variable installs into the cluster, with the kubeconfig that only a server has. */
 const INSTALLER_VARIABLES = ['github_runner_arc_orgs', 'github_runner_arc_heartbeat_gist_id'];
 
-export function strandedArcVariables({ after, kept, removed, inventory, baseInventory }: Edit): readonly Warning[] {
+export function arcVariablesOnFormerServers({
+  after,
+  kept,
+  removed,
+  inventory,
+  baseInventory,
+}: Edit): readonly Warning[] {
   const valueIn = (source: Edit['inventory'], host: string, name: string): ReturnType<Edit['inventory']['resolve']> => {
     const variable = source.resolve(host, name);
     return variable?.kind === 'known' && String(variable.value ?? '') === '' ? null : variable;

@@ -3,21 +3,21 @@ import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';
 import type { HostPairs } from './causes.js';
-import { previousNameOf, projectOf } from './host-pairs.js';
+import { effectivePreviousName, projectOf } from './host-pairs.js';
 
 /** Why it is unclear which host of the base a machine was; null if that is clear. */
 export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
-  return contradiction(base, head) ?? reusedAddress(base, head, pairs);
+  return findDuplicatePreviousName(base, head) ?? findReusedAddress(base, head, pairs);
 }
 
 /** Several hosts claim to have been one host. That decides nothing if it keeps both its name and its address. */
-function contradiction(base: Cluster, head: Cluster): Problem | null {
-  for (const [name, claimants] of Map.groupBy(head.hosts, (host) => previousNameOf(base, host))) {
-    const former = claimants.length > 1 ? base.hosts.find((host) => host.name === name) : undefined;
-    const other = claimants.find((host) => host.name !== name);
+function findDuplicatePreviousName(base: Cluster, head: Cluster): Problem | null {
+  for (const [name, hostsWithName] of Map.groupBy(head.hosts, (host) => effectivePreviousName(base, host))) {
+    const former = hostsWithName.length > 1 ? base.hosts.find((host) => host.name === name) : undefined;
+    const other = hostsWithName.find((host) => host.name !== name);
     if (former === undefined || other === undefined) continue;
     if (head.hosts.some((host) => host.name === name && projectOf(host) === projectOf(former))) continue;
-    const hosts = claimants.map((host) => host.name);
+    const hosts = hostsWithName.map((host) => host.name);
     const message = `${PREVIOUS_NAME} is ${name} for more than one host (${listNames(hosts)}), but only one machine had that name. Set it to the name that each machine had before this edit.`;
     const { file, line } = other.sources.get(PREVIOUS_NAME) ?? other.location;
     return { code: 'address-reused', message, file, line, hosts };
@@ -29,29 +29,30 @@ function contradiction(base: Cluster, head: Cluster): Problem | null {
  * An edit gives a host the former address of another that is still listed. Either the machines got new addresses, or
  * they kept them and got new names. The second reading moves roles between machines, so it must not be a guess.
  */
-function reusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
+function findReusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
   const listed = new Map(head.hosts.map((host) => [host.name, host]));
-  const takers = head.hosts.flatMap((host) => {
+  const reuses = head.hosts.flatMap((host) => {
     const former = pairs.get(host.name);
     const other = former === undefined || former.name === host.name ? undefined : listed.get(former.name);
     if (former === undefined || other === undefined || projectOf(former) !== projectOf(host)) return [];
     const isStated =
-      previousNameOf(base, host) === former.name || previousNameOf(base, other) === pairs.get(other.name)?.name;
+      effectivePreviousName(base, host) === former.name ||
+      effectivePreviousName(base, other) === pairs.get(other.name)?.name;
     const isSameNode = host.nodeName !== null && host.nodeName === former.nodeName;
     return isStated || isSameNode ? [] : [{ host, former }];
   });
-  const [first] = takers;
+  const [first] = reuses;
   if (first === undefined) return null;
-  const addresses = takers.map(
+  const addresses = reuses.map(
     ({ host, former }, index) =>
       `${host.name} ${index === 0 ? 'has the former address' : 'that'} of ${former.name} (${former.connection.host})`,
   );
-  const oldNames = takers.map(({ host, former }) => `${former.name} for ${host.name}`);
-  const changesRoles = takers.some(({ host, former }) => host.role !== former.role);
-  const hosts = [...new Set(takers.flatMap(({ host, former }) => [host.name, former.name]))];
+  const oldNames = reuses.map(({ host, former }) => `${former.name} for ${host.name}`);
+  const changesRoles = reuses.some(({ host, former }) => host.role !== former.role);
+  const hosts = [...new Set(reuses.flatMap(({ host, former }) => [host.name, former.name]))];
   const message = [
     `${addresses.length === 2 ? addresses.join(', and ') : listNames(addresses)}.`,
-    ...ignoredValues(
+    ...describeIgnoredPreviousNames(
       base,
       hosts.flatMap((name) => listed.get(name) ?? []),
     ),
@@ -63,10 +64,10 @@ function reusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Problem 
 }
 
 /** Sentences on the previous names that these hosts have, but that decide nothing. */
-function ignoredValues(base: Cluster, hosts: readonly Host[]): readonly string[] {
+function describeIgnoredPreviousNames(base: Cluster, hosts: readonly Host[]): readonly string[] {
   const known = new Set(base.hosts.map(({ name }) => name));
   const stated = hosts.filter(({ name, previousName = name }) => previousName !== name);
-  const stale = stated.filter((host) => previousNameOf(base, host) === null).map(({ name }) => name);
+  const stale = stated.filter((host) => effectivePreviousName(base, host) === null).map(({ name }) => name);
   const mistyped = stated
     .filter(({ name, previousName = '' }) => !stale.includes(name) && !known.has(previousName))
     .map(({ name, previousName }) => `${previousName} for ${name}`);

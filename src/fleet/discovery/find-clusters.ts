@@ -16,14 +16,14 @@ import {
 import { pinnedClusters } from './pinned-clusters.js';
 import { readPins } from './pins.js';
 import {
-  agentGroupsOf,
+  findRoleGroups,
   isAuxiliaryGroup,
   isClusterName,
   isK3sName,
   isWholeCluster,
-  roleGroups,
   roleName,
-  serverGroupsOf,
+  selectAgentGroups,
+  selectServerGroups,
 } from './role-groups.js';
 import { byControlNodes, byRoleVariables, separateClusters } from './role-variables.js';
 
@@ -61,17 +61,21 @@ function discover(inventory: Inventory, given: GroupInputs): readonly Discovered
   if (fixed !== null) return fixed;
   const inputs = withNamedGroups(inventory, given);
   if (inputs.serverGroups.length > 0) {
-    return explicitScopes(inventory, inputs).map((scope) =>
-      byRoleGroups(inventory, within(inventory, inputs, scope), scope),
+    return findExplicitScopes(inventory, inputs).map((scope) =>
+      byRoleGroups(inventory, narrowInputsToScope(inventory, inputs, scope), scope),
     );
   }
-  const collection = collectionGroups(inventory);
+  const collection = findCollectionGroups(inventory);
   if (inputs.clusterGroups.length > 0) {
     return inputs.clusterGroups.map((name) => {
       if (groups.get(name) === undefined) return missingGroup(inventory, name, 'cluster-groups');
       if (collection.includes(name)) return byHostOrder(inventory, name);
       const byVariable = byControlNodes(inventory, name, inputs.agentGroups);
-      if (byVariable !== null || roleGroups(inventory, 'server', name).length > 0 || !usesCollection(inventory, name)) {
+      if (
+        byVariable !== null ||
+        findRoleGroups(inventory, 'server', name).length > 0 ||
+        !usesCollection(inventory, name)
+      ) {
         return byVariable ?? byRoleGroups(inventory, inputs, name);
       }
       return byHostOrder(inventory, name);
@@ -82,7 +86,7 @@ function discover(inventory: Inventory, given: GroupInputs): readonly Discovered
     (name) => byControlNodes(inventory, name, inputs.agentGroups) ?? [],
   );
   if (byVariable.length > 0) return byVariable;
-  const named = scopesOf(inventory).map((scope) => byRoleGroups(inventory, inputs, scope));
+  const named = findScopes(inventory).map((scope) => byRoleGroups(inventory, inputs, scope));
   return byRoleVariables(inventory, named);
 }
 
@@ -107,7 +111,7 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
   if (serverGroups.length === 0 && layout === 'groups') return [missingGroup(inventory, 'server', 'layout')];
   if (serverGroups.length !== 1 || names.length > 1) return null;
   const found = byRoleGroups(inventory, { clusterGroups, serverGroups, agentGroups }, null);
-  const name = sharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
+  const name = findSharedParent(inventory, [...serverGroups, ...agentGroups]) ?? names[0] ?? COLLECTION_GROUP;
   if (agentGroups.length > 0) return [{ ...found, name }];
   const members = found.members.filter(({ role }) => role === 'server');
   return [
@@ -125,7 +129,7 @@ function byFixedLayout(inventory: Inventory, inputs: GroupInputs): readonly Disc
  * The parent group of each cluster when server groups are explicit: `cluster-groups` if set, otherwise the nearest
  * ancestors that also contain agents, provided they share no host. `[null]` means a single cluster.
  */
-function explicitScopes({ groups }: Inventory, inputs: GroupInputs): readonly (string | null)[] {
+function findExplicitScopes({ groups }: Inventory, inputs: GroupInputs): readonly (string | null)[] {
   const { clusterGroups, serverGroups, agentGroups } = inputs;
   if (clusterGroups.length > 0) return clusterGroups;
   const containsAgents = (name: string): boolean => agentGroups.some((agent) => groups.ancestorsOf(agent).has(name));
@@ -136,7 +140,7 @@ function explicitScopes({ groups }: Inventory, inputs: GroupInputs): readonly (s
 }
 
 /** Narrows the group inputs to one cluster. */
-function within({ groups }: Inventory, inputs: GroupInputs, scope: string | null): GroupInputs {
+function narrowInputsToScope({ groups }: Inventory, inputs: GroupInputs, scope: string | null): GroupInputs {
   const isWithin = (name: string): boolean => name === scope || groups.ancestorsOf(name).has(scope ?? '');
   const [serverGroups, agentGroups] = [inputs.serverGroups.filter(isWithin), inputs.agentGroups.filter(isWithin)];
   return scope === null || serverGroups.length === 0 ? inputs : { ...inputs, serverGroups, agentGroups };
@@ -185,7 +189,7 @@ export function likelyCollectionGroups(inventory: Inventory): readonly string[] 
 }
 
 /** The collection's cluster groups; empty if the inventory does not use the collection. */
-function collectionGroups(inventory: Inventory): readonly string[] {
+function findCollectionGroups(inventory: Inventory): readonly string[] {
   const { groups } = inventory;
   const named = [...groups.hosts.keys()].map((host) => inventory.valuesOf(host, `${PREFIX}group`)[0]?.written);
   const names = [...new Set(named)].filter((name) => typeof name === 'string' && groups.get(name) !== undefined);
@@ -217,14 +221,15 @@ function byHostOrder(inventory: Inventory, name: string): DiscoveredCluster {
 // --- Discovery by group name
 
 /** The parent group of each cluster's servers; `[null]` if the server groups have no parent. */
-function scopesOf(inventory: Inventory): readonly (string | null)[] {
+function findScopes(inventory: Inventory): readonly (string | null)[] {
   const { groups } = inventory;
   const scopes = new Set<string | null>();
-  for (const server of roleGroups(inventory, 'server', null)) {
+  for (const server of findRoleGroups(inventory, 'server', null)) {
     if (groups.hostsOf(server).size === 0) continue;
     const above = [...groups.ancestorsOf(server)].filter((name) => roleName(name) === null);
     // Prefer the nearest ancestor that has a cluster-like name or also contains agents.
-    const isCluster = (name: string): boolean => isClusterName(name) || roleGroups(inventory, 'agent', name).length > 0;
+    const isCluster = (name: string): boolean =>
+      isClusterName(name) || findRoleGroups(inventory, 'agent', name).length > 0;
     scopes.add(above.find(isCluster) ?? above[0] ?? null);
   }
   const named = [...scopes].filter((scope) => scope !== null);
@@ -241,19 +246,20 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   if (missing !== undefined) return missingGroup(inventory, missing.name, missing.input);
 
   const isNamed = inputs.serverGroups.length > 0;
-  const candidates = isNamed ? inputs.serverGroups : roleGroups(inventory, 'server', scope);
-  const agentGroups = inputs.agentGroups.length > 0 ? inputs.agentGroups : agentGroupsOf(inventory, scope, candidates);
-  const chosen = isNamed ? candidates : serverGroupsOf(inventory, candidates, agentGroups, scope);
-  const parent = scope ?? sharedParent(inventory, [...candidates, ...agentGroups]);
+  const candidates = isNamed ? inputs.serverGroups : findRoleGroups(inventory, 'server', scope);
+  const agentGroups =
+    inputs.agentGroups.length > 0 ? inputs.agentGroups : selectAgentGroups(inventory, scope, candidates);
+  const chosen = isNamed ? candidates : selectServerGroups(inventory, candidates, agentGroups, scope);
+  const parent = scope ?? findSharedParent(inventory, [...candidates, ...agentGroups]);
   const name = parent ?? DEFAULT_CLUSTER_NAME;
   const location = locationOf(inventory, scope ?? candidates[0] ?? 'all');
-  const [other] = isNamed ? [] : clustersWithout(inventory, candidates);
+  const [other] = isNamed ? [] : findClusterGroupsWithout(inventory, candidates);
   if (other !== undefined) {
     const list = [...(groups.get(other)?.children.keys() ?? [])].join(', ') || other;
     const message = `Group ${other} looks like the cluster, but none of its hosts is in ${candidates.join(', ')}. Set the ${option('server-groups', 'agent-groups')}. Available groups: ${list}.`;
     return { ...notFound(other, 'unclear-roles', message, locationOf(inventory, other)), isCertain: false };
   }
-  if (candidates.length === 0) return unclear(inventory, name, candidates, agentGroups, location);
+  if (candidates.length === 0) return unclearServers(inventory, name, candidates, agentGroups, location);
   if (candidates.every((group) => groups.hostsOf(group).size === 0)) {
     const message = `The group ${candidates.join(', ')} has no hosts. Add the cluster's servers to it. ${DISABLE_HINT}`;
     return notFound(name, 'no-hosts', message, location);
@@ -261,7 +267,8 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   const servers = membersOf(inventory, chosen ?? [], 'server');
   // In an explicit cluster group without agent groups, every host that is not a server is an agent.
   const isGiven = agentGroups.length === 0 && inputs.clusterGroups.includes(scope ?? '');
-  const whole = inputs.agentGroups.length > 0 ? null : isGiven ? scope : wholeCluster(inventory, [...servers.keys()]);
+  const whole =
+    inputs.agentGroups.length > 0 ? null : isGiven ? scope : findWholeClusterGroup(inventory, [...servers.keys()]);
   const agents = membersOf(inventory, whole === null ? agentGroups : [...agentGroups, whole], 'agent');
   if (whole !== null) {
     const auxiliary = new Set(
@@ -281,14 +288,14 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
   }
   const isK3sSpecific = [parent ?? '', ...candidates].some(isK3sName) || hasK3sVariables(inventory, servers.keys());
   // `servers` often means all machines. An agent group, even an empty one, shows that it means k3s servers.
-  const hasAgentGroup = roleGroups(inventory, 'agent', scope).length > 0;
+  const hasAgentGroup = findRoleGroups(inventory, 'agent', scope).length > 0;
   const isGuess = !isNamed && !hasAgentGroup && !isK3sSpecific && !chosen?.some((group) => roleName(group)?.isClear);
-  if (chosen === null || isGuess) return unclear(inventory, name, candidates, agentGroups, location);
+  if (chosen === null || isGuess) return unclearServers(inventory, name, candidates, agentGroups, location);
   const rest = [...agents.values()].some(({ by }) => by === `the group ${whole}`)
     ? [`among the other hosts in ${whole}`]
     : [];
   // An empty agent group is pinned too, so that the first demotion does not remove its host.
-  const empty = roleGroups(inventory, 'agent', scope).filter((group) => groups.hostsOf(group).size === 0);
+  const empty = findRoleGroups(inventory, 'agent', scope).filter((group) => groups.hostsOf(group).size === 0);
   const pinned = [
     ...new Set([...agentGroups, ...empty, ...(whole !== null && (rest.length > 0 || isGiven) ? [whole] : [])]),
   ];
@@ -317,7 +324,7 @@ function byRoleGroups(inventory: Inventory, inputs: GroupInputs, scope: string |
 }
 
 /** The non-empty groups with a cluster name, provided that none of them shares a host with the groups in `names`. */
-function clustersWithout({ groups }: Inventory, names: readonly string[]): readonly string[] {
+function findClusterGroupsWithout({ groups }: Inventory, names: readonly string[]): readonly string[] {
   const clusterGroups = groups.named
     .map(({ name }) => name)
     .filter((name) => isWholeCluster(name) && groups.hostsOf(name).size > 0);
@@ -328,7 +335,7 @@ function clustersWithout({ groups }: Inventory, names: readonly string[]): reado
 }
 
 /** The group with a cluster name that contains these servers. Only its other hosts can be agents. */
-function wholeCluster({ groups }: Inventory, servers: readonly string[]): string | null {
+function findWholeClusterGroup({ groups }: Inventory, servers: readonly string[]): string | null {
   const parents = groups.named.filter(({ name }) => {
     const hosts = isWholeCluster(name) ? groups.hostsOf(name) : new Map();
     return hosts.size > servers.length && servers.every((host) => hosts.has(host));
@@ -337,7 +344,7 @@ function wholeCluster({ groups }: Inventory, servers: readonly string[]): string
 }
 
 /** The nearest common ancestor of these groups; null if that is `all`. */
-function sharedParent({ groups }: Inventory, names: readonly string[]): string | null {
+function findSharedParent({ groups }: Inventory, names: readonly string[]): string | null {
   const [first, ...others] = names.map((name) => groups.ancestorsOf(name));
   return [...(first ?? [])].find((name) => others.every((above) => above.has(name))) ?? null;
 }
@@ -360,7 +367,7 @@ function missingGroup(inventory: Inventory, name: string, input: OptionName): Di
 }
 
 /** Reports that the servers cannot be identified. Guessing could promote agents. */
-function unclear(
+function unclearServers(
   { groups }: Inventory,
   name: string,
   candidates: readonly string[],

@@ -86,7 +86,7 @@ export function suggestsNodes(group: string): boolean {
 const rankedGroups = new WeakMap<Inventory, readonly string[]>();
 
 /** The groups for a role under `scope`, or in the whole inventory if it is null. */
-export function roleGroups(inventory: Inventory, role: Role, scope: string | null): readonly string[] {
+export function findRoleGroups(inventory: Inventory, role: Role, scope: string | null): readonly string[] {
   const ranked = rankedGroups.get(inventory) ?? rankRoleGroups(inventory);
   rankedGroups.set(inventory, ranked);
   const found = ranked
@@ -174,20 +174,20 @@ function isAnsibleControlNode(inventory: Inventory, name: string): boolean {
  * The agent groups that belong to these server groups. Groups under `scope` are preferred. A parent group with no hosts
  * of its own is dropped in favour of its children, if it contains servers or adds no agents.
  */
-export function agentGroupsOf(
+export function selectAgentGroups(
   inventory: Inventory,
   scope: string | null,
   servers: readonly string[],
 ): readonly string[] {
   const { groups } = inventory;
-  const others = roleGroups(inventory, 'server', null).filter((name) => !servers.includes(name));
+  const others = findRoleGroups(inventory, 'server', null).filter((name) => !servers.includes(name));
   const parents = new Set(others.flatMap((name) => [...groups.ancestorsOf(name)]));
   const isInOtherCluster = (name: string): boolean => [...groups.ancestorsOf(name)].some((above) => parents.has(above));
-  const within = roleGroups(inventory, 'agent', scope);
+  const within = findRoleGroups(inventory, 'agent', scope);
   const found =
     within.length > 0
       ? within
-      : roleGroups(inventory, 'agent', null).filter((name) => name !== scope && !isInOtherCluster(name));
+      : findRoleGroups(inventory, 'agent', null).filter((name) => name !== scope && !isInOtherCluster(name));
   const kinds = servers.map((name) => roleName(name)?.qualifier);
   const matching = found.filter((name) => kinds.includes(roleName(name)?.qualifier));
   const otherKinds = others.map((name) => roleName(name)?.qualifier);
@@ -226,7 +226,7 @@ export function agentGroupsOf(
  * Selects one cluster's server groups from the candidates. Returns null if a candidate could also be the whole fleet or
  * another cluster, because a wrong choice would promote agents.
  */
-export function serverGroupsOf(
+export function selectServerGroups(
   inventory: Inventory,
   candidates: readonly string[],
   agentGroups: readonly string[],

@@ -13,7 +13,7 @@ import {
   NO_LOCATION,
   notFound,
 } from './discovered-cluster.js';
-import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleGroups, roleName } from './role-groups.js';
+import { findRoleGroups, isAuxiliaryGroup, isClusterName, isWholeCluster, roleName } from './role-groups.js';
 
 // Discovers clusters whose roles are set by host variables.
 
@@ -70,8 +70,8 @@ export function byControlNodes(
     .map(({ host }) => host)
     .filter((host) => !isGlobal(inventory.valuesOf(host, 'k3s_control_node')[0]));
   const parent = scope ?? enclosingGroup(inventory, [...new Set([...control, ...flagged])]);
-  const namedAgents = roleGroups(inventory, 'agent', null);
-  const hasRoleGroups = namedAgents.length === 1 && roleGroups(inventory, 'server', null).length === 1;
+  const namedAgents = findRoleGroups(inventory, 'agent', null);
+  const hasRoleGroups = namedAgents.length === 1 && findRoleGroups(inventory, 'server', null).length === 1;
   const disjoint = parent === 'all' && !hasRoleGroups ? groupsWithBoth(inventory, new Set(control)) : [];
   if (disjoint.length > 1) {
     const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the ${optionNoun()} "${optionValue('cluster-groups', disjoint.join(','))}". Otherwise give them a common parent group.`;
@@ -113,7 +113,7 @@ function isClusterGroup(inventory: Inventory, name: string, servers: readonly st
   if (isAuxiliaryGroup(name)) return false;
   const isOnlyGroup = (host: string): boolean =>
     groups.directGroupsOf(host).every((each) => each === name || each === 'all');
-  return isClusterName(name) || (roleGroups(inventory, 'agent', null).length === 0 && servers.every(isOnlyGroup));
+  return isClusterName(name) || (findRoleGroups(inventory, 'agent', null).length === 0 && servers.every(isOnlyGroup));
 }
 
 /**

@@ -12,7 +12,7 @@ export interface ApiPort {
 }
 
 /** `api_port` decides, because it may be the port of a load balancer. Otherwise the servers' k3s settings do. */
-export function apiPortOf({ read }: DeclaredHost, servers: readonly DeclaredHost[]): ApiPort {
+export function determineApiPort({ read }: DeclaredHost, servers: readonly DeclaredHost[]): ApiPort {
   const variable = [`${PREFIX}api_port`, 'api_port'].find((name) => read.reader.isSet(name)) ?? null;
   const declared: ApiPort = { port: read.settings.apiPort, variable, problems: [], warnings: [] };
   const server = servers.find((each) => each.read.listenPort !== undefined);

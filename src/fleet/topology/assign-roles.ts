@@ -5,7 +5,7 @@ import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { PREFIX } from '../variables.js';
-import { apiPortOf } from './api-port.js';
+import { determineApiPort } from './api-port.js';
 import { collectionWarnings } from './collection-warnings.js';
 import { connectionWarnings } from './connection-warnings.js';
 import type { DeclaredHost, RoleInput } from './declared-host.js';
@@ -58,7 +58,7 @@ export function declareCluster(
   const servers = declared.filter((host) => roles.roles.get(host.name) === 'server');
   // A single k3s server uses SQLite by default.
   const isSqlite = servers.length === 1 && !declared.some((host) => host.read.declaresDatastore);
-  const apiPort = apiPortOf(first, servers);
+  const apiPort = determineApiPort(first, servers);
   const datastore = isSqlite ? 'sqlite' : first.read.settings.datastore;
   const settings: ClusterSettings = { ...first.read.settings, datastore, apiPort: apiPort.port };
   const { bootstrap } = roles;

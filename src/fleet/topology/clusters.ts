@@ -31,7 +31,7 @@ export function declareClusters(inventory: Inventory, inputs: GroupInputs): Decl
   if (found.length === 0 && encrypted.length > 0) {
     return { clusters: [unreadableCluster(DEFAULT_CLUSTER_NAME, encrypted)], isCertain: true };
   }
-  const declared = found.map((cluster): Entry => {
+  const declared = found.map((cluster): ClusterWithHosts => {
     const members = cluster.members.length > MAX_HOSTS ? [] : cluster.members;
     const tool = recogniseTool(inventory, members);
     return {
@@ -126,7 +126,7 @@ export function unreadableCluster(name: string, problems: readonly Problem[]): C
   };
 }
 
-interface Entry {
+interface ClusterWithHosts {
   readonly cluster: DiscoveredCluster;
   readonly hosts: readonly DeclaredHost[];
 }
@@ -134,12 +134,12 @@ interface Entry {
 /**
  * Problems by cluster name: hosts in two clusters, and hosts that would overwrite each other's files on one machine.
  */
-function sharedHostProblems(entries: readonly Entry[]): ReadonlyMap<string, readonly Problem[]> {
+function sharedHostProblems(entries: readonly ClusterWithHosts[]): ReadonlyMap<string, readonly Problem[]> {
   const problems = new Map<string, Problem[]>();
   const claimed = new Map<string, { readonly host: DeclaredHost; readonly cluster: string }>();
   for (const { cluster, hosts } of entries) {
     for (const host of hosts) {
-      for (const { key, code, resource } of claimsOf(host)) {
+      for (const { key, code, resource } of listExclusiveResources(host)) {
         const other = claimed.get(key);
         if (other === undefined) claimed.set(key, { host, cluster: cluster.name });
         else if (other.host !== host && (other.host.name !== host.name || code === 'host-in-two-clusters')) {
@@ -162,17 +162,17 @@ function sharedHostProblems(entries: readonly Entry[]): ReadonlyMap<string, read
   return problems;
 }
 
-interface Claim {
+interface ExclusiveResource {
   readonly key: string;
   readonly code: 'host-in-two-clusters' | 'same-machine';
   readonly resource: string;
 }
 
 /** The resources that a host needs exclusively: its name and its k3s installation on the machine. */
-function claimsOf(host: DeclaredHost): readonly Claim[] {
+function listExclusiveResources(host: DeclaredHost): readonly ExclusiveResource[] {
   const machine = machineOf(host.connection);
-  const name: Claim = { key: `name ${host.name}`, code: 'host-in-two-clusters', resource: '' };
-  const claim = (resource: string, value: string): Claim => ({
+  const name: ExclusiveResource = { key: `name ${host.name}`, code: 'host-in-two-clusters', resource: '' };
+  const claim = (resource: string, value: string): ExclusiveResource => ({
     key: JSON.stringify([machine, host.runtime === 'native' ? '' : host.dockerContext, resource, value]),
     code: 'same-machine',
     resource,

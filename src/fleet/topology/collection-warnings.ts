@@ -1,6 +1,7 @@
 import type { Warning } from '../../problem.js';
 import type { ClusterSettings, Host } from '../fleet.js';
-import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
+import { ROLE_SOURCE } from '../variables.js';
+import type { DeclaredHost } from './declared-host.js';
 import { checkLanAddresses, checkNetworkMode } from './playbook-checks/network.js';
 import { checkRegrading } from './playbook-checks/regrade.js';
 import type { CheckedHost } from './playbook-checks/rejection.js';

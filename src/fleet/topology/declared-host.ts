@@ -163,7 +163,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     etcdLan: readEtcdLan(lenientReader),
     k3sVersion: readVersion(inventory, reader),
     connectionProblem: connectionReader.problems[0] ?? null,
-    sources: sourcesOf(inventory, member),
+    sources: listSources(inventory, member),
     read: {
       endpoint,
       endpointVariable: endpointVariable(reader),
@@ -180,7 +180,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
         datastore: datastore ?? 'etcd',
       },
       declaresDatastore: datastore !== null || hasEtcd || !byGroup,
-      database: databaseOf(inventory, reader, k3s),
+      database: findExternalDatabase(inventory, reader, k3s),
       reader,
       connectionReader,
       lenientReader,
@@ -201,7 +201,7 @@ export function withAgentServers(inventory: Inventory, hosts: readonly DeclaredH
 }
 
 /** Finds the variable that sets k3s's `datastore-endpoint`, as a flag or through a collection's own setting. */
-function databaseOf(inventory: Inventory, reader: VariableReader, k3s: K3sSettings): Variable | null {
+function findExternalDatabase(inventory: Inventory, reader: VariableReader, k3s: K3sSettings): Variable | null {
   const setting = k3s['datastore-endpoint'];
   if (isOn(setting)) return setting.variable;
   const hasValue = (name: string): boolean => {
@@ -296,7 +296,7 @@ function readDirectory(reader: VariableReader): string {
 
 export { ROLE_SOURCE };
 
-function sourcesOf(inventory: Inventory, { name, location, role, by }: Member): ReadonlyMap<string, Source> {
+function listSources(inventory: Inventory, { name, location, role, by }: Member): ReadonlyMap<string, Source> {
   const sources = new Map<string, Source>();
   for (const variable of inventory.namesOf(name)) {
     const [winner] = isKnownVariable(variable) ? inventory.valuesOf(name, variable) : [];

@@ -27,7 +27,7 @@ export function readK3sSettings(inventory: Inventory, host: string): K3sSettings
   const render: Render = (value) => inventory.render(host, value);
   const settings: { [N in SettingName]?: K3sSetting } = {};
   for (const variable of FLAG_VARIABLES.toReversed().flatMap((name) => inventory.valuesOf(host, name)[0] ?? [])) {
-    const entries = new Map(entriesOf(variable, render));
+    const entries = new Map(readEntries(variable, render));
     for (const name of NAMES) {
       const written = entries.get(name);
       if (written === undefined) continue;
@@ -53,7 +53,7 @@ export function isOn(setting: K3sSetting | undefined): setting is K3sSetting {
   return setting !== undefined && !/^(?:|false|f|0)$/i.test(setting.value ?? 'true');
 }
 
-function entriesOf({ name, written }: Variable, render: Render): readonly Entry[] {
+function readEntries({ name, written }: Variable, render: Render): readonly Entry[] {
   const value = render(written) ?? written;
   if (isValueMap(value)) return Object.entries(value);
   const unresolved: string[] = [];
@@ -75,10 +75,10 @@ function entriesOf({ name, written }: Variable, render: Render): readonly Entry[
     ([, index]) => unresolved[Number(index)]?.match(/\w[\w-]*/g) ?? [],
   );
   const possible = words.map((word): Entry => [word, UNKNOWN]);
-  return [...possible, ...(name.endsWith('_args') ? flagsIn(text) : keysIn(text))];
+  return [...possible, ...(name.endsWith('_args') ? parseFlags(text) : parseKeys(text))];
 }
 
-function flagsIn(text: string): readonly Entry[] {
+function parseFlags(text: string): readonly Entry[] {
   const words = wordsIn(text.replace(/^[ \t]*#.*/gm, ''));
   return words.flatMap((word, index): readonly Entry[] => {
     const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
@@ -99,7 +99,7 @@ export function wordsIn(text: string): readonly string[] {
 const MAX_DOCUMENT_LENGTH = 4096;
 
 /** The branches of a template can make the whole document invalid. Its lines are then read one by one. */
-function keysIn(text: string): readonly Entry[] {
+function parseKeys(text: string): readonly Entry[] {
   const read = (part: string): readonly Entry[] | null => {
     const value = parseValue(part) ?? null;
     return isValueMap(value) ? Object.entries(value) : null;

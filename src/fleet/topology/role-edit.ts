@@ -1,8 +1,7 @@
 import type { SourceLocation } from '../../problem.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
-import { PREFIX } from '../variables.js';
+import { PREFIX, ROLE_SOURCE } from '../variables.js';
 import { assignRoles } from './assign-roles.js';
-import { ROLE_SOURCE } from './declared-host.js';
 
 /** An inventory edit that changes a host's role. */
 export interface RoleEdit extends SourceLocation {

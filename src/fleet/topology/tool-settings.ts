@@ -74,11 +74,11 @@ class FlagReader {
   read(): readonly DeclaredFlag[] {
     const { name, written } = this.#variable;
     const value = this.#expand(written ?? '');
-    if (name === TAINTS) return this.#flags('node-taint', value);
-    if (isValueMap(value)) return this.#keysOf(value);
+    if (name === TAINTS) return this.#buildFlags('node-taint', value);
+    if (isValueMap(value)) return this.#readMapping(value);
     const text = [value].flat().join(' ');
-    if (text.length > MAX_LENGTH) return [this.#unknown(ANY_FLAG, text)];
-    return name.endsWith('_args') ? this.#arguments(text) : this.#document(text);
+    if (text.length > MAX_LENGTH) return [this.#unknownFlag(ANY_FLAG, text)];
+    return name.endsWith('_args') ? this.#readArguments(text) : this.#readDocument(text);
   }
 
   /** Resolves the templates that can be, and replaces the others with placeholders. */
@@ -116,7 +116,7 @@ class FlagReader {
     return text.replace(PLACEHOLDER, (_, index) => this.#unknownParts[Number(index)] ?? '');
   }
 
-  #arguments(text: string): readonly DeclaredFlag[] {
+  #readArguments(text: string): readonly DeclaredFlag[] {
     const words = [...wordsIn(text)];
     const flags: DeclaredFlag[] = [];
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
@@ -124,38 +124,41 @@ class FlagReader {
       const [next = '-'] = words;
       // The value of `--kubelet-arg --max-pods=250` only looks like a flag.
       const takesNext = name?.endsWith('-arg') || !/^-|\{.*--\w/s.test(this.#restore(next));
-      if (name === undefined) flags.push(...this.#possibleFlags(word));
-      else flags.push(...this.#flags(SHORT_FLAGS[name] ?? name, value ?? (takesNext ? (words.shift() ?? '') : true)));
+      if (name === undefined) flags.push(...this.#guessFlags(word));
+      else
+        flags.push(...this.#buildFlags(SHORT_FLAGS[name] ?? name, value ?? (takesNext ? (words.shift() ?? '') : true)));
     }
     return flags;
   }
 
-  #document(text: string): readonly DeclaredFlag[] {
+  #readDocument(text: string): readonly DeclaredFlag[] {
     const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) =>
       ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain',
     );
-    return [...this.#keysOf(parseValue(plain.join('\n'))), ...open.flatMap((line) => this.#possibleFlags(line))];
+    return [...this.#readMapping(parseValue(plain.join('\n'))), ...open.flatMap((line) => this.#guessFlags(line))];
   }
 
-  #keysOf(document: Value | undefined): readonly DeclaredFlag[] {
+  #readMapping(document: Value | undefined): readonly DeclaredFlag[] {
     if (document === null) return [];
-    if (document === undefined || !isValueMap(document)) return [this.#unknown(ANY_FLAG, this.#variable.name)];
-    return Object.entries(document).flatMap(([key, value]) => this.#flags(key.replace(/\+$/, ''), this.#expand(value)));
+    if (document === undefined || !isValueMap(document)) return [this.#unknownFlag(ANY_FLAG, this.#variable.name)];
+    return Object.entries(document).flatMap(([key, value]) =>
+      this.#buildFlags(key.replace(/\+$/, ''), this.#expand(value)),
+    );
   }
 
   /** A template in the place of a flag produces the flags that it spells out. If it spells out none, it may produce any. */
-  #possibleFlags(word: string): readonly DeclaredFlag[] {
+  #guessFlags(word: string): readonly DeclaredFlag[] {
     const template = this.#restore(word);
     if (template === word) return [];
     const named = [...template.matchAll(/(?:--|^ *(?=[a-z-]+:))([a-z][a-z-]*)[=: ]*(?=([^\s'"]{0,200}))/gm)];
-    if (named.length === 0) return [this.#unknown(ANY_FLAG, template)];
-    return named.map(([, flag = '', value]) => this.#unknown(flag, `${value} ${template}`));
+    if (named.length === 0) return [this.#unknownFlag(ANY_FLAG, template)];
+    return named.map(([, flag = '', value]) => this.#unknownFlag(flag, `${value} ${template}`));
   }
 
-  #flags(flag: string, written: Value): readonly DeclaredFlag[] {
+  #buildFlags(flag: string, written: Value): readonly DeclaredFlag[] {
     return [written].flat().flatMap((item): readonly DeclaredFlag[] => {
       if (item === null || item === '') return [];
-      if (typeof item === 'object') return [this.#unknown(flag, JSON.stringify(item))];
+      if (typeof item === 'object') return [this.#unknownFlag(flag, JSON.stringify(item))];
       return itemsIn(flag, String(item)).map((value) => {
         const isKnown = this.#restore(value) === value && (SYNTAX.get(flag) ?? /^\P{Cc}*$/u).test(value);
         const form = Array.isArray(written) ? 'list' : typeof item === 'string' ? 'text' : 'literal';
@@ -164,7 +167,7 @@ class FlagReader {
     });
   }
 
-  #unknown(flag: string, value: string): DeclaredFlag {
+  #unknownFlag(flag: string, value: string): DeclaredFlag {
     return { flag, value, isKnown: false, form: 'text', variable: this.#variable.name };
   }
 }

@@ -2,8 +2,8 @@ import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../problem.js';
 import { roleName } from '../discovery/role-groups.js';
 import { isMalformedIp } from '../join-url.js';
-import { intendedVariable, isFreeForm, isOneTypo, PREFIX, VERSION_VARIABLES } from '../variables.js';
-import { type DeclaredHost, ROLE_SOURCE } from './declared-host.js';
+import { intendedVariable, isFreeForm, isOneTypo, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
+import type { DeclaredHost } from './declared-host.js';
 import { mergeByLocation } from './validate.js';
 
 // Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.

@@ -51,13 +51,13 @@ function settingProblems({ declared }: Outcome): readonly Problem[] {
     const first = declared[0];
     const differing = declared.filter((host) => first !== undefined && settingOf(host) !== settingOf(first));
     const isSet = (host: DeclaredHost): boolean => names.some((name) => host.read.reader.isSet(name));
-    const culprit = differing.find(isSet) ?? differing[0];
-    if (culprit === undefined || first === undefined) return [];
+    const example = differing.find(isSet) ?? differing[0];
+    if (example === undefined || first === undefined) return [];
     // If the differing hosts use the default, point to the line that sets the first host's value.
-    const { reader } = (isSet(culprit) ? culprit : first).read;
+    const { reader } = (isSet(example) ? example : first).read;
     const variable = reader.nameOf(...names);
     const location = reader.location(variable);
-    const message = `${variable} is ${settingOf(first)} for ${first.name} and ${settingOf(culprit)} for ${culprit.name}. This setting must be the same on all hosts. Set it in a group that contains the whole cluster.`;
+    const message = `${variable} is ${settingOf(first)} for ${first.name} and ${settingOf(example)} for ${example.name}. This setting must be the same on all hosts. Set it in a group that contains the whole cluster.`;
     return [{ code: 'setting-differs', message, ...location, hosts: differing.map((host) => host.name) }];
   });
 }
@@ -68,16 +68,16 @@ function bootstrapProblems({ declared }: Outcome): readonly Problem[] {
   const names = marked.map((host) => host.name);
   if (marked[1] !== undefined) {
     const message = `${PREFIX}bootstrap is true for ${names.join(', ')}, but only one host can bootstrap a cluster. Set it on one host only.`;
-    problems.push(problemOf(marked[1], 'many-bootstraps', 'bootstrap', message, names));
+    problems.push(problemAtVariable(marked[1], 'many-bootstraps', 'bootstrap', message, names));
   }
   for (const host of marked) {
     if (host.nodeRole === 'agent') {
       const message = `${PREFIX}bootstrap is true for the agent ${host.name}, but only a server can bootstrap a cluster. Move the variable to a server or remove it.`;
-      problems.push(problemOf(host, 'agent-bootstraps', 'bootstrap', message));
+      problems.push(problemAtVariable(host, 'agent-bootstraps', 'bootstrap', message));
     }
     if (host.serverUrl !== null) {
       const message = `${host.name} cannot both bootstrap the cluster and join ${show(host.serverUrl)}. Remove ${PREFIX}bootstrap or ${PREFIX}server_url.`;
-      problems.push(problemOf(host, 'bootstrap-joins-elsewhere', 'server_url', message));
+      problems.push(problemAtVariable(host, 'bootstrap-joins-elsewhere', 'server_url', message));
     }
   }
   return problems;
@@ -89,7 +89,7 @@ function serverProblems({ found, declared, settings, roles, servers }: Outcome):
     .map((host) => {
       const variable = host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned';
       const message = `${host.name} is pinned as a server (${PREFIX}${variable}) but would become an agent. Make it a server again, or remove the pin.`;
-      return problemOf(host, 'pinned-agent', variable, message);
+      return problemAtVariable(host, 'pinned-agent', variable, message);
     });
   const last = servers.at(-1);
   if (last === undefined && !declared.every((host) => host.serverUrl !== null)) {
@@ -98,18 +98,19 @@ function serverProblems({ found, declared, settings, roles, servers }: Outcome):
   } else if (last !== undefined && settings.datastore === 'sqlite' && servers.length !== 1) {
     const names = servers.map((host) => host.name);
     const message = `SQLite supports only one server, but the inventory declares ${servers.length} (${names.join(', ')}). Keep one server, or set ${PREFIX}datastore: etcd.`;
-    problems.push(problemOf(last, 'sqlite-servers', 'node_role', message, names));
+    problems.push(problemAtVariable(last, 'sqlite-servers', 'node_role', message, names));
   }
   return problems;
 }
 
 function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outcome): readonly Problem[] {
   const problems: Problem[] = [];
-  const stranded = servers.length === 0 ? [] : declared.filter((host) => host !== bootstrap && joinUrl(host) === null);
-  if (stranded[0] !== undefined) {
-    const hosts = stranded.map((host) => host.name);
+  const withoutJoinUrl =
+    servers.length === 0 ? [] : declared.filter((host) => host !== bootstrap && joinUrl(host) === null);
+  if (withoutJoinUrl[0] !== undefined) {
+    const hosts = withoutJoinUrl.map((host) => host.name);
     const message = `There is no join URL for ${hosts.join(', ')}, because no server bootstraps the cluster. Remove ${PREFIX}bootstrap: false or ${PREFIX}server_url from one server, or set ${PREFIX}server_url on these hosts.`;
-    problems.push({ code: 'nothing-to-join', message, ...stranded[0].location, hosts });
+    problems.push({ code: 'nothing-to-join', message, ...withoutJoinUrl[0].location, hosts });
   }
   const loopbackServer = servers.find(({ address }) => isLoopback(address));
   const affected = declared.filter(
@@ -132,7 +133,7 @@ function joinProblems({ declared, settings, bootstrap, servers, joinUrl }: Outco
     const names = [host.address, host.connection.host, host.nodeName].map((name) => name?.toLowerCase());
     if (target === null || target.port !== settings.apiPort || !names.includes(target.host)) continue;
     const message = `The join URL ${show(host.serverUrl)} of ${host.name} points to the host itself. Set ${PREFIX}server_url to another server or remove it.`;
-    problems.push(problemOf(host, 'joins-itself', 'server_url', message));
+    problems.push(problemAtVariable(host, 'joins-itself', 'server_url', message));
   }
   return problems;
 }
@@ -148,13 +149,13 @@ function nodeNameProblems(declared: readonly DeclaredHost[]): readonly Problem[]
       const message = isDnsName(lower)
         ? `k3s registers ${show(host.nodeName)} in lower case, so fleet-role would not find the node. Set ${PREFIX}node_name: ${lower} on ${host.name}.`
         : `${show(host.nodeName)} is not a valid Kubernetes node name, so k3s could not register it. Set ${PREFIX}node_name on ${host.name}, using lower-case letters, digits, "-" and ".".`;
-      problems.push(problemOf(host, 'bad-node-name', 'node_name', message));
+      problems.push(problemAtVariable(host, 'bad-node-name', 'node_name', message));
     }
     const other = byName.get(host.nodeName.toLowerCase());
     if (other === undefined) byName.set(host.nodeName.toLowerCase(), host);
     else {
       const message = `${other.name} and ${host.name} have the same node name, ${show(host.nodeName)}. Set a unique ${PREFIX}node_name on one of them.`;
-      problems.push(problemOf(host, 'duplicate-node-name', 'node_name', message, [other.name, host.name]));
+      problems.push(problemAtVariable(host, 'duplicate-node-name', 'node_name', message, [other.name, host.name]));
     }
   }
   return problems;
@@ -166,7 +167,7 @@ export function isDnsName(text: string): boolean {
   return text.length <= 253 && text.split('.').every(isLabel);
 }
 
-function problemOf(
+function problemAtVariable(
   host: DeclaredHost,
   code: ProblemCode,
   short: string,

@@ -6,18 +6,18 @@ import { type CheckedHost, rejectHosts } from './rejection.js';
 export function checkRegrading(hosts: readonly CheckedHost[]): readonly Warning[] {
   const regraded = hosts.filter(({ reader }) => reader.boolean(`${PREFIX}regrade`, false));
   const serverCount = hosts.filter(({ role }) => role === 'server').length;
-  const obstacleOf = ({ role, runtime, eligible, hostsHeadscale }: CheckedHost): string | null => {
+  const describeIneligibility = ({ role, runtime, eligible, hostsHeadscale }: CheckedHost): string | null => {
     // An eligible Docker host may keep the setting, which then applies whenever the host is a server.
     if (role === 'agent') return runtime === 'compose' && eligible === true ? null : 'an agent';
     if (serverCount === 1) return 'the only server';
     return hostsHeadscale ? 'the server that runs Headscale' : null;
   };
-  return [...Map.groupBy(regraded, obstacleOf)].flatMap(([obstacle, affected]) =>
-    obstacle === null
+  return [...Map.groupBy(regraded, describeIneligibility)].flatMap(([kindOfHost, affected]) =>
+    kindOfHost === null
       ? []
       : rejectHosts(hosts, affected, {
           short: 'regrade',
-          reason: (names) => `regrading is on for ${names}, and ${obstacle} cannot be regraded`,
+          reason: (names) => `regrading is on for ${names}, and ${kindOfHost} cannot be regraded`,
           value: false,
         }),
   );

@@ -184,6 +184,11 @@ export class Inventory {
     return [...names];
   }
 
+  /** The names of the variables that a host has itself, rather than from a group. */
+  ownNamesOf(host: string): ReadonlySet<string> {
+    return new Set(this.#ownLayersOf(host).flatMap(({ variables }) => [...variables.keys()]));
+  }
+
   /** Whether any host has this variable. Most lookups are for variables that none has. */
   defines(name: string): boolean {
     this.#defined ??= this.#allNames();
@@ -354,10 +359,14 @@ export class Inventory {
     const known = this.#layers.get(host);
     if (known !== undefined) return known;
     const { inline, files } = this.#layersOfGroups(host);
-    const own: Layer = { source: `host ${host}`, variables: this.groups.hosts.get(host) ?? new Map(), problem: null };
-    const layers = [...this.#filesOf('host_vars', [host]), own, ...files, ...inline];
+    const layers = [...this.#ownLayersOf(host), ...files, ...inline];
     this.#layers.set(host, layers);
     return layers;
+  }
+
+  #ownLayersOf(host: string): readonly Layer[] {
+    const variables = this.groups.hosts.get(host) ?? new Map();
+    return [...this.#filesOf('host_vars', [host]), { source: `host ${host}`, variables, problem: null }];
   }
 
   #layersOfGroups(host: string): { readonly inline: readonly Layer[]; readonly files: readonly Layer[] } {

@@ -1,26 +1,27 @@
 import { doubtedMembers } from '../discovery/doubts.js';
 import { withoutPins } from '../discovery/find-clusters.js';
-import type { Fleet } from '../fleet.js';
+import { allHosts, type Cluster, type Fleet, type Host } from '../fleet.js';
 import type { ReadFleet } from '../read-fleet.js';
 
 /**
- * The base without the hosts that it has only by a doubtful guess, and that the head's first pin leaves out. A cluster
- * that was not managed never had them as nodes of fleet-role's, so its adoption must not remove them.
+ * Removes from the base the hosts that were only guessed to be agents, and that the head's first pin leaves out.
+ *
+ * For example, discovery counts a NAS that is listed under `k3s_cluster` as an agent. The commit that enables
+ * fleet-role pins the groups without it. The NAS was never a node that fleet-role managed, so that commit must not
+ * remove it from the cluster.
  */
 export function withoutDoubtedHosts(base: Fleet, { fleet, inventory }: ReadFleet): Fleet {
-  const isGuessed = ({ isEnabled, hasExplicitGroups }: Fleet['clusters'][number]): boolean =>
-    !isEnabled && !hasExplicitGroups;
-  if (inventory === null || !base.clusters.some(isGuessed) || !fleet.clusters.some(({ pinnedAt }) => pinnedAt))
-    return base;
-  const members = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const isGuessed = ({ isEnabled, hasExplicitGroups }: Cluster): boolean => !isEnabled && !hasExplicitGroups;
+  const isHeadPinned = fleet.clusters.some(({ pinnedAt }) => pinnedAt !== undefined);
+  if (inventory === null || !isHeadPinned || !base.clusters.some(isGuessed)) return base;
+  const members = new Set(allHosts(fleet).map(({ name }) => name));
   const doubted = new Set(
     withoutPins(inventory).flatMap((each) => doubtedMembers(inventory, each).map(({ name }) => name)),
   );
+  const isLeftOut = ({ name, role }: Host): boolean => role !== 'server' && doubted.has(name) && !members.has(name);
   const clusters = base.clusters.map((cluster) => ({
     ...cluster,
-    hosts: cluster.hosts.filter(
-      ({ name, role }) => !isGuessed(cluster) || role === 'server' || members.has(name) || !doubted.has(name),
-    ),
+    hosts: cluster.hosts.filter((host) => !(isGuessed(cluster) && isLeftOut(host))),
   }));
   return { ...base, clusters };
 }

@@ -1,16 +1,30 @@
-import { DEPRECATED_NAMES } from '../deprecated.js';
+// Finds the inventory line that caused a host's change, so that a report can point to it.
+//
+// Usually one of the host's own variables changed. But where host order assigns the roles, the cause may be any line.
+// For example, listing a new host n0 above n1, n2 and n3 makes n3 an agent. To find such a cause, `CauseFinder` reverts
+// each difference between the commits on its own and assigns the roles again. The first one that gives n3 its old role
+// is the cause: "n0 was added".
+
 import type { Cluster, Host } from '../fleet.js';
 import { joinUrlOf } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';
+import { findVariableEdit } from './variable-edits.js';
 
 /** Maps a host's name in the head commit to the same host in the base commit. */
 export type HostPairs = ReadonlyMap<string, Host>;
 
-/** One edit between base and head, with the roles that would be assigned without it. */
+/** One difference between base and head. */
+interface RevertibleEdit {
+  readonly cause: Cause;
+  /** Assigns the roles as if this difference had not been made. */
+  readonly revert: () => Roles<Host>;
+}
+
 interface RevertedEdit {
   readonly cause: Cause;
+  /** The roles that would be assigned without this difference. */
   readonly without: Roles<Host>;
 }
 
@@ -28,13 +42,10 @@ const ROLE_VARIABLES = [
 const BOOTSTRAP_VARIABLES = ['bootstrap', 'node_role', 'server_url', 'node_mode', 'server_pinned', 'server_eligible'];
 const ADDRESS_VARIABLES = ['node_address', 'node_name', 'tailnet_domain'];
 
-/** Settings that affect role assignment. */
+/** The cluster-wide variables that affect role assignment, each with its field in `ClusterSettings`. */
 const RULE_SETTINGS = { max_servers: 'maxServers', datastore: 'datastore' } as const;
 
-/**
- * Finds the line that caused a host's change. Checks the host's own variables first, then searches for a single edit
- * that restores the previous result when reverted.
- */
+/** Explains the changes of one cluster. The role assignments that it needs are computed once, on first use. */
 export class CauseFinder {
   readonly #base: Cluster;
   readonly #head: Cluster;
@@ -61,6 +72,7 @@ export class CauseFinder {
     return findVariableEdit(before, after, ROLE_VARIABLES);
   }
 
+  /** Why a host's role changed: its own variables, or else one other edit, or else the host order. */
   ofRole(before: Host, after: Host): Cause {
     return (
       this.ownRoleEdit(before, after) ??
@@ -69,37 +81,34 @@ export class CauseFinder {
     );
   }
 
+  /** Why a host's join URL changed: its own `server_url`, the shared endpoint or the bootstrap host. */
   ofJoinUrl(before: Host, after: Host): Cause {
-    const own = findVariableEdit(before, after, ['server_url']);
-    if (own !== null) return own;
+    const ownEdit = findVariableEdit(before, after, ['server_url']);
+    if (ownEdit !== null) return ownEdit;
     // The endpoint is often a template for the bootstrap host's address. In that case the bootstrap host is the cause.
     const usesBootstrapUrl = (cluster: Cluster, url: string | null): boolean =>
       url === null || url === bootstrapUrl(cluster);
-    const follows = usesBootstrapUrl(this.#base, before.joinUrl) && usesBootstrapUrl(this.#head, after.joinUrl);
-    return (follows ? null : findVariableEdit(before, after, ENDPOINT_VARIABLES)) ?? this.ofBootstrap(after);
+    if (usesBootstrapUrl(this.#base, before.joinUrl) && usesBootstrapUrl(this.#head, after.joinUrl))
+      return this.ofBootstrap(after);
+    return findVariableEdit(before, after, ENDPOINT_VARIABLES) ?? this.ofBootstrap(after);
   }
 
   /** Why the default join URL changed: a new bootstrap host, or a new address or port. */
   ofBootstrap(affected: Host): Cause {
-    const now = this.#head.hosts.find((host) => host.name === this.#head.bootstrap);
+    const current = this.#head.hosts.find((host) => host.name === this.#head.bootstrap);
     const previous = this.#base.hosts.find((host) => host.name === this.#base.bootstrap);
-    const before = now && this.#pairs.get(now.name);
-    if (now !== undefined && before !== undefined && before === previous) {
-      return (
-        findVariableEdit(previous, now, [
-          ...ADDRESS_VARIABLES,
-          'api_port',
-          ...FLAG_VARIABLES.filter((name) => [previous, now].some((host) => host.joinPortVariable === name)),
-        ]) ?? causeAtHost(affected, `the address of ${now.name} changed`, now.name)
-      );
+    const currentAtBase = current && this.#pairs.get(current.name);
+    if (current !== undefined && currentAtBase !== undefined) {
+      if (currentAtBase === previous) return findAddressEdit(previous, current, affected);
+      const ownEdit = findVariableEdit(currentAtBase, current, BOOTSTRAP_VARIABLES);
+      if (ownEdit !== null) return ownEdit;
     }
-    const after = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
-    const name = after?.name ?? (previous && nameRemovedHost(previous, this.#head));
-    return (
-      (now && before && findVariableEdit(before, now, BOOTSTRAP_VARIABLES)) ??
-      this.#findEdit(({ bootstrap }) => bootstrap?.name === name) ??
-      causeAtHost(now ?? affected, `${now?.name ?? 'no host'} is now the bootstrap server`, now?.name ?? null)
-    );
+    const previousAtHead = this.#head.hosts.find((host) => this.#pairs.get(host.name) === previous);
+    const previousName = previousAtHead?.name ?? (previous && nameRemovedHost(previous, this.#head));
+    const otherEdit = this.#findEdit(({ bootstrap }) => bootstrap?.name === previousName);
+    if (otherEdit !== null) return otherEdit;
+    const reason = `${current?.name ?? 'no host'} is now the bootstrap server`;
+    return causeAtHost(current ?? affected, reason, current?.name ?? null);
   }
 
   #assignRoles(hosts: readonly Host[], settings = this.#head.settings): Roles<Host> {
@@ -107,57 +116,79 @@ export class CauseFinder {
     return assignRoles(hosts, settings);
   }
 
-  #findEdit(explains: (without: Roles<Host>) => boolean): Cause | null {
-    this.#edits ??= this.#listEdits();
-    return this.#edits.find((edit) => explains(edit.without))?.cause ?? null;
+  /** The first edit without which the roles would pass the test. */
+  #findEdit(isRestored: (without: Roles<Host>) => boolean): Cause | null {
+    this.#edits ??= this.#revertEachEdit();
+    return this.#edits.find((edit) => isRestored(edit.without))?.cause ?? null;
   }
 
-  #listEdits(): readonly RevertedEdit[] {
+  /** If several edits explain a change, the first in this order is reported. */
+  #revertEachEdit(): readonly RevertedEdit[] {
+    const edits = [...this.#settingEdits(), ...this.#hostEdits(), ...this.#removals(), ...this.#reordering()];
+    if (edits.length > MAX_EDITS) return [];
+    return edits.map(({ cause, revert }) => ({ cause, without: revert() }));
+  }
+
+  #settingEdits(): readonly RevertibleEdit[] {
     const { hosts, settings } = this.#head;
-    const edits: { cause: Cause; without: () => Roles<Host> }[] = [];
-    for (const [short, key] of Object.entries(RULE_SETTINGS)) {
-      const [before, after] = [this.#base.hosts[0], hosts[0]];
-      const cause = before && after && findVariableEdit(before, after, [short]);
-      if (!cause || settings === null || this.#base.settings === null) continue;
-      const former = { ...settings, [key]: this.#base.settings[key] };
-      edits.push({ cause, without: () => this.#assignRoles(hosts, former) });
+    const baseSettings = this.#base.settings;
+    // These settings are the same on all hosts, so the first host stands for the cluster.
+    const before = this.#base.hosts[0];
+    const after = hosts[0];
+    if (before === undefined || after === undefined || settings === null || baseSettings === null) return [];
+    const edits: RevertibleEdit[] = [];
+    for (const [variable, field] of Object.entries(RULE_SETTINGS)) {
+      const cause = findVariableEdit(before, after, [variable]);
+      if (cause === null) continue;
+      edits.push({ cause, revert: () => this.#assignRoles(hosts, { ...settings, [field]: baseSettings[field] }) });
     }
+    return edits;
+  }
+
+  /** The added hosts, and the hosts with an edited variable that affects role assignment. */
+  #hostEdits(): readonly RevertibleEdit[] {
+    const { hosts } = this.#head;
+    const edits: RevertibleEdit[] = [];
     for (const [index, host] of hosts.entries()) {
       const before = this.#pairs.get(host.name);
-      const cause =
-        before === undefined
-          ? causeAtHost(host, `${host.name} was added`)
-          : findVariableEdit(before, host, BOOTSTRAP_VARIABLES);
-      const others = before === undefined ? [] : [{ ...before, name: host.name }];
-      if (cause !== null) edits.push({ cause, without: () => this.#assignRoles(hosts.toSpliced(index, 1, ...others)) });
+      if (before === undefined) {
+        const cause = causeAtHost(host, `${host.name} was added`);
+        edits.push({ cause, revert: () => this.#assignRoles(hosts.toSpliced(index, 1)) });
+        continue;
+      }
+      const cause = findVariableEdit(before, host, BOOTSTRAP_VARIABLES);
+      if (cause === null) continue;
+      edits.push({ cause, revert: () => this.#assignRoles(hosts.with(index, { ...before, name: host.name })) });
     }
+    return edits;
+  }
+
+  #removals(): readonly RevertibleEdit[] {
     const kept = new Set(this.#pairs.values());
-    for (const removed of this.#base.hosts.filter((host) => !kept.has(host))) {
-      const cause: Cause = {
-        commit: 'base',
-        ...removed.location,
-        reason: `${nameRemovedHost(removed, this.#head)} was removed`,
-        subject: nameRemovedHost(removed, this.#head),
-      };
-      edits.push({ cause, without: () => this.#assignRoles(this.#reinsert(removed)) });
-    }
-    // Restore the base order, with new hosts last.
-    const ranks = new Map(this.#base.hosts.map((host, index) => [host, index]));
-    const rank = ({ name }: Host): number => ranks.get(this.#pairs.get(name) as Host) ?? ranks.size;
-    const ordered = hosts.toSorted((a, b) => rank(a) - rank(b));
-    const moved = hosts.filter(({ name }) => this.#pairs.has(name)).find((host, index) => ordered[index] !== host);
-    if (moved !== undefined) {
-      const former = this.#pairs.get(moved.name)?.name;
-      const reason =
-        former === moved.name
-          ? `${moved.name} changed position in the host list`
-          : `${former} is renamed to ${moved.name}, which has another position in the host list`;
-      edits.push({
-        cause: causeAtHost(moved, reason),
-        without: () => this.#assignRoles(ordered),
+    return this.#base.hosts
+      .filter((host) => !kept.has(host))
+      .map((removed) => {
+        const name = nameRemovedHost(removed, this.#head);
+        const cause: Cause = { commit: 'base', ...removed.location, reason: `${name} was removed`, subject: name };
+        return { cause, revert: () => this.#assignRoles(this.#reinsert(removed)) };
       });
-    }
-    return edits.length > MAX_EDITS ? [] : edits.map(({ cause, without }) => ({ cause, without: without() }));
+  }
+
+  /** Any change of order counts as one edit, which is attributed to the first host that is out of place. */
+  #reordering(): readonly RevertibleEdit[] {
+    const { hosts } = this.#head;
+    const basePositions = new Map(this.#base.hosts.map((host, index) => [host, index]));
+    // New hosts come last.
+    const position = ({ name }: Host): number => basePositions.get(this.#pairs.get(name) as Host) ?? basePositions.size;
+    const inBaseOrder = hosts.toSorted((a, b) => position(a) - position(b));
+    const moved = hosts.filter(({ name }) => this.#pairs.has(name)).find((host, index) => inBaseOrder[index] !== host);
+    if (moved === undefined) return [];
+    const formerName = this.#pairs.get(moved.name)?.name;
+    const reason =
+      formerName === moved.name
+        ? `${moved.name} changed position in the host list`
+        : `${formerName} is renamed to ${moved.name}, which has another position in the host list`;
+    return [{ cause: causeAtHost(moved, reason), revert: () => this.#assignRoles(inBaseOrder) }];
   }
 
   /** The head's hosts, with a removed host restored to its previous position. */
@@ -168,64 +199,16 @@ export class CauseFinder {
   }
 }
 
-/** The name of a removed host, with its address if another machine has that name now. */
+/** Why the URL of the bootstrap host changed. `before` and `after` are that host in the two commits. */
+function findAddressEdit(before: Host, after: Host, affected: Host): Cause {
+  const portFlags = FLAG_VARIABLES.filter((name) => [before, after].some((host) => host.joinPortVariable === name));
+  const edit = findVariableEdit(before, after, [...ADDRESS_VARIABLES, 'api_port', ...portFlags]);
+  return edit ?? causeAtHost(affected, `the address of ${after.name} changed`, after.name);
+}
+
+/** The name of a removed host, with its address if another machine has that name in the head commit. */
 export function nameRemovedHost({ name, connection }: Host, head: Cluster): string {
   return head.hosts.some((host) => host.name === name) ? `${name} at ${connection.host}` : name;
-}
-
-/** The edit to the first of these variables that differs between base and head for this host, or null. */
-export function findVariableEdit(before: Host, after: Host, shortNames: readonly string[]): Cause | null {
-  for (const name of shortNames.flatMap((short) => listSourceNames(short, before, after))) {
-    const from = before.sources.get(name);
-    const to = after.sources.get(name);
-    if (from?.value === to?.value) continue;
-    if (to !== undefined) {
-      // Name the source only when the file and line do not make it obvious.
-      const by = to.source === `host ${after.name}` || to.source === to.file ? '' : ` in ${to.source}`;
-      return {
-        commit: 'head',
-        file: to.file,
-        line: to.line,
-        subject: after.name,
-        reason:
-          name === ROLE_SOURCE
-            ? `${after.name} is now in ${to.value}`
-            : `${name} of ${after.name} changed${to.shown === null ? '' : ` to ${to.shown}`}${by}`,
-      };
-    }
-    if (from !== undefined) {
-      return {
-        commit: 'base',
-        file: from.file,
-        line: from.line,
-        subject: after.name,
-        reason: `${name} of ${after.name} is no longer set${from.shown === null ? '' : ` to ${from.shown}`}`,
-      };
-    }
-  }
-  return null;
-}
-
-/** In the groups layout, the source that applies when the prefixed variable is not set. */
-const FALLBACK_VARIABLES: Readonly<Record<string, string>> = {
-  node_role: ROLE_SOURCE,
-  api_port: 'api_port',
-  node_address: 'ansible_host',
-};
-
-function listSourceNames(short: string, before: Host, after: Host): readonly string[] {
-  if (
-    /^(?:ansible_|k3s_|fleet_role_)/.test(short) ||
-    ENDPOINT_VARIABLES.includes(short) ||
-    FLAG_VARIABLES.includes(short)
-  )
-    return [short];
-  const own = PREFIX + short;
-  const deprecated = DEPRECATED_NAMES.get(own);
-  if (deprecated !== undefined) return [own, deprecated];
-  const fallback = FALLBACK_VARIABLES[short];
-  if (fallback === undefined || !after.sources.has(ROLE_SOURCE)) return [own];
-  return before.sources.has(own) && after.sources.has(own) ? [own] : [own, fallback];
 }
 
 /** A cause located at the host's entry in the head commit. */
@@ -233,7 +216,7 @@ export function causeAtHost(host: Host, reason: string, subject: string | null =
   return { commit: 'head', file: host.location.file, line: host.location.line, reason, subject };
 }
 
-/** The variable of the host that gives it its role, or `ROLE_SOURCE` for a role group. Null if the order of hosts does. */
+/** The variable that gives a host its role, or `ROLE_SOURCE` for a role group. Null if the host order does. */
 export function roleVariable({ sources, declaredBootstrap, runtime }: Host): string | null {
   if (sources.has(`${PREFIX}node_role`)) return `${PREFIX}node_role`;
   if (sources.has(ROLE_SOURCE)) return ROLE_SOURCE;

@@ -63,6 +63,7 @@ export function checkEdit({ fleet, inventory }: ReadFleet, base: ReadFleet | nul
   return { ...fleet, clusters };
 }
 
+/** Warns that a server's new SSH address does not change the join URLs that point to it. */
 function sshAddresses({ after, kept, inventory }: Edit): readonly Warning[] {
   return kept.flatMap(({ old, host }) => {
     if (after.hosts.length === 1 || !hasNewSshAddress(old, host)) return [];

@@ -24,33 +24,40 @@ function shareHost(one: Cluster, other: Cluster): boolean {
 }
 
 /**
- * Adds a problem for each managed cluster that disappeared, or whose hosts would be removed or change role because
- * different groups were discovered. `isListed` tests whether the head's inventory still has a base host, other than
- * after an edit that takes it out of its group.
+ * Tests whether the head's inventory still lists a host of the base. It is false if the edit takes the host out of its
+ * group, because that removal is deliberate.
  */
-export function withContinuityProblems(
-  head: Fleet,
-  base: Fleet | null,
-  isListed: (name: string, host: Host) => boolean,
-): Fleet {
+type IsListed = (name: string, host: Host) => boolean;
+
+/**
+ * Adds a problem for each managed cluster that disappeared, or whose hosts would be removed or change role because
+ * different groups were discovered.
+ */
+export function withContinuityProblems(head: Fleet, base: Fleet | null, isListed: IsListed): Fleet {
   const managed = base?.clusters.filter(({ isEnabled }) => isEnabled === true) ?? [];
   const clusters = head.clusters.map((cluster) => {
     const before = findBaseCluster(cluster, head, base);
-    const problem = before !== null && managed.includes(before) ? regroupingProblem(before, cluster, isListed) : null;
-    return problem === null
-      ? cluster
-      : { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
+    if (before === null || !managed.includes(before)) return cluster;
+    const problem = regroupingProblem(before, cluster, isListed);
+    return problem === null ? cluster : invalidate(cluster, problem);
   });
-  const stillExists = (gone: Cluster): boolean =>
-    head.clusters.some(
-      (each) =>
-        !each.readable || (findBaseCluster(each, head, base) === gone && (!each.valid || shareHost(gone, each))),
-    );
-  const vanished = managed.filter((cluster) => !stillExists(cluster)).map((gone) => missingCluster(head, gone, base));
+  const mayBeSuccessor = (cluster: Cluster, before: Cluster): boolean => {
+    // An unreadable cluster could be any cluster of the base, and is reported already.
+    if (!cluster.readable) return true;
+    return findBaseCluster(cluster, head, base) === before && (!cluster.valid || shareHost(before, cluster));
+  };
+  const vanished = managed
+    .filter((before) => !head.clusters.some((cluster) => mayBeSuccessor(cluster, before)))
+    .map((gone) => missingCluster(head, gone, base));
   const others = clusters.filter(({ name }) => !vanished.some((gone) => gone.name === name));
-  return vanished.length === 0 ? { ...head, clusters } : { ...head, clusters: [...others, ...vanished] };
+  return { ...head, clusters: [...others, ...vanished] };
 }
 
+function invalidate(cluster: Cluster, problem: Problem): Cluster {
+  return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
+}
+
+/** A placeholder that carries the problem of a cluster that is missing from the head. */
 function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fleet | null): Cluster {
   const added = clusters.find((each) => !base?.clusters.some((old) => shareHost(old, each)))?.hosts ?? [];
   const hosts = gone.hosts.map(({ name }) => name).join(', ');
@@ -58,11 +65,7 @@ function missingCluster({ inventory, clusters }: Fleet, gone: Cluster, base: Fle
   return unreadableCluster(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 
-function regroupingProblem(
-  before: Cluster,
-  now: Cluster,
-  isListed: (name: string, host: Host) => boolean,
-): Problem | null {
+function regroupingProblem(before: Cluster, now: Cluster, isListed: IsListed): Problem | null {
   const hasSameGroups = JSON.stringify(before.groups) === JSON.stringify(now.groups);
   if (!now.valid || now.hasExplicitGroups || !before.readable || hasSameGroups) return null;
   const serverSource = ({ groups }: Cluster): string => JSON.stringify([groups?.roles, groups?.hosts, groups?.servers]);
@@ -117,7 +120,7 @@ export function withVaultProblems(head: Fleet, base: Fleet | null, locked: Reado
       line: null,
       hosts: [],
     };
-    return { ...cluster, valid: false, problems: [...cluster.problems, problem], warnings: [] };
+    return invalidate(cluster, problem);
   });
   return { ...head, clusters };
 }

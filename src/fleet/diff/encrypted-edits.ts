@@ -3,7 +3,10 @@ import type { Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Edit } from './edit.js';
 
-/** Warns once if a host's undecrypted files differ. A file that only moves, and applies to the same hosts, does not. */
+/**
+ * Warns once if the edit changes an encrypted file that applies to a host and that this run cannot decrypt. A file that
+ * only moves, and applies to the same hosts, causes no warning. `changed` lists the files that differ.
+ */
 export function encryptedEdits(
   { after, kept, baseInventory, inventory }: Edit,
   changed: readonly string[],

@@ -9,8 +9,9 @@ import { meansFirstServer } from '../discovery/role-groups.js';
 import { VariableReader } from '../variable-reader.js';
 import { type Edit, findSurvivingServer } from './edit.js';
 
-/** The meaning of these variables is known. */
+/** The meaning of these variables is known, and none of them is such a flag. */
 const UNDERSTOOD = /^(?:ansible|fleet_role|github_runner)_/;
+/** The k3s setting, unless it is set to false. */
 const CLUSTER_INIT = /cluster-init(?!"?[:=] ?"?false)/;
 
 function isFlagSet(inventory: Inventory, host: string, name: string): boolean {
@@ -28,6 +29,7 @@ function mayMarkFirstServer(inventory: Inventory, host: string, name: string): b
   return isFlagSet(inventory, host, name) || CLUSTER_INIT.test(JSON.stringify(written));
 }
 
+/** Warns about each demoted or removed server that was the only host with a flag that no server has any more. */
 export function lostFirstServerFlags(edit: Edit): readonly Warning[] {
   const { before, after, baseInventory, inventory, kept } = edit;
   const remaining = kept.filter(({ old, host }) => old.role === 'server' && host.role === 'server');
@@ -37,12 +39,14 @@ export function lostFirstServerFlags(edit: Edit): readonly Warning[] {
     const wasOnlyItsOwn = (name: string): boolean =>
       mayMarkFirstServer(baseInventory, server, name) &&
       !before.hosts.some((other) => other.name !== server && mayMarkFirstServer(baseInventory, other.name, name));
+    // Any flag of the bootstrap server may mark it as the first. On another server, the flag's name must say so.
+    const isCandidate = (name: string): boolean =>
+      !UNDERSTOOD.test(name) && (server === before.bootstrap || meansFirstServer(name));
+    const isOnAnyServer = (name: string): boolean =>
+      after.servers.some((host) => mayMarkFirstServer(inventory, host, name));
     const names = baseInventory
       .namesOf(server)
-      .filter((name) => !UNDERSTOOD.test(name) && (server === before.bootstrap || meansFirstServer(name)))
-      .filter(
-        (name) => wasOnlyItsOwn(name) && !after.servers.some((host) => mayMarkFirstServer(inventory, host, name)),
-      );
+      .filter((name) => isCandidate(name) && wasOnlyItsOwn(name) && !isOnAnyServer(name));
     if (names[0] === undefined) return [];
     const flags = names.map((name) => (isFlagSet(baseInventory, server, name) ? name : `cluster-init in ${name}`));
     const { file, line } = inventory.valuesOf(server, names[0])[0] ?? NO_LOCATION;

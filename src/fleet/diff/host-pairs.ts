@@ -1,58 +1,87 @@
+// Decides which host of the base commit each host of the head commit is.
+//
+// Neither the name nor the address settles that alone: a host can be renamed, and a machine can get another address.
+// For example, if `n1 ansible_host=10.0.0.1` becomes `red ansible_host=10.0.0.1`, then red is n1 under a new name.
+// Without that pairing, the plan would remove a server and add another.
+
 import type { Cluster, Host } from '../fleet.js';
 import { machineOf } from '../topology/connection.js';
 import type { HostPairs } from './causes.js';
 import { addsLostHost } from './lost-hosts.js';
 
-// Which host of the base commit each host of the head is.
-
+/** Returns null if the host has no such key. */
 type Key = (host: Host) => string | null;
 
-/**
- * The host's `fleet_role_previous_name`, if it counts for this edit. A line that is left from an earlier edit counts only
- * if it keeps the host under its name, because that reading changes no role.
- */
-export function effectivePreviousName(base: Cluster, host: Host): string | null {
-  const { name, previousName } = host;
-  if (previousName === undefined || previousName === name) return previousName ?? null;
-  // The line stays with the inventory name, or with the machine if the host is renamed again.
-  const isSame = (old: Host): boolean =>
-    old.name === name || (old.name !== previousName && projectOf(old) === projectOf(host));
-  const isLeftOver = base.hosts.some((old) => old.previousName === previousName && isSame(old));
-  return isLeftOver ? null : previousName;
+/** Pairs two hosts that have the same key. */
+interface PairingRule {
+  readonly key: Key;
+  /** Set if the head's host has another key than the base's. */
+  readonly keyAtHead?: Key;
+  /** Set if a match can be a coincidence. Such a pair is left to the later rules. */
+  readonly isCoincidence?: (former: Host, host: Host) => boolean;
 }
 
 export function pairHosts(base: Cluster, head: Cluster): HostPairs {
-  const nameOf: Key = ({ name }) => name;
-  // Most reliable first. A name can be reused for another machine. A second key is the one for the head.
-  const keys: readonly (readonly [Key, Key?])[] = [
-    [(host) => `${host.name} ${projectOf(host)}`],
-    [nameOf, (host) => effectivePreviousName(base, host)],
-    [projectOf],
-    [nameOf],
-    [({ nodeName }) => nodeName],
-  ];
-  const [baseNames, headNames] = [new Set(base.hosts.map(nameOf)), new Set(head.hosts.map(nameOf))];
-  // DHCP gives the address of a dead machine to another, which is then not the deleted host under a new name. If the
-  // former owner of the address is still listed, both readings are possible, and renumbering.ts rejects the edit.
-  const hasTakenAddress = (former: Host, host: Host): boolean => {
-    if (headNames.has(former.name)) return false;
-    const isSameNode = host.nodeName !== null && host.nodeName === former.nodeName;
-    return addsLostHost(base, head, former.name) || (baseNames.has(host.name) && !isSameNode);
-  };
   const pairs = new Map<string, Host>();
-  const kept = new Set<Host>();
-  for (const [keyAtBase, keyAtHead = keyAtBase] of keys) {
-    const left = new Map(base.hosts.filter((host) => !kept.has(host)).map((host) => [keyAtBase(host), host]));
+  const paired = new Set<Host>();
+  for (const { key, keyAtHead = key, isCoincidence } of listPairingRules(base, head)) {
+    const unpaired = new Map(base.hosts.filter((host) => !paired.has(host)).map((host) => [key(host), host]));
     for (const host of head.hosts) {
-      const key = pairs.has(host.name) ? null : keyAtHead(host);
-      const same = key === null ? undefined : left.get(key);
-      if (same === undefined || kept.has(same)) continue;
-      if (keyAtBase === projectOf && hasTakenAddress(same, host)) continue;
-      pairs.set(host.name, same);
-      kept.add(same);
+      if (pairs.has(host.name)) continue;
+      const wanted = keyAtHead(host);
+      const former = wanted === null ? undefined : unpaired.get(wanted);
+      if (former === undefined || paired.has(former) || isCoincidence?.(former, host)) continue;
+      pairs.set(host.name, former);
+      paired.add(former);
     }
   }
   return pairs;
+}
+
+/**
+ * Each rule sees only the hosts that the earlier ones left unpaired, so the most reliable comes first. The address
+ * outranks the name, because a name can be reused for another machine.
+ */
+function listPairingRules(base: Cluster, head: Cluster): readonly PairingRule[] {
+  const nameOf: Key = ({ name }) => name;
+  const baseNames = new Set(base.hosts.map(nameOf));
+  const headNames = new Set(head.hosts.map(nameOf));
+  // DHCP can give the address of a dead machine to another, which is then not the deleted host under a new name.
+  // `takenAddresses` warns about that reading.
+  const hasTakenAddress = (former: Host, host: Host): boolean => {
+    // If the former owner is still listed, both readings are possible, and `renumberingProblem` rejects the edit.
+    if (headNames.has(former.name)) return false;
+    const wasAnotherHost = baseNames.has(host.name) && !hasSameKnownNodeName(former, host);
+    return addsLostHost(base, head, former.name) || wasAnotherHost;
+  };
+  return [
+    { key: (host) => `${host.name} ${projectOf(host)}` },
+    { key: nameOf, keyAtHead: (host) => effectivePreviousName(base, host) },
+    { key: projectOf, isCoincidence: hasTakenAddress },
+    { key: nameOf },
+    { key: ({ nodeName }) => nodeName },
+  ];
+}
+
+/**
+ * The host's `fleet_role_previous_name`; null if it is not set, or is left over from an earlier edit. A value that
+ * equals the host's own name always counts, because that reading changes no role.
+ */
+export function effectivePreviousName(base: Cluster, host: Host): string | null {
+  const { name, previousName } = host;
+  if (previousName === undefined) return null;
+  if (previousName === name) return previousName;
+  // The value is left over if this host had it in the base already. There the host has the same inventory name, or the
+  // same machine if this edit renames it again.
+  const isThisHost = (old: Host): boolean =>
+    old.name === name || (old.name !== previousName && projectOf(old) === projectOf(host));
+  const isLeftOver = base.hosts.some((old) => old.previousName === previousName && isThisHost(old));
+  return isLeftOver ? null : previousName;
+}
+
+/** Whether the inventory shows that both are the same Kubernetes node. Two unknown node names show nothing. */
+export function hasSameKnownNodeName(former: Host, host: Host): boolean {
+  return host.nodeName !== null && host.nodeName === former.nodeName;
 }
 
 export function removedHosts(base: Cluster, pairs: HostPairs): readonly Host[] {

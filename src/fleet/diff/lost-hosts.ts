@@ -1,3 +1,6 @@
+// `fleet_role_lost_hosts` lists the machines that the operator promises to keep powered off. Each entry is a promise
+// about one outage, so a host that is lost a second time is listed a second time.
+
 import { show } from '../../inventory/value.js';
 import type { Problem, SourceLocation, Warning } from '../../problem.js';
 import type { Cluster } from '../fleet.js';
@@ -9,15 +12,15 @@ export function countInLostHosts({ lostHosts = [] }: Cluster, name: string): num
 }
 
 /**
- * A name that was in the list before is a promise about an earlier outage, so a host that is lost again is listed again.
- * An invalid base was never applied, so its names have not been used up.
+ * Whether this edit declares the host lost. An entry that the base has too is about an earlier outage, unless the base
+ * is invalid and so was never applied.
  */
 export function addsLostHost(base: Cluster, head: Cluster, name: string): boolean {
   if (!head.lostHosts?.includes(name)) return false;
   return !(base.valid && countInLostHosts(base, name) >= countInLostHosts(head, name));
 }
 
-/** The edit declares a host lost, but has it as a server. */
+/** Rejects an edit that declares a host lost and also makes or keeps it a server. */
 export function lostServerProblems(base: Cluster, head: Cluster): readonly Problem[] {
   return head.servers
     .filter((name) => countInLostHosts(head, name) > countInLostHosts(base, name))
@@ -29,7 +32,10 @@ export function lostServerProblems(base: Cluster, head: Cluster): readonly Probl
     }));
 }
 
-/** Only a warning, because an earlier commit, whose apply was refused, may have deleted the host. */
+/**
+ * Warns about a new entry that names no host. It is no error, because an earlier commit, whose apply was refused, may
+ * have deleted the host.
+ */
 export function unknownLostHosts({ before, after }: Edit): readonly Warning[] {
   const known = [...before.hosts, ...after.hosts].map(({ name }) => name).concat(before.lostHosts ?? []);
   return (after.lostHosts ?? [])

@@ -1,3 +1,8 @@
+// Warns about what the next run of the exadev.github_runner playbook would do after an edit. For example, a promotion
+// changes the TLS SANs of the other servers. The playbook rewrites `.env`, and Compose then recreates every container
+// whose variables or mounts differ, without a drain.
+
+import type { Inventory, Resolved } from '../../inventory/inventory.js';
 import type { Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../collection-override.js';
@@ -7,59 +12,70 @@ import { ONE_AT_A_TIME } from '../tools/tools.js';
 import { PREFIX, ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';
 
-// What the next run of the exadev.github_runner playbook would do after an edit.
+type KeptHosts = Edit['kept'];
 
-/** The playbook rewrites `.env`, and Compose recreates every container whose variables or mounts then differ. */
+/** The advice where `restart` cannot help: it refuses a disabled cluster, and stops at a node without its guards. */
+const BY_HAND =
+  'For one node at a time, cordon it, let its jobs finish, run the playbook with --limit and uncordon it.';
+
+/** One warning for each reason for which the playbook would recreate containers. */
 export function recreatedContainers({ before, after, kept }: Edit): readonly Warning[] {
-  const staying = kept.filter(({ old, host }) => host.runtime === 'compose' && old.role === host.role);
-  const warn = (affected: Edit['kept'], cause: string, fix: string): readonly Warning[] => {
-    if (affected[0] === undefined) return [];
-    const hosts = affected.map(({ host }) => host.name);
-    const message = `The next playbook run would recreate the k3s container on ${listNames(hosts)} without a drain, ${cause}. ${fix}`;
-    return [{ code: 'playbook-recreates', message, ...affected[0].host.location, hosts }];
-  };
-  // `restart` refuses a cluster that is disabled, and stops at a node that has lost its guards.
-  const byHand =
-    'For one node at a time, cordon it, let its jobs finish, run the playbook with --limit and uncordon it.';
+  const inSameRole = kept.filter(({ old, host }) => host.runtime === 'compose' && old.role === host.role);
   if (after.isEnabled !== true) {
-    const unmounted = before.isEnabled === true ? staying.filter(({ host }) => losesOverride(host)) : [];
-    return warn(unmounted, 'to remove the guards', byHand);
+    if (before.isEnabled !== true) return [];
+    const losingGuards = inSameRole.filter(({ host }) => losesOverride(host));
+    return recreationWarning(losingGuards, 'to remove the guards', BY_HAND);
   }
-  const isUndecided = !after.hosts.some(({ sources }) => sources.has(ROLLOUT));
-  const mounted = staying.filter(({ old, host }) => losesOverride(old) && host.declaresOverride);
-  // A cluster is not adopted until a rollout has activated its guards.
-  const hasRecipe = before.isEnabled === true && mounted.length === 0 && canRunOneAtATime(after);
-  // A rollout cannot anticipate new labels, because only the playbook knows them.
-  const relabel = hasRecipe ? `After the apply, run it one drained node at a time: see ${ONE_AT_A_TIME}.` : byHand;
-  const advise = (affected: Edit['kept'], cause: string, rollout: 'servers' | 'all'): readonly Warning[] => {
-    const command = rollout === 'all' ? '"fleet-role apply --rollout all"' : '"fleet-role apply --rollout"';
-    const fix = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
-    return warn(affected, cause, hasRecipe ? `${fix} Or follow ${ONE_AT_A_TIME}.` : fix).map((each) => ({
-      ...each,
-      rollout,
-    }));
-  };
+  const gainsGuards = ({ old, host }: KeptHosts[number]): boolean => losesOverride(old) && host.declaresOverride;
+  const gainingGuards = inSameRole.filter(gainsGuards);
   // The rollout that activates a host's guards also brings its other changes.
-  const changed = staying.filter(
-    ({ old, host }) =>
-      !(losesOverride(old) && host.declaresOverride) &&
-      (old.joinUrl !== host.joinUrl || (host.role === 'server' && old.tlsSans.join() !== host.tlsSans.join())),
-  );
+  const reconfigured = inSameRole.filter((pair) => !gainsGuards(pair) && hasNewSettings(pair.old, pair.host));
   const relabelled = kept.filter(({ old, host }) => isCollectionComposeHost(host) && labelsOf(old) !== labelsOf(host));
+
+  // `restart` can run the playbook only on an adopted cluster, which has had the rollout that activates its guards.
+  const canUseRestart = before.isEnabled === true && gainingGuards.length === 0 && canRunOneAtATime(after);
   const rollouts = [
-    ...advise(mounted, 'to activate the guards', 'all'),
-    ...advise(changed, 'because the TLS SANs or the join URL change', 'servers'),
+    ...rolloutWarning(gainingGuards, 'to activate the guards', 'all', canUseRestart),
+    ...rolloutWarning(reconfigured, 'because the TLS SANs or the join URL change', 'servers', canUseRestart),
   ];
-  const offer = `To have every apply do that itself, run "fleet-role init" once, which sets ${ROLLOUT}.`;
+  const [first] = rollouts;
+  if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(ROLLOUT))) {
+    const offer = `To have every apply do that itself, run "fleet-role init" once, which sets ${ROLLOUT}.`;
+    rollouts[0] = { ...first, message: `${first.message} ${offer}` };
+  }
+  // A rollout cannot anticipate new labels, because only the playbook knows them.
+  const fix = canUseRestart ? `After the apply, run it one drained node at a time: see ${ONE_AT_A_TIME}.` : BY_HAND;
   return [
-    ...rollouts.map((each, index) =>
-      isUndecided && index === 0 ? { ...each, message: `${each.message} ${offer}` } : each,
-    ),
-    ...warn(relabelled, "to update the Node labels of the collection's controller", relabel),
+    ...rollouts,
+    ...recreationWarning(relabelled, "to update the Node labels of the collection's controller", fix),
   ];
 }
 
-/** A run does not advise the rollout that it carries out. */
+function hasNewSettings(old: Host, host: Host): boolean {
+  return old.joinUrl !== host.joinUrl || (host.role === 'server' && old.tlsSans.join() !== host.tlsSans.join());
+}
+
+function recreationWarning(affected: KeptHosts, cause: string, fix: string): readonly Warning[] {
+  if (affected[0] === undefined) return [];
+  const hosts = affected.map(({ host }) => host.name);
+  const message = `The next playbook run would recreate the k3s container on ${listNames(hosts)} without a drain, ${cause}. ${fix}`;
+  return [{ code: 'playbook-recreates', message, ...affected[0].host.location, hosts }];
+}
+
+/** A warning about containers that a rollout can recreate safely before the playbook does. */
+function rolloutWarning(
+  affected: KeptHosts,
+  cause: string,
+  rollout: 'servers' | 'all',
+  canUseRestart: boolean,
+): readonly Warning[] {
+  const command = rollout === 'all' ? '"fleet-role apply --rollout all"' : '"fleet-role apply --rollout"';
+  const advice = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
+  const fix = canUseRestart ? `${advice} Or follow ${ONE_AT_A_TIME}.` : advice;
+  return recreationWarning(affected, cause, fix).map((warning) => ({ ...warning, rollout }));
+}
+
+/** Drops the warnings that advise a rollout which this run carries out itself. */
 export function withoutRolloutAdvice(cluster: Cluster, done: 'none' | 'servers' | 'all'): Cluster {
   const remains = ({ rollout }: Warning): boolean => rollout === undefined || (done !== 'all' && done !== rollout);
   return cluster.warnings.every(remains) ? cluster : { ...cluster, warnings: cluster.warnings.filter(remains) };
@@ -70,9 +86,13 @@ function labelsOf(host: Host): string {
   return takesPartInController(host) ? `${host.eligible === true} ${host.pinned}` : '';
 }
 
-/** A host with either variable installs into the cluster, with the kubeconfig that only a server has. */
+/**
+ * The playbook installs the Actions Runner Controller (ARC) from a host that has either variable. That needs the
+ * kubeconfig that only a server has.
+ */
 const INSTALLER_VARIABLES = ['github_runner_arc_orgs', 'github_runner_arc_heartbeat_gist_id'];
 
+/** Warns if a demoted host has those variables, or if a removed server had one that no other server has. */
 export function arcVariablesOnFormerServers({
   after,
   kept,
@@ -80,27 +100,32 @@ export function arcVariablesOnFormerServers({
   inventory,
   baseInventory,
 }: Edit): readonly Warning[] {
-  const valueIn = (source: Edit['inventory'], host: string, name: string): ReturnType<Edit['inventory']['resolve']> => {
+  const valueIn = (source: Inventory, host: string, name: string): Resolved | null => {
     const variable = source.resolve(host, name);
     return variable?.kind === 'known' && String(variable.value ?? '') === '' ? null : variable;
   };
   const demoted = kept
     .filter(({ old, host }) => old.role === 'server' && host.role === 'agent')
     .map(({ host }) => host);
-  const lost = INSTALLER_VARIABLES.filter((name) => !after.servers.some((server) => valueIn(inventory, server, name)));
+  const onNoServer = INSTALLER_VARIABLES.filter(
+    (name) => !after.servers.some((server) => valueIn(inventory, server, name)),
+  );
   return [...demoted, ...removed.filter(({ role }) => role === 'server')].flatMap((host): readonly Warning[] => {
-    const stays = demoted.includes(host);
-    const variables = (stays ? INSTALLER_VARIABLES : lost).flatMap(
-      (name) => valueIn(stays ? inventory : baseInventory, host.name, name) ?? [],
-    );
+    const isDemoted = demoted.includes(host);
+    const variables = isDemoted
+      ? INSTALLER_VARIABLES.flatMap((name) => valueIn(inventory, host.name, name) ?? [])
+      : onNoServer.flatMap((name) => valueIn(baseInventory, host.name, name) ?? []);
     if (variables[0] === undefined) return [];
-    const { file, line } = stays ? variables[0] : { file: null, line: null };
+    const { file, line } = isDemoted ? variables[0] : { file: null, line: null };
     const message = `${host.name} will no longer be a server, but it has ${variables.map(({ name }) => name).join(' and ')}. The playbook installs ARC from that host and needs a server's kubeconfig. Move its github_runner_arc_ variables to ${after.servers[0] ?? 'a server'} or another server.`;
     return [{ code: 'arc-host', message, file, line, hosts: [host.name] }];
   });
 }
 
-/** Only the playbook writes the address to `.env`, and it must do so while the host is an agent. */
+/**
+ * Warns if a host gets its LAN address for etcd in the edit that promotes it. Only the playbook writes that address to
+ * `.env`, and it must do so while the host is still an agent.
+ */
 export function lateLanAddresses({ kept }: Edit): readonly Warning[] {
   return kept
     .filter(

@@ -10,7 +10,10 @@ import type { Edit } from './edit.js';
 const DOMAIN = `${PREFIX}tailnet_domain`;
 const STANDBY = `${PREFIX}headscale_standby_host`;
 
-/** The playbook may set the domain outside the inventory, so only the edit that adds the host is warned. */
+/**
+ * Warns if the edit adds a native host without the tailnet's domain. The playbook may set the domain outside the
+ * inventory, so there is no warning if a native host of the base lacks it too.
+ */
 export function nativeHostsWithoutDomain({ before, after, kept, inventory }: Edit): readonly Warning[] {
   const lacksDomain = ({ name, runtime, sources }: Host): boolean =>
     runtime === 'native' && !sources.has(ROLE_SOURCE) && !inventory.valuesOf(name, DOMAIN)[0]?.written;

@@ -1,3 +1,7 @@
+// Checks an edit that takes a host out of its cluster but leaves it in the inventory. The removal may be an accident,
+// as when an agent moves to a new group `gpu_workers` that discovery does not count. Likely accidents are problems, and
+// the other cases get a warning.
+
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
@@ -5,8 +9,6 @@ import { suggestsNodes } from '../discovery/role-groups.js';
 import type { Host } from '../fleet.js';
 import { PINS, ROLE_SOURCE } from '../variables.js';
 import type { Edit } from './edit.js';
-
-// A host that leaves its cluster but stays in the inventory may have been meant to stay in both.
 
 function groupsOf({ groups }: Inventory, host: string): readonly string[] {
   return groups
@@ -39,8 +41,10 @@ function lostRoleVariables({ removed, after, baseInventory, inventory }: Edit): 
     const location = inventory.groups.hostsOf('all').get(name);
     if (variable === undefined || location === undefined) return [];
     const groups = inventory.groups.directGroupsOf(name);
-    if (!baseInventory.groups.directGroupsOf(name).every((group) => groups.includes(group))) return [];
-    if (inventory.valuesOf(name, variable)[0]?.source === sources.get(variable)?.source) return [];
+    const keepsItsGroups = baseInventory.groups.directGroupsOf(name).every((group) => groups.includes(group));
+    if (!keepsItsGroups) return [];
+    const keepsVariable = inventory.valuesOf(name, variable)[0]?.source === sources.get(variable)?.source;
+    if (keepsVariable) return [];
     const message = `Without ${variable}, nothing makes ${name} a member of ${after.name}. Set it to ${variable === 'k3s_control_node' ? 'false' : 'agent'} to make the host an agent, or remove the host from its group.`;
     return [{ code: 'unclear-roles', message, ...location, hosts: [name] }];
   });

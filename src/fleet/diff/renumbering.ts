@@ -1,25 +1,31 @@
+// Rejects an edit that can be read both as new addresses and as new names. For example, if n1 and n2 swap their
+// `ansible_host`, either two machines were renumbered or two machines swapped names. If only one of them is a server,
+// the second reading changes both roles. The operator decides with `fleet_role_previous_name`.
+
 import type { Problem } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';
 import type { HostPairs } from './causes.js';
-import { effectivePreviousName, projectOf } from './host-pairs.js';
+import { effectivePreviousName, hasSameKnownNodeName, projectOf } from './host-pairs.js';
 
 /** Why it is unclear which host of the base a machine was; null if that is clear. */
 export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {
   return findDuplicatePreviousName(base, head) ?? findReusedAddress(base, head, pairs);
 }
 
-/** Several hosts claim to have been one host. That decides nothing if it keeps both its name and its address. */
+/** Several hosts have the same previous name, although only one of them can have been that host. */
 function findDuplicatePreviousName(base: Cluster, head: Cluster): Problem | null {
   for (const [name, hostsWithName] of Map.groupBy(head.hosts, (host) => effectivePreviousName(base, host))) {
-    const former = hostsWithName.length > 1 ? base.hosts.find((host) => host.name === name) : undefined;
-    const other = hostsWithName.find((host) => host.name !== name);
-    if (former === undefined || other === undefined) continue;
+    if (hostsWithName.length < 2) continue;
+    const former = base.hosts.find((host) => host.name === name);
+    const renamed = hostsWithName.find((host) => host.name !== name);
+    if (former === undefined || renamed === undefined) continue;
+    // A host that keeps both its name and its address is paired first, so the duplicates have no effect.
     if (head.hosts.some((host) => host.name === name && projectOf(host) === projectOf(former))) continue;
     const hosts = hostsWithName.map((host) => host.name);
     const message = `${PREVIOUS_NAME} is ${name} for more than one host (${listNames(hosts)}), but only one machine had that name. Set it to the name that each machine had before this edit.`;
-    const { file, line } = other.sources.get(PREVIOUS_NAME) ?? other.location;
+    const { file, line } = renamed.sources.get(PREVIOUS_NAME) ?? renamed.location;
     return { code: 'address-reused', message, file, line, hosts };
   }
   return null;
@@ -33,13 +39,13 @@ function findReusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Prob
   const listed = new Map(head.hosts.map((host) => [host.name, host]));
   const reuses = head.hosts.flatMap((host) => {
     const former = pairs.get(host.name);
-    const other = former === undefined || former.name === host.name ? undefined : listed.get(former.name);
-    if (former === undefined || other === undefined || projectOf(former) !== projectOf(host)) return [];
-    const isStated =
+    if (former === undefined || former.name === host.name) return [];
+    const withFormerName = listed.get(former.name);
+    if (withFormerName === undefined || projectOf(former) !== projectOf(host)) return [];
+    const isRenameStated =
       effectivePreviousName(base, host) === former.name ||
-      effectivePreviousName(base, other) === pairs.get(other.name)?.name;
-    const isSameNode = host.nodeName !== null && host.nodeName === former.nodeName;
-    return isStated || isSameNode ? [] : [{ host, former }];
+      effectivePreviousName(base, withFormerName) === pairs.get(withFormerName.name)?.name;
+    return isRenameStated || hasSameKnownNodeName(former, host) ? [] : [{ host, former }];
   });
   const [first] = reuses;
   if (first === undefined) return null;
@@ -63,7 +69,7 @@ function findReusedAddress(base: Cluster, head: Cluster, pairs: HostPairs): Prob
   return { code: 'address-reused', message, file, line, hosts };
 }
 
-/** Sentences on the previous names that these hosts have, but that decide nothing. */
+/** Sentences that say why the `fleet_role_previous_name` of these hosts has no effect. */
 function describeIgnoredPreviousNames(base: Cluster, hosts: readonly Host[]): readonly string[] {
   const known = new Set(base.hosts.map(({ name }) => name));
   const stated = hosts.filter(({ name, previousName = name }) => previousName !== name);
@@ -71,9 +77,13 @@ function describeIgnoredPreviousNames(base: Cluster, hosts: readonly Host[]): re
   const mistyped = stated
     .filter(({ name, previousName = '' }) => !stale.includes(name) && !known.has(previousName))
     .map(({ name, previousName }) => `${previousName} for ${name}`);
-  return [
-    mistyped.length > 0 && `${PREVIOUS_NAME} is ${listNames(mistyped)}, but the base commit has no such host.`,
-    stale.length > 0 &&
+  const sentences: string[] = [];
+  if (mistyped.length > 0)
+    sentences.push(`${PREVIOUS_NAME} is ${listNames(mistyped)}, but the base commit has no such host.`);
+  if (stale.length > 0) {
+    sentences.push(
       `${PREVIOUS_NAME} of ${listNames(stale)} is left from an earlier edit and is ignored. To use the same value again, first remove it in a separate commit.`,
-  ].filter((sentence) => sentence !== false);
+    );
+  }
+  return sentences;
 }

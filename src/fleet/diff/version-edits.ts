@@ -1,50 +1,68 @@
 import type { Warning } from '../../problem.js';
+import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
 import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE } from '../known-issues.js';
 import { checkUpgradePath, exposuresByRole } from '../upgrade-path.js';
 import type { Edit } from './edit.js';
 
-/** The changes to declared k3s versions, and the warnings about them. */
-export function versionEdits({ before, kept }: Edit): {
+export interface VersionEdits {
   readonly changes: readonly VersionChange[];
   readonly warnings: readonly Warning[];
-} {
+}
+
+/** The changes to declared k3s versions, and the warnings about them. Hosts with the same change share an entry. */
+export function versionEdits(edit: Edit): VersionEdits {
   const changes: VersionChange[] = [];
   const warnings: Warning[] = [];
-  for (const pairs of Map.groupBy(
-    kept,
-    ({ old, host }) => `${old.k3sVersion?.text} ${host.k3sVersion?.text}`,
-  ).values()) {
-    const [previous, now] = [pairs[0]?.old.k3sVersion, pairs[0]?.host.k3sVersion];
-    const [from, to] = [previous?.text ?? null, now?.text ?? null];
+  const byVersions = Map.groupBy(edit.kept, ({ old, host }) => `${old.k3sVersion?.text} ${host.k3sVersion?.text}`);
+  for (const pairs of byVersions.values()) {
+    const from = pairs[0]?.old.k3sVersion?.text ?? null;
+    const to = pairs[0]?.host.k3sVersion?.text ?? null;
     if (!isChanged(from, to)) continue;
-    const exposures = exposuresByRole(kept.map(({ host }) => host));
-    const hosts = pairs.map(({ host }) => host.name);
-    changes.push({ from, to, hosts });
-    const place = { file: now?.file ?? null, line: now?.line ?? null, hosts };
-    const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
-    // The earlier version may never have run, as when the edit follows the advice to take a stepping stone.
-    for (const { kind, message } of checkUpgradePath(from ?? '', to ?? '', hasEtcd, exposures)) {
-      const offline = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. "fleet-role status" shows the running versions.`;
-      warnings.push({ code: 'upgrade-path', message: kind === 'downgrade' ? offline : message, ...place });
-    }
-    const isBroken = ({ host }: (typeof pairs)[number]): boolean =>
-      issuesIn(to ?? '', exposuresOf(host, undefined)).length > 0;
-    const next = pairs.some(isBroken)
-      ? `${to} has a known issue with vpn-auth, so read ${KNOWN_ISSUES_GUIDE} before you upgrade or run your playbook.`
-      : 'After the merge, run "fleet-role upgrade" before your playbook, or after it under Compose: see docs/maintenance.md.';
-    const message = `${(now ?? previous)?.variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`}. fleet-role apply does not upgrade k3s. ${next}`;
-    warnings.push({ code: 'version-change', message, ...place });
+    const change: VersionChange = { from, to, hosts: pairs.map(({ host }) => host.name) };
+    changes.push(change);
+    warnings.push(...upgradePathWarnings(edit, pairs, change), versionChangeWarning(pairs, change));
   }
   return { changes, warnings };
 }
 
+function upgradePathWarnings({ before, kept }: Edit, pairs: Edit['kept'], change: VersionChange): readonly Warning[] {
+  const { from, to, hosts } = change;
+  const { file, line } = pairs[0]?.host.k3sVersion ?? NO_LOCATION;
+  const exposures = exposuresByRole(kept.map(({ host }) => host));
+  const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
+  // The base's version may never have run, as when this edit follows the advice to install an intermediate release
+  // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
+  const downgrade = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. "fleet-role status" shows the running versions.`;
+  return checkUpgradePath(from ?? '', to ?? '', hasEtcd, exposures).map((fault) => {
+    const message = fault.kind === 'downgrade' ? downgrade : fault.message;
+    return { code: 'upgrade-path', message, file, line, hosts };
+  });
+}
+
+function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionChange): Warning {
+  const declared = pairs[0]?.host.k3sVersion;
+  const variable = (declared ?? pairs[0]?.old.k3sVersion)?.variable;
+  const hasKnownIssue = pairs.some(({ host }) => issuesIn(to ?? '', exposuresOf(host, undefined)).length > 0);
+  const advice = hasKnownIssue
+    ? `${to} has a known issue with vpn-auth, so read ${KNOWN_ISSUES_GUIDE} before you upgrade or run your playbook.`
+    : 'After the merge, run "fleet-role upgrade" before your playbook, or after it under Compose: see docs/maintenance.md.';
+  const where = hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`;
+  const message = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}. fleet-role apply does not upgrade k3s. ${advice}`;
+  const { file, line } = declared ?? NO_LOCATION;
+  return { code: 'version-change', message, file, line, hosts };
+}
+
+/** Exact releases are compared as versions. A channel such as `stable` is compared as text. */
 function isChanged(from: string | null, to: string | null): boolean {
   return from && to && parseK3sVersion(from) && parseK3sVersion(to) ? versionsDiffer(from, to) : from !== to;
 }
 
-/** An apply checks the running version. An offline plan has only the declared one. */
+/**
+ * Warns about the first host whose declared k3s version is too old for role changes. An apply checks the running
+ * version, but an offline plan has only the declared one.
+ */
 export function oldVersion(hosts: readonly Host[]): readonly Warning[] {
   for (const host of hosts) {
     if (host.k3sVersion === null) continue;
@@ -57,7 +75,10 @@ export function oldVersion(hosts: readonly Host[]): readonly Warning[] {
   return [];
 }
 
-/** An apply installs no release, so a newer one in the edit that changes the roles comes too late. */
+/**
+ * Warns if a host changes role on a k3s version that is too old in either commit. An apply installs no release, so
+ * declaring a newer one in the same edit does not help.
+ */
 export function movesOnOldVersion({ kept }: Edit): readonly Warning[] {
   const moved = kept.filter(({ old, host }) => old.role !== host.role);
   const declared = oldVersion(moved.map(({ host }) => host));

@@ -82,7 +82,7 @@ it('pure code and its imports have no mutable collection at module level', () =>
       .map(([, name]) => `${path}: ${name}`);
   });
   // This one memoizes a pure function of its key.
-  expect(mutable).toEqual(['fleet/discovery/role-groups.ts: rankedGroups']);
+  expect(mutable).toEqual(['fleet/discovery/find-role-groups.ts: rankedGroups']);
 });
 
 it('only the Action reads inputs through the Actions toolkit', () => {

@@ -1,4 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
+import { type OptionName, option, optionNoun } from '../../options.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
 import type { Pin, Role } from '../fleet.js';
 
@@ -68,4 +69,29 @@ export function membersOf(inventory: Inventory, groups: readonly string[], role:
     }
   }
   return members;
+}
+
+/** The result for a group that an input names, but that the inventory lacks. */
+export function missingGroup(inventory: Inventory, name: string, input: OptionName): DiscoveredCluster {
+  const names = inventory.groups.named.map((group) => group.name);
+  const message = `The ${option(input)} requires group ${name}, which is not in the inventory. Add the group or correct the ${optionNoun()}. Available groups: ${names.join(', ') || 'none'}. ${DISABLE_HINT}`;
+  const cluster = input === 'cluster-groups' ? name : DEFAULT_CLUSTER_NAME;
+  // Another inventory may contain the group.
+  return { ...notFound(cluster, 'no-such-group', message, locationOf(inventory, 'all')), isCertain: false };
+}
+
+/** How many hosts have a role, and what gives it to them, such as `in the group server`. */
+type RoleCount = readonly [hosts: number, reason: string];
+
+/** Such as `Found 3 servers in the group master, and 2 agents in the group node.` */
+export function describeRoles(servers: RoleCount, agents: RoleCount = [0, '']): string {
+  const describe = (role: string, [hosts, reason]: RoleCount): string =>
+    hosts === 0 ? `no ${role}s` : `${hosts} ${role}${hosts === 1 ? '' : 's'} ${reason}`;
+  return `Found ${describe('server', servers)}, and ${describe('agent', agents)}.`;
+}
+
+/** Such as `in the groups node and gpu`. */
+export function inGroups(names: readonly string[]): string {
+  const last = names.at(-1);
+  return names.length === 1 ? `in the group ${last}` : `in the groups ${names.slice(0, -1).join(', ')} and ${last}`;
 }

@@ -1,3 +1,6 @@
+// Warnings about discovery's weaker guesses. For example, a host that is listed directly under `k3s_cluster`, next to
+// the groups `server` and `agent`, counts as an agent, but may be a load balancer.
+
 import type { Inventory } from '../../inventory/inventory.js';
 import { option } from '../../options.js';
 import type { Warning } from '../../problem.js';
@@ -20,7 +23,10 @@ export function discoveryDoubts(
   return [...assumedAgents(inventory, cluster), ...(cluster === all[0] ? ignoredGroups(inventory, all) : [])];
 }
 
-/** An edit that introduces one of these is refused. One that is already there must not stop an adopted cluster. */
+/**
+ * Warns about role variables that contradict the pinned groups. `checkPin` refuses an edit that introduces one. Here it
+ * is only a warning, because an existing one must not stop an adopted cluster.
+ */
 function contradictedPins(inventory: Inventory, { pin, members }: DiscoveredCluster): readonly Warning[] {
   if (pin?.roles !== undefined) return [];
   const fix = `${PINS} takes roles from the groups. Move the host to the other group, or correct the variable.`;
@@ -37,7 +43,10 @@ function inRoleGroups({ groups }: Inventory, { members }: DiscoveredCluster): Re
   );
 }
 
-/** Next to groups for both roles, a playbook may skip the hosts that are only in their parent. */
+/**
+ * The agents that are only in the cluster's parent group, although both roles have groups of their own. A playbook may
+ * skip such hosts.
+ */
 export function doubtedMembers(inventory: Inventory, cluster: DiscoveredCluster): readonly Member[] {
   const grouped = inRoleGroups(inventory, cluster);
   if (new Set([...grouped].map(({ role }) => role)).size < 2) return [];
@@ -58,16 +67,18 @@ function assumedAgents(inventory: Inventory, cluster: DiscoveredCluster): readon
   return [{ code: 'assumed-agent', message, ...assumed[0].location, hosts }];
 }
 
+/** Warns about groups that are named after a role, but none of whose hosts is in any cluster. */
 function ignoredGroups({ groups }: Inventory, clusters: readonly DiscoveredCluster[]): readonly Warning[] {
   if (!clusters.every(({ pin }) => pin?.servers !== undefined)) return [];
   const members = new Set(clusters.flatMap((cluster) => cluster.members.map(({ name }) => name)));
-  // A plain `server` is as likely as the generic `masters` that displaced it.
+  // If only a generic name such as `masters` selected the servers, a plain `server` group is just as likely to be
+  // meant.
   const isGeneric = !clusters.some(({ name, pin }) =>
     pin?.servers?.some((group) => isK3sName(group) || (groups.get(name) !== undefined && isK3sName(name))),
   );
   const ignored = groups.named.filter(({ name }) => {
-    const isRival = roleName(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
-    const hosts = isRival ? groups.namesOf(name) : [];
+    const suggestsRole = roleName(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
+    const hosts = suggestsRole ? groups.namesOf(name) : [];
     return hosts.length > 0 && !hosts.some((host) => members.has(host));
   });
   if (ignored[0] === undefined) return [];

@@ -3,11 +3,12 @@ import type { Problem } from '../../problem.js';
 import type { Pin } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
 import { isGlobal, PINS } from '../variables.js';
-import { describeRoles, inGroups } from './describe-roles.js';
 import {
   DEFAULT_CLUSTER_NAME,
   DISABLE_HINT,
   type DiscoveredCluster,
+  describeRoles,
+  inGroups,
   locationOf,
   type Member,
   membersOf,
@@ -44,6 +45,7 @@ export function pinnedClusters(
     .map((pin) => pinnedCluster(inventory, pin, discover));
 }
 
+/** Builds one cluster from its pin. With `agents: auto`, the pin gives only the servers, and discovery the agents. */
 export function pinnedCluster(inventory: Inventory, named: NamedPin, discover: Discover): DiscoveredCluster {
   const { name, pin, location } = named;
   if (!hasAutoAgents(inventory, pin)) return fromGroups(inventory, named);
@@ -51,9 +53,11 @@ export function pinnedCluster(inventory: Inventory, named: NamedPin, discover: D
   if (own.members.length === 0) return own;
   const match = counterpartOf(own.members, discover(inventory));
   if (match === undefined || match.problems.length > 0) {
-    const hosts = match?.problems.filter(({ hosts }) => hosts.length > 0) ?? [];
+    // Discovery's own problems are more useful if they name hosts.
+    const aboutHosts = match?.problems.filter(({ hosts }) => hosts.length > 0) ?? [];
     const message = `${PINS} has "agents: ${AUTO}" for ${name}, but its agents cannot be told from the group names. Replace ${AUTO} with the list of agent groups, which may be [].`;
-    const problems = hosts.length > 0 ? hosts : [{ code: 'unclear-roles', message, ...location, hosts: [] } as const];
+    const general: Problem = { code: 'unclear-roles', message, ...location, hosts: [] };
+    const problems = aboutHosts.length > 0 ? aboutHosts : [general];
     return { ...own, problems: [...own.problems, ...problems] };
   }
   const taken = new Set([...own.members.map((each) => each.name), ...hostsIn(inventory, pin.exclude ?? [])]);
@@ -85,9 +89,7 @@ function fromGroups(inventory: Inventory, { name, pin, location }: NamedPin): Di
     // Another inventory that shares these variables may contain the groups.
     return { ...notFound(name, 'no-such-group', message, location), isCertain: missing.length < named.length };
   }
-  const { members, summary, problems } = (
-    pin.roles === undefined ? byGroups : pin.roles === 'order' ? byOrder : byVariable
-  )(inventory, pin);
+  const { members, summary, problems } = selectMembers(inventory, pin);
   if (members.length === 0) {
     const message = `${PINS} selects no hosts for ${name}. Add the cluster's hosts to its groups. ${DISABLE_HINT}`;
     return { ...notFound(name, 'no-hosts', message, location), isCertain: false };
@@ -103,6 +105,11 @@ function fromGroups(inventory: Inventory, { name, pin, location }: NamedPin): Di
     problems,
     pin,
   };
+}
+
+function selectMembers(inventory: Inventory, pin: Pin): Membership {
+  if (pin.roles === undefined) return byGroups(inventory, pin);
+  return pin.roles === 'order' ? byOrder(inventory, pin) : byVariable(inventory, pin);
 }
 
 function byOrder(inventory: Inventory, { hosts = [] }: Pin): Membership {
@@ -144,6 +151,10 @@ function byGroups(
   };
 }
 
+/**
+ * A host is a member if its variable gives it a role. Without one, it is an agent if it is in `agents`, or for
+ * `k3s_control_node` in `hosts`, and is not excluded.
+ */
 function byVariable(inventory: Inventory, { roles, hosts, agents = [], exclude = [] }: Pin): Membership {
   const isFlag = roles === 'k3s_control_node';
   const listed = hostsIn(inventory, isFlag ? [...(hosts ?? []), ...agents] : agents);
@@ -154,7 +165,8 @@ function byVariable(inventory: Inventory, { roles, hosts, agents = [], exclude =
     const reader = new VariableReader(inventory, name, location);
     const own = isFlag ? roleFromFlag(inventory, reader) : roleFromVariable(reader);
     const variable = reader.nameOf('k3s_role', 'k3s_node_type');
-    // Records a template that cannot be resolved, which must not remove the host.
+    // Reading the value records a problem if it is a template that cannot be resolved. Otherwise such a host would
+    // silently leave the cluster.
     if (!isFlag && own === null) reader.value(variable);
     problems.push(...reader.problems);
     const role = own ?? (listed.has(name) && !excluded.has(name) ? 'agent' : null);

@@ -1,3 +1,8 @@
+// Parses `fleet_role_clusters`, which pins the groups of each cluster so that they are not guessed:
+//
+//   fleet_role_clusters:
+//     k3s_cluster: { servers: [master], agents: [node] }
+
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { NOT_SHOWN } from '../../inventory/quoting.js';
 import { isValueMap, type Value } from '../../inventory/value.js';
@@ -15,7 +20,7 @@ export interface NamedPin {
 
 export type Pins = { readonly pins: readonly NamedPin[] } | { readonly problem: Problem };
 
-/** The keys for each value of `roles`. */
+/** The keys that a pin may and must have, for each value of `roles`. */
 const KEYS = new Map<Value | undefined, { readonly required?: string; readonly allowed: readonly string[] }>([
   [undefined, { required: 'servers', allowed: ['servers', 'agents', 'exclude'] }],
   ['order', { required: 'hosts', allowed: ['hosts'] }],

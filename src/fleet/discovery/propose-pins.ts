@@ -1,3 +1,6 @@
+// Works out the value of `fleet_role_clusters` that `fleet-role init` writes. Each candidate pin is evaluated, and is
+// proposed only if it selects exactly the expected hosts and roles.
+
 import type { Inventory } from '../../inventory/inventory.js';
 import type { ValueMap } from '../../inventory/value.js';
 import { option } from '../../options.js';
@@ -57,28 +60,37 @@ export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: 
 
 const AUTO_AGENTS = [AUTO];
 
-/** In order of preference. */
+/** The pins that may select the `kept` members of a cluster, in order of preference. */
 function candidatePins(inventory: Inventory, cluster: DiscoveredCluster, kept: readonly Member[]): readonly Pin[] {
   const { groups } = inventory;
   const { pin, members } = cluster;
   if (pin === undefined) return [];
-  if (kept.length === members.length)
-    return pin.agents?.length === 0 && groups.get(AUTO) === undefined ? [{ ...pin, agents: AUTO_AGENTS }, pin] : [pin];
-  // Without the parent group, the machines that are added to it later stay out too.
-  const names = new Set(kept.map(({ name }) => name));
-  const isNodeGroup = (group: string): boolean => groups.namesOf(group).every((host) => names.has(host));
-  const children = (pin.hosts ?? [])
+  if (kept.length === members.length) {
+    const canUseAuto = pin.agents?.length === 0 && groups.get(AUTO) === undefined;
+    return canUseAuto ? [{ ...pin, agents: AUTO_AGENTS }, pin] : [pin];
+  }
+  const keptNames = new Set(kept.map(({ name }) => name));
+  const groupsOfOthers = members
+    .filter(({ name }) => !keptNames.has(name))
+    .flatMap(({ name }) => groups.directGroupsOf(name))
+    .filter((group) => !groups.namesOf(group).some((host) => keptNames.has(host)));
+  const excluding: Pin = { ...pin, exclude: [...new Set([...(pin.exclude ?? []), ...groupsOfOthers])] };
+  // Dropping the parent group is preferred, because the machines that are added to it later then stay out too.
+  return [narrowPin(inventory, pin, keptNames), excluding];
+}
+
+/** The pin with only those groups that contain nothing but `nodes`. */
+function narrowPin({ groups }: Inventory, pin: Pin, nodes: ReadonlySet<string>): Pin {
+  const isNodeGroup = (group: string): boolean => groups.namesOf(group).every((host) => nodes.has(host));
+  if (pin.hosts === undefined) {
+    const { exclude: _, ...included } = pin;
+    return { ...included, agents: (pin.agents ?? []).filter(isNodeGroup) };
+  }
+  const children = pin.hosts
     .flatMap((parent) => groups.named.filter(({ name }) => groups.ancestorsOf(name).has(parent)))
     .map(({ name }) => name)
     .filter((name) => isNodeGroup(name) && (groups.namesOf(name).length > 0 || roleName(name) !== null));
-  const { exclude: excluded = [], ...included } = pin;
-  const narrowed = pin.hosts
-    ? { ...pin, hosts: children }
-    : { ...included, agents: (pin.agents ?? []).filter(isNodeGroup) };
-  const others = members
-    .flatMap(({ name }) => (names.has(name) ? [] : groups.directGroupsOf(name)))
-    .filter((group) => !groups.namesOf(group).some((host) => names.has(host)));
-  return [narrowed, { ...pin, exclude: [...new Set([...excluded, ...others])] }];
+  return { ...pin, hosts: children };
 }
 
 function hasMembers({ members, problems }: DiscoveredCluster, expected: readonly Member[]): boolean {

@@ -1,21 +1,27 @@
+// Discovers clusters whose roles are set by host variables: `k3s_control_node` of the PyratLabs role, or `k3s_role`.
+//
+// The flag `k3s_control_node` identifies the servers, but an agent need not set it. The hard part is therefore which
+// other hosts are nodes. For example, every other host in `k3s_cluster` is an agent, but not every other host in
+// `raspberry_pis`.
+
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { option, optionNoun, optionValue } from '../../options.js';
 import type { Problem } from '../../problem.js';
 import type { Pin, Role } from '../fleet.js';
 import { quoteFrom, VariableReader } from '../variable-reader.js';
 import { isGlobal } from '../variables.js';
-import { describeRoles, inGroups } from './describe-roles.js';
 import {
   DEFAULT_CLUSTER_NAME,
   type DiscoveredCluster,
+  describeRoles,
+  inGroups,
   locationOf,
   type Member,
   NO_LOCATION,
   notFound,
 } from './discovered-cluster.js';
-import { findRoleGroups, isAuxiliaryGroup, isClusterName, isWholeCluster, roleName } from './role-groups.js';
-
-// Discovers clusters whose roles are set by host variables.
+import { findRoleGroups } from './find-role-groups.js';
+import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleName } from './role-groups.js';
 
 /** Disjoint cluster groups that each have a `k3s_control_node` server. `[null]` means a single cluster. */
 export function separateClusters(inventory: Inventory): readonly (string | null)[] {
@@ -25,8 +31,8 @@ export function separateClusters(inventory: Inventory): readonly (string | null)
     ({ name }) => isClusterName(name) && groups.namesOf(name).some((host) => control.has(host)),
   );
   const outer = parents.filter(({ name }) => !parents.some((other) => groups.ancestorsOf(name).has(other.name)));
-  const held = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.has(host));
-  const isDisjoint = held.length === control.size && new Set(held).size === held.length;
+  const serversInOuter = outer.flatMap(({ name }) => groups.namesOf(name)).filter((host) => control.has(host));
+  const isDisjoint = serversInOuter.length === control.size && new Set(serversInOuter).size === serversInOuter.length;
   return outer.length > 1 && isDisjoint ? outer.map(({ name }) => name) : [null];
 }
 
@@ -80,26 +86,54 @@ export function byControlNodes(
       isCertain: false,
     };
   }
-  const hostsIn = (names: readonly string[]): readonly string[] => names.flatMap((name) => groups.namesOf(name));
-  const isWhole = scope !== null || isClusterGroup(inventory, parent, control);
-  const [agents, others] =
-    agentGroups.length > 0
-      ? [hostsIn(agentGroups), `the other hosts in ${agentGroups.join(', ')}`]
-      : isWhole
-        ? [hostsIn([parent]), 'the other hosts']
-        : [[...flagged, ...hostsIn(namedAgents)], 'hosts that set it to false or are in an agent group'];
-  const roles = new Map<string, Role>(agents.map((host) => [host, 'agent']));
+  const agents = selectAgents(inventory, { parent, isNamed: scope !== null, servers: control, flagged }, agentGroups);
+  const roles = new Map<string, Role>(agents.hosts.map((host) => [host, 'agent']));
   for (const host of control) roles.set(host, 'server');
-  const containsAll = agentGroups.length === 0 && agents.every((host) => groups.hostsOf(parent).has(host));
-  const pin: Pin =
-    isWhole && agentGroups.length === 0
-      ? { roles: 'k3s_control_node', hosts: [parent] }
-      : { roles: 'k3s_control_node', agents: agentGroups.length > 0 ? agentGroups : namedAgents };
-  return {
-    ...clusterFromRoles(inventory, containsAll ? parent : 'all', roles, 'k3s_control_node', others),
-    problems,
-    pin,
-  };
+  const containsAll = agentGroups.length === 0 && agents.hosts.every((host) => groups.hostsOf(parent).has(host));
+  const cluster = clusterFromRoles(
+    inventory,
+    containsAll ? parent : 'all',
+    roles,
+    'k3s_control_node',
+    agents.description,
+  );
+  return { ...cluster, problems, pin: agents.pin };
+}
+
+/** What `k3s_control_node` shows of a cluster. */
+interface ControlNodes {
+  /** The group that encloses the servers and the flagged hosts. */
+  readonly parent: string;
+  /** `parent` is known to be the cluster's group. */
+  readonly isNamed: boolean;
+  readonly servers: readonly string[];
+  /** The hosts that have the variable, true or false, other than from the group `all`. */
+  readonly flagged: readonly string[];
+}
+
+interface AgentSelection {
+  /** These may include the servers. */
+  readonly hosts: readonly string[];
+  /** Completes "2 agents among". */
+  readonly description: string;
+  readonly pin: Pin;
+}
+
+/** `agentGroups` come from the inputs. */
+function selectAgents(inventory: Inventory, nodes: ControlNodes, agentGroups: readonly string[]): AgentSelection {
+  const { parent, isNamed, servers, flagged } = nodes;
+  const roles = 'k3s_control_node';
+  const hostsIn = (names: readonly string[]): readonly string[] =>
+    names.flatMap((name) => inventory.groups.namesOf(name));
+  if (agentGroups.length > 0) {
+    const description = `the other hosts in ${agentGroups.join(', ')}`;
+    return { hosts: hostsIn(agentGroups), description, pin: { roles, agents: agentGroups } };
+  }
+  if (isNamed || isClusterGroup(inventory, parent, servers))
+    return { hosts: hostsIn([parent]), description: 'the other hosts', pin: { roles, hosts: [parent] } };
+  const namedAgents = findRoleGroups(inventory, 'agent', null);
+  const description = 'hosts that set it to false or are in an agent group';
+  return { hosts: [...flagged, ...hostsIn(namedAgents)], description, pin: { roles, agents: namedAgents } };
 }
 
 /**
@@ -144,10 +178,10 @@ export function byRoleVariables(
 /** A role variable that contradicts the group that gives a host its role. */
 export function roleConflict(inventory: Inventory, { name, role, by }: Member, fix: string): readonly Problem[] {
   const declared = roleFromVariable(new VariableReader(inventory, name, NO_LOCATION));
-  const variable =
-    (declared ?? role) === role
-      ? contradictingFlag(inventory, name, role)
-      : (inventory.valuesOf(name, 'k3s_role')[0] ?? inventory.valuesOf(name, 'k3s_node_type')[0]);
+  const isContradicted = declared !== null && declared !== role;
+  const variable = isContradicted
+    ? (inventory.valuesOf(name, 'k3s_role')[0] ?? inventory.valuesOf(name, 'k3s_node_type')[0])
+    : contradictingFlag(inventory, name, role);
   if (variable === undefined) return [];
   const message = `${name} is in ${by}, but its ${variable.name} is ${quoteFrom(variable, variable.written)}. ${fix}`;
   return [{ code: 'unclear-roles', message, file: variable.file, line: variable.line, hosts: [name] }];
@@ -160,6 +194,7 @@ export function roleFromVariable(reader: VariableReader): Role | null {
   return /^(?:agent|worker|node)/i.test(word) ? 'agent' : null;
 }
 
+/** A boolean such as `k3s_master` or `is_k3s_worker`. The capture group is set if it means a server. */
 export const ROLE_FLAG = /^(?:k3s_(?:is_)?|is_k3s_)(?:(master|server|control(?:ler|_?plane)?)|agent|worker)(?:_node)?$/;
 
 /** A boolean such as `k3s_master` that contradicts the host's group. Such flags never assign a role. */
@@ -198,7 +233,10 @@ function clusterFromRoles(
   };
 }
 
-/** The smallest group that contains these hosts and has a cluster name, or else additional hosts. Defaults to `all`. */
+/**
+ * The smallest group that contains these hosts. A cluster's name is preferred, and any other group must have additional
+ * hosts. Defaults to `all`.
+ */
 function enclosingGroup({ groups }: Inventory, hosts: readonly string[]): string {
   const parents = groups.named
     .map(({ name }) => ({ name, hosts: groups.hostsOf(name) }))

@@ -33,6 +33,7 @@ type Declared = Pick<
   | 'connectionProblem'
 >;
 
+/** Whether the collection's own role controller is on for this host, or the host is eligible or pinned for it. */
 export function takesPartInController({ collectionController, eligible, pinned }: Declared): boolean {
   return collectionController || eligible === true || pinned;
 }
@@ -47,6 +48,7 @@ export function isCollectionComposeHost({ runtime, sources }: Declared): boolean
   return runtime === 'compose' && !sources.has(ROLE_SOURCE);
 }
 
+/** Whether the playbook's next run would remove the override from this host. */
 export function losesOverride(host: Declared): boolean {
   return isCollectionComposeHost(host) && !isOverrideListedByPlaybook(host);
 }
@@ -68,7 +70,10 @@ const OWN_FILES = 'own_compose_files';
 
 export interface OverrideEdit {
   readonly hosts: readonly string[];
-  /** `add`: the hosts have no list. `extend`: they have one. `enable`: theirs has the override, under a false condition. */
+  /**
+   * `add`: the hosts have no list. `extend`: they have one. `enable`: theirs has the override, under a condition that
+   * is false.
+   */
   readonly kind: 'add' | 'extend' | 'enable';
   readonly location: SourceLocation;
   /** What to do at that location. It introduces `line`, if there is one. */
@@ -79,14 +84,12 @@ export interface OverrideEdit {
 
 function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   const list = host.sources.get(COMPOSE_FILES);
+  // The list has the override, but the condition around it is false.
   const isConditional = list?.value.includes(OVERRIDE) === true;
-  const {
-    file = null,
-    line = null,
-    source = '',
-  } = (isConditional ? null : list) ?? host.sources.get(findSwitchVariable(host)) ?? {};
+  const switchSource = host.sources.get(findSwitchVariable(host));
+  const { file = null, line = null, source = '' } = (isConditional ? switchSource : (list ?? switchSource)) ?? {};
   const location = { file, line };
-  // The bool filter accepts fewer spellings than Ansible does elsewhere: `y` is false.
+  // That happens with a value such as `y`, which Ansible's bool filter reads as false although it is true elsewhere.
   if (isConditional) return { kind: 'enable', location, instruction: `Set ${findSwitchVariable(host)} to true.` };
   const isIni = /^(?:group|host) /.test(source) && !/\.(?:ya?ml|json)$/.test(file ?? '');
   const assign = (own?: string): string =>
@@ -120,7 +123,7 @@ export function overrideEdits(hosts: readonly Declared[]): readonly OverrideEdit
   return [...edits.values()];
 }
 
-/** For an enabled cluster. */
+/** Warns about the hosts that would lose their guards. Call it only for a cluster that enables fleet-role. */
 export function droppedOverrideWarnings(declared: readonly Declared[]): readonly Warning[] {
   return overrideEdits(declared).map(({ hosts, location, instruction, line }) => {
     const effect = `The next playbook run would remove the guards from ${listNames(hosts)}, and recreate the k3s containers that have them without a drain.`;

@@ -9,8 +9,9 @@ export const TLS_SANS = `${PREFIX}tls_sans`;
 const DOMAIN = `${PREFIX}tailnet_domain`;
 
 /**
- * The host's own address, derived as the collection's filter cluster_topology does. By default, each server lists all
- * servers instead. A client asks a server only for that server's name, so this is enough, and depends on no other host.
+ * A template for the host's own address, derived as the collection's filter cluster_topology does. By default, the TLS
+ * SANs of each server list all servers, and so change with every move. A client asks a server only for that server's
+ * name, so the own address is enough, and it depends on no other host.
  */
 export const OWN_ADDRESS = `{{ ${PREFIX}node_address | default(${PREFIX}node_name | default(inventory_hostname, true) ~ ('.' ~ ${DOMAIN} if ${DOMAIN} | default('') else ''), true) }}`;
 

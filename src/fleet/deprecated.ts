@@ -1,3 +1,5 @@
+// The variable names and conventions of earlier releases, which must keep working.
+
 import type { Inventory } from '../inventory/inventory.js';
 import type { Warning } from '../problem.js';
 import type { Host, Role } from './fleet.js';
@@ -47,8 +49,10 @@ export function deprecationWarnings(hosts: readonly Pick<Host, 'name' | 'sources
 type Candidate = Pick<Host, 'sources' | 'eligible' | 'pinned' | 'runtime'>;
 
 /**
- * Returns a function that gives a host's role unless its position decides (null). Deprecated names keep their effect,
- * so that an upgrade moves no server: pins and eligibility select servers, and native hosts are chosen by position.
+ * Returns a function that gives the role that a host's variables imply, or null if its position in the list decides.
+ * Under the current names, pins and eligibility select no server, and native hosts are agents. The deprecated names
+ * keep their own rules, so that upgrading fleet-role moves no server: pins and eligibility do select servers, and
+ * native hosts are chosen by position.
  */
 export function impliedRoles(hosts: readonly Candidate[], isEnabled: boolean): (host: Candidate) => Role | null {
   const eligible = (host: Candidate): boolean | null => (host.sources.has(ELIGIBLE) ? host.eligible : null);
@@ -56,7 +60,9 @@ export function impliedRoles(hosts: readonly Candidate[], isEnabled: boolean): (
   return (host) => {
     if (isEnabled && host.sources.has(CONTROLLER)) {
       if (host.pinned && host.sources.has(PINNED)) return 'server';
-      if (!(eligible(host) ?? !isOptIn)) return 'agent';
+      // Hosts are eligible by default, unless any host is marked as eligible.
+      const isEligible = eligible(host) ?? !isOptIn;
+      if (!isEligible) return 'agent';
     }
     return host.runtime === 'native' && !host.sources.has(RUNTIME) ? 'agent' : null;
   };

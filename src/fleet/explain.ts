@@ -67,13 +67,10 @@ function explainJoinUrl(cluster: Cluster, host: Host): string {
   const { joinUrl } = host;
   if (joinUrl === null)
     return host.bootstrap ? 'It bootstraps the cluster, so the inventory gives it no join URL.' : 'It has no join URL.';
-  const why =
-    host.serverUrl !== null
-      ? `set by its server_url${at(host.sources.get(`${PREFIX}server_url`))}`
-      : joinUrl === bootstrapUrl(cluster)
-        ? `the address of ${cluster.bootstrap}`
-        : 'the endpoint that all nodes share';
-  return `It joins the cluster through ${joinUrl}, ${why}.`;
+  const joins = `It joins the cluster through ${joinUrl}`;
+  if (host.serverUrl !== null) return `${joins}, set by its server_url${at(host.sources.get(`${PREFIX}server_url`))}.`;
+  if (joinUrl === bootstrapUrl(cluster)) return `${joins}, the address of ${cluster.bootstrap}.`;
+  return `${joins}, the endpoint that all nodes share.`;
 }
 
 function explainTlsSans({ tlsSans }: Host): string {

@@ -1,5 +1,8 @@
-// What an export or a dump keeps from a plan. For example, a dump gives each host a copy of `k3s_version`, which outranks
-// group_vars. The playbook runs the plugin and sees a new version there, but the plan would have nothing to do.
+// Warns when a committed copy of a dynamic inventory makes a plan differ from what Ansible sees. An export is the copy
+// that `fleet-role export` writes, and a dump is the whole output of `ansible-inventory --list`.
+//
+// For example, a dump gives each host a copy of `k3s_version`, which outranks group_vars. After an edit of group_vars,
+// the playbook runs the plugin and sees the new version, but the plan would have nothing to do.
 
 import { type Dump, readTexts } from '../inventory/dumps.js';
 import { checksumOf, exportCommand, exportedSource } from '../inventory/exports.js';
@@ -21,17 +24,12 @@ export async function exportWarnings(
 ): Promise<readonly Warning[]> {
   const ofDumps = dumps.flatMap((dump) => {
     const { file, origin } = dump;
-    const faults = [
-      ...secretsIn(file, inventory),
-      ...describeHiddenVariables(file, inventory, nodes),
-      ...(origin === null || folderOf(origin) === folderOf(file)
-        ? []
-        : [`${file} does not follow the group_vars and host_vars beside ${origin}.`]),
-      ...(inventory.exports.size === 0
-        ? []
-        : [`${file} is read together with an export, and may add outdated hosts to it.`]),
-      ...describeErasableSettings(file, inventory, nodes),
-    ];
+    const faults = [...secretsIn(file, inventory), ...describeHiddenVariables(file, inventory, nodes)];
+    if (origin !== null && folderOf(origin) !== folderOf(file))
+      faults.push(`${file} does not follow the group_vars and host_vars beside ${origin}.`);
+    if (inventory.exports.size > 0)
+      faults.push(`${file} is read together with an export, and may add outdated hosts to it.`);
+    faults.push(...describeErasableSettings(file, inventory, nodes));
     return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
   });
   return [...(await outdatedExports(files, source, inventory, dumps)), ...ofDumps];
@@ -45,6 +43,7 @@ export function replaceDump({ file, origin }: Dump): string {
   return `To replace ${file} with an export of only hosts, groups and addresses, run "${exportCommand(origin ?? 'SOURCE')}"${origin === null ? ' with the path of your plugin or script' : ''}.`;
 }
 
+/** An export contains the checksum of its sources, which shows whether they were edited after it. */
 async function outdatedExports(
   files: CommitFiles,
   source: InventorySource,
@@ -55,13 +54,13 @@ async function outdatedExports(
   const texts = await readTexts(files, source.files);
   return [...exports].flatMap((path) => {
     const origin = exportedSource(path) ?? '';
-    const isOf = (...paths: readonly string[]): boolean =>
+    const isExportOf = (...paths: readonly string[]): boolean =>
       texts.get(path)?.includes(`"${checksumOf(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
     // A plugin such as `constructed` groups the hosts of the sources before it.
     const earlier = source.files
       .slice(0, source.files.indexOf(origin))
       .filter((each) => !exports.has(each) && !dumps.some(({ file }) => file === each));
-    if (isOf(origin) || isOf(...earlier, origin)) return [];
+    if (isExportOf(origin) || isExportOf(...earlier, origin)) return [];
     const [subject, selection] =
       earlier.length === 0 ? [origin, origin] : [`${origin} or a source before it`, source.path || '.'];
     const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(selection)}" and commit the result.`;
@@ -89,6 +88,7 @@ export function secretsIn(file: string, inventory: Inventory): readonly string[]
     : [`${file} holds ${listNames([...names])} in plain text. Change any secret that has been pushed.`];
 }
 
+/** A sentence about the dump's copies of variables that other files set too, if there are any. */
 function describeHiddenVariables(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
   const hidden = new Map<string, Variable>();
   let hasCopies = false;
@@ -111,13 +111,14 @@ function describeHiddenVariables(file: string, inventory: Inventory, nodes: read
   return [`${file} has other values that hide ${listNames(described)}.`];
 }
 
-/** Ansible sorts the keys of a mapping. */
+/** Ignores the order of a mapping's keys, because Ansible sorts them in a dump. */
 function isSame(a: Value, b: Value): boolean {
   const sorted = (_key: string, value: Value): Value =>
     isValueMap(value) ? Object.fromEntries(Object.entries(value).sort(([x], [y]) => (x < y ? -1 : 1))) : value;
   return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
 }
 
+/** A sentence about fleet-role's own settings that are only in the dump, if there are any. */
 function describeErasableSettings(file: string, inventory: Inventory, nodes: readonly string[]): readonly string[] {
   const isOnlyThere = (values: readonly Variable[]): boolean =>
     values.length > 0 && values.every((each) => each.file === file);

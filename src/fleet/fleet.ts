@@ -1,3 +1,8 @@
+// The desired state that an inventory declares: a fleet has clusters, and a cluster has hosts.
+//
+// Inventories come in two layouts. In the groups layout, a group or a variable such as `k3s_control_node` gives each
+// host its role. In the layout of the collection, exadev.github_runner, the order of the hosts does.
+
 import type { Problem, SourceLocation, VariableProblem, Warning } from '../problem.js';
 import type { RoleSettings } from './node-flags.js';
 
@@ -44,12 +49,13 @@ export interface Cluster {
   readonly valid: boolean;
   /** A one-line summary of how servers and agents were detected; empty if the cluster is unreadable. */
   readonly discoverySummary: string;
-  /** The groups that selected its hosts and their roles, whether pinned or discovered. */
+  /** The groups that selected its hosts and their roles, whether pinned or discovered. Absent if it is unreadable. */
   readonly groups?: Pin | undefined;
   /** A pin or the inputs name the cluster's groups, so they were not guessed. */
   readonly hasExplicitGroups?: boolean;
   /** Where `fleet_role_clusters` is set, if that is what names them. */
   readonly pinnedAt?: SourceLocation | undefined;
+  /** Set if a variable seems to hold a shared address of the API that the inventory does not declare as one. */
   readonly sharedAddress?: SharedAddress | undefined;
   /** Cluster-wide settings; null if the cluster is unreadable. */
   readonly settings: ClusterSettings | null;
@@ -65,7 +71,7 @@ export interface Cluster {
   readonly hosts: readonly Host[];
   /** The names in `fleet_role_lost_hosts`. They may repeat, and include hosts that the inventory no longer lists. */
   readonly lostHosts?: readonly string[];
-  /** The declared k3s versions that differ from the base commit. An apply does not act on them. */
+  /** The declared k3s versions that differ from the base commit, set by `checkEdit`. An apply does not act on them. */
   readonly versionChanges?: readonly VersionChange[];
 }
 
@@ -80,6 +86,7 @@ export interface DeclaredVersion extends SourceLocation {
   /** A release as k3s spells it, or a channel such as `stable`. */
   readonly text: string;
   readonly variable: string;
+  /** Set if the inventory also requires a checksum of the k3s binary. */
   readonly pin?: ChecksumPin | undefined;
 }
 
@@ -113,6 +120,7 @@ export interface Host {
   readonly nodeName: string | null;
   /** The value of `fleet_role_previous_name`: the inventory name that this machine had before an edit. */
   readonly previousName?: string | undefined;
+  /** The name or IP address through which other nodes reach it. It can differ from the SSH address. */
   readonly address: string;
   readonly role: Role;
   /** Whether this host bootstraps the cluster. */
@@ -134,7 +142,9 @@ export interface Host {
   readonly tlsSans: readonly string[];
   /** The addresses of the cluster's servers and standbys, which are the default of `tlsSans`. */
   readonly serverAddresses: readonly string[];
+  /** The collection's `voter_eligible`: its role controller may make this host a server. Null if it is not set. */
   readonly eligible: boolean | null;
+  /** The collection's `voter_pinned`: this host must stay a server. */
   readonly pinned: boolean;
   /** The collection's own role controller is on, whether or not fleet-role is enabled. */
   readonly collectionController: boolean;
@@ -144,6 +154,7 @@ export interface Host {
   readonly headscale: { readonly isInCluster: boolean; readonly host: string | null } | null;
   /** Set if etcd peers connect over the LAN instead of the mesh. `address` is null if it is unset or unresolvable. */
   readonly etcdLan: { readonly isDeclared: boolean; readonly address: string | null } | null;
+  /** Whether k3s runs in a Compose project, or natively under systemd. */
   readonly runtime: Runtime;
   /** The same for all hosts of a cluster. */
   readonly tool: ToolName;
@@ -167,13 +178,19 @@ export interface Host {
   readonly joinUrlFile: string | null;
   /** Where the host is first listed in its cluster's group. */
   readonly location: SourceLocation;
-  /** The origin of each variable that fleet-role reads for this host. */
+  /**
+   * The origin of each variable that fleet-role reads for this host. Only in the groups layout, it also has the key
+   * `ROLE_SOURCE`.
+   */
   readonly sources: ReadonlyMap<string, Source>;
 }
 
 /** What decides the files that the provisioning tool writes on a host. */
 export interface Provisioning {
-  /** Only a role change needs them, so they are read on demand. As a function, it is never serialized. */
+  /**
+   * The k3s settings that the host gets in a role. Only a role change needs them, so they are read on demand. As a
+   * function, it is never serialized.
+   */
   readonly settingsAs: (role: Role) => RoleSettings;
   /** The PyratLabs role's `k3s_etcd_datastore` and `k3s_control_token`. */
   readonly declaresEtcd: boolean;

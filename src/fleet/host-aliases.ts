@@ -7,7 +7,10 @@ import { isLoopback } from './join-url.js';
 const IP_ADDRESS = /^\d+(?:\.\d+){3}$|^[\da-f]*:[\da-f]*:[\da-f:]*$/i;
 const ADDRESS_VARIABLE = /(?:^|_)(?:ip(?:v?[46])?|addr(?:ess)?)$/;
 
-/** In lower case. An alias that one of `others` has too, as behind a NAT gateway, does not identify the host. */
+/**
+ * A host's names and addresses, in lower case. An alias that one of `others` has too, as behind a NAT gateway, does not
+ * identify the host and is omitted.
+ */
 export function aliasesOf(inventory: Inventory, host: Host, others: readonly Host[] = []): readonly string[] {
   const { name, nodeName, address, connection } = host;
   const shortName = IP_ADDRESS.test(name) ? name : name.replace(/\..*/, '');
@@ -30,6 +33,7 @@ function ownAddresses(inventory: Inventory, host: string): readonly string[] {
 
 /** Whether a text has an alias as a whole word. `blue.lan` and `hostvars.blue.ip` name blue, but `blue-2` does not. */
 export function mentions(text: string, aliases: readonly string[]): boolean {
+  // A word is an IPv6 address, or a name or address with its dots and hyphens.
   const words = text.toLowerCase().match(/(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?![\w.])|\w[\w.-]*/g) ?? [];
   return words.some((word) =>
     aliases.some((alias) => `${word}.`.startsWith(`${alias}.`) || word.includes(`.${alias}.`)),

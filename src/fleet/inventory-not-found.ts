@@ -7,7 +7,7 @@ import { listNames } from '../text/lists.js';
 import { likelyCollectionGroups } from './discovery/collection-groups.js';
 import { roleName } from './discovery/role-groups.js';
 import type { Candidate } from './inventory-candidates.js';
-import { isOneTypo } from './variables.js';
+import { isOneTypo } from './topology/misspellings.js';
 
 /** Why no inventory could be selected. */
 export interface NotFound extends Pick<Problem, 'code' | 'message' | 'file' | 'namesFile'> {

@@ -46,7 +46,7 @@ const KNOWN_ISSUES: Readonly<Record<IssueName, KnownIssue>> = {
   },
 };
 
-/** An issue that a node's configuration is open to. */
+/** An issue that would affect a node with this configuration, if it ran one of the broken releases. */
 export interface Exposure {
   readonly issue: IssueName;
   /** No report shows that this configuration is affected. */
@@ -64,8 +64,9 @@ function declaresNoNodeIp({ tool, role, provisioning }: Host): boolean {
 }
 
 /**
- * The way around the issue `vpn-auth`. A server with etcd on the LAN has none: its member would change its address.
- * The playbook that writes the flag would also install a newer declared version, without the checks of an upgrade.
+ * The workaround for the issue `vpn-auth`. It is null for a server with etcd on the LAN, whose member would change its
+ * address. The advice keeps the running version declared, because the playbook that writes the flag would otherwise
+ * install a newer one without the checks of an upgrade.
  */
 export function nodeIpAdvice(exposures: readonly Exposure[]): string | null {
   return exposures.some(({ issue }) => issue === 'etcd-over-lan')
@@ -73,10 +74,14 @@ export function nodeIpAdvice(exposures: readonly Exposure[]): string | null {
     : `First keep the running version declared, and set node-ip on each server with vpn-auth as in step 1 of ${KNOWN_ISSUES_GUIDE}.`;
 }
 
+/** The issues that can affect a host. If `vpn` was not observed, the inventory decides. */
 export function exposuresOf(host: Host, vpn: Vpn): readonly Exposure[] {
   const lacksNodeIp = vpn === undefined ? declaresNoNodeIp(host) : vpn?.hasNodeIp === false;
-  if (host.role === 'server' && (host.etcdLan || vpn?.hasEtcdOnLan))
-    return [{ issue: 'etcd-over-lan' }, { issue: 'vpn-auth', ...(!lacksNodeIp && { isInferred: true }) }];
+  if (host.role === 'server' && (host.etcdLan || vpn?.hasEtcdOnLan)) {
+    // Its node-ip, if it has one, is not the tailnet address, so the issue `vpn-auth` probably affects it too.
+    const vpnAuth: Exposure = lacksNodeIp ? { issue: 'vpn-auth' } : { issue: 'vpn-auth', isInferred: true };
+    return [{ issue: 'etcd-over-lan' }, vpnAuth];
+  }
   return lacksNodeIp ? [{ issue: 'vpn-auth' }] : [];
 }
 
@@ -91,6 +96,7 @@ export interface IssueMatch extends Omit<KnownIssue, 'ranges'> {
 export function issuesIn(version: string, exposures: readonly Exposure[]): readonly IssueMatch[] {
   return exposures.flatMap(({ issue, isInferred }) => {
     const { ranges, effect } = KNOWN_ISSUES[issue];
+    // With `-rc0`, a release's candidates count as that release.
     const range = ranges.find(
       ({ from, until }) =>
         isOlderThan(`${from}-rc0`, version) && (until === null || isOlderThan(version, `${until}-rc0`)),

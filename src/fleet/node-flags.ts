@@ -61,7 +61,7 @@ export interface Flag {
   readonly value: string;
 }
 
-/** The flag of a template that could produce any. */
+/** Stands for the name of a flag if an unresolved template could produce any flag. */
 export const ANY_FLAG = '';
 
 export interface DeclaredFlag extends Flag {
@@ -79,6 +79,7 @@ export interface RoleSettings {
   readonly inherited: readonly DeclaredFlag[];
 }
 
+/** How a host's declared flags differ between its old role and its new one. */
 export interface FlagChange {
   readonly add: readonly DeclaredFlag[];
   readonly remove: readonly DeclaredFlag[];
@@ -118,7 +119,7 @@ export function parseLabel(text: string): readonly [key: string, value: string] 
   return [key, value];
 }
 
-/** The values that the inventory does not list come first. */
+/** Sorts a flag's values as the inventory lists them. The values that it does not list come first. */
 export function inDeclaredOrder(flag: string, values: readonly string[], { order }: FlagChange): readonly string[] {
   const rank = (value: string): number => order.findIndex((each) => each.flag === flag && each.value === value);
   return values.toSorted((a, b) => rank(a) - rank(b));

@@ -2,6 +2,7 @@ import { findDumps } from '../inventory/dumps.js';
 import type { Inventory } from '../inventory/inventory.js';
 import {
   type CommitFiles,
+  type Entries,
   filesToRead,
   folderOf,
   hasUpperCaseExtension,
@@ -28,58 +29,51 @@ export async function unreadFiles(
   clusters: readonly Cluster[],
 ): Promise<readonly Warning[]> {
   const { entries } = files;
-  const about = (file: string, message: string): Omit<Warning, 'code'> => ({
-    message,
-    namesFile: true,
-    file,
-    line: null,
-    hosts: [],
-  });
-  const links = linkedVariables(entries, source.files, playbookDir).map((file) => ({
-    code: 'not-followed',
-    ...about(
+  const links = linkedVariables(entries, source.files, playbookDir).map((file) =>
+    warnAbout(
       file,
+      'not-followed',
       `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
     ),
-  }));
+  );
   const upperCase = filesToRead(entries, [source], playbookDir)
     .filter(hasUpperCaseExtension)
-    .map((file) => ({
-      code: 'unread-variables',
-      ...about(file, `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`),
-    }));
-  const ini = iniFilesIn(entries, source).map((file) => ({
-    code: 'unread-inventory',
-    ...about(
+    .map((file) =>
+      warnAbout(
+        file,
+        'unread-variables',
+        `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
+      ),
+    );
+  const ini = iniFilesIn(entries, source).map((file) =>
+    warnAbout(
       file,
+      'unread-inventory',
       `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
     ),
-  }));
-  const dumps = await findDumps(files, source);
-  // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
-  const elsewhere = (playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : []).filter(
-    ({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder),
   );
-  return [
-    ...links,
-    ...upperCase,
-    ...ini,
-    ...elsewhere.map(({ folder, file }) => {
-      const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
-      const message =
-        playbooks === folder
-          ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
-          : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
-      return { code: 'unread-variables', message, file, line: null, hosts: [] };
-    }),
-    ...(await exportWarnings(
-      files,
-      source,
-      inventory,
-      clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)),
-      dumps,
-    )),
-  ];
+  const dumps = await findDumps(files, source);
+  const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
+  // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
+  const elsewhere = unreadFolders
+    .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder))
+    .map(({ folder, file }) => unreadFolderWarning(entries, source, folder, file));
+  const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+  const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
+  return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
+}
+
+function warnAbout(file: string, code: string, message: string): Warning {
+  return { code, message, namesFile: true, file, line: null, hosts: [] };
+}
+
+function unreadFolderWarning(entries: Entries, source: InventorySource, folder: string, file: string): Warning {
+  const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
+  const message =
+    playbooks === folder
+      ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
+      : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
+  return { code: 'unread-variables', message, file, line: null, hosts: [] };
 }
 
 /** For each directory that is not read, one file that would apply to a node and sets a variable that matters. */

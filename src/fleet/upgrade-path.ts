@@ -1,3 +1,9 @@
+// Checks whether k3s can go from one version to another in a single step.
+//
+// Besides Kubernetes' rule against skipping a minor release, etcd has its own: a new minor release of etcd may only
+// follow a late patch of the previous one. A k3s release with that patch is a stepping stone. For example, servers on
+// v1.33.4 must run v1.33.7+k3s3 before v1.33.11, which brings etcd 3.6.
+
 import type { Host, Role } from './fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from './k3s-version.js';
 import { type Exposure, exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice, type Vpn } from './known-issues.js';
@@ -13,6 +19,7 @@ interface EtcdBoundary {
   /** The first k3s release with the new etcd. */
   readonly since: string;
   readonly etcd: string;
+  /** The oldest etcd from which that release may be reached. */
   readonly requires: string;
   /** The first release of each k3s minor that has the required etcd, oldest first. */
   readonly steppingStones: readonly string[];
@@ -36,10 +43,10 @@ const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
   },
 ];
 
-/** What the cluster's servers and agents are open to. */
+/** The known issues that can affect the cluster's servers and its agents. */
 export type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
 
-/** `vpnOf` gives the second argument of `exposuresOf`. */
+/** `vpnOf` tells how a host was observed to use `vpn-auth`. By default, only the inventory is used. */
 export function exposuresByRole(hosts: readonly Host[], vpnOf: (host: Host) => Vpn = () => undefined): Exposures {
   const of = (role: Role): readonly Exposure[] => {
     const all = hosts.filter((host) => host.role === role).flatMap((host) => exposuresOf(host, vpnOf(host)));
@@ -80,10 +87,9 @@ export function checkUpgradePath(
   const [start, end] = [parseK3sVersion(from), parseK3sVersion(to) ?? parseK3sVersion(`${to}.0`)];
   if (!hasEtcd || start === null || end === null) return faults;
   for (const boundary of ETCD_BOUNDARIES) {
-    const stone =
-      isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since)
-        ? findMissedSteppingStone(start, boundary)
-        : null;
+    const crossesBoundary = isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since);
+    if (!crossesBoundary) continue;
+    const stone = findMissedSteppingStone(start, boundary);
     if (stone === null) continue;
     const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, exposures)}`;
     faults.push({ kind: 'etcd-stepping-stone', message });

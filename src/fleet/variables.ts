@@ -1,3 +1,5 @@
+// The names of the inventory variables that fleet-role reads.
+
 import type { Variable } from '../inventory/inventory.js';
 import { show } from '../inventory/value.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
@@ -100,7 +102,8 @@ export const VERSION_VARIABLES = [
   'k3sVersion',
 ];
 
-const READ = new Set([
+/** The variables that a plan can depend on, without the deprecated names. */
+export const CURRENT_VARIABLES = new Set([
   PINS,
   ENABLED,
   ROLLOUT,
@@ -120,7 +123,7 @@ const DEPRECATED = new Set(DEPRECATED_NAMES.values());
 
 /** Whether a plan can depend on a variable of this name. */
 export function isKnownVariable(name: string): boolean {
-  return READ.has(name) || DEPRECATED.has(name);
+  return CURRENT_VARIABLES.has(name) || DEPRECATED.has(name);
 }
 
 /** Whether a plan or a login can depend on a variable of this name. */
@@ -140,50 +143,6 @@ export function sourceOf({ name, written, source, file, line, isConfidential }: 
   const value = typeof written === 'string' ? written : show(written);
   const isSecret = isFreeForm(name) || isConfidential;
   return { file, line, source, value, shown: isSecret ? null : value };
-}
-
-const PREFIXED = /^(?:ansible|github_runner|k3s|apiserver)_/;
-
-/** Shortened role variable names that are reported as misspellings. */
-const ABBREVIATIONS: Readonly<Record<string, string>> = {
-  role: 'node_role',
-  controller: 'role_controller',
-  eligible: 'voter_eligible',
-  pinned: 'voter_pinned',
-};
-
-/**
- * The known variable that `name` probably misspells, through one typo or a missing word; otherwise null. Outside the
- * collection's prefix, plurals do not count as typos. Neither does a different generic first word: `app_port` is not
- * `api_port`.
- */
-export function intendedVariable(name: string): string | null {
-  if (isKnownVariable(name)) return null;
-  if (/^(?:fleet_role|github_runner|ansible)_/i.test(name) && isKnownVariable(name.toLowerCase()))
-    return name.toLowerCase();
-  if (/^(?:role_controller|voter_eligible|voter_pinned)$/.test(name)) return PREFIX + name;
-  if (/^fleet[_-]?role[_-](?:enabled|controller)$/.test(name)) return ENABLED;
-  const short = name.startsWith('github_runner_') ? name.replace(/^github_runner_(?:cluster_)?/, '') : null;
-  const own =
-    short === null ? undefined : COLLECTION_VARIABLES.find((each) => each === (ABBREVIATIONS[short] ?? short));
-  if (own !== undefined) return PREFIX + own;
-  const firstWord = (text: string): string => text.slice(0, text.indexOf('_'));
-  const isComparable = (read: string): boolean => PREFIXED.test(read) || firstWord(read) === firstWord(name);
-  const isIntended = (read: string): boolean =>
-    isComparable(read) && (short !== null || name !== `${read}s`) && isOneTypo(name, read);
-  return [...READ].find(isIntended) ?? null;
-}
-
-/** Whether the strings differ by at most one insertion, deletion, substitution or adjacent transposition. */
-export function isOneTypo(written: string, intended: string): boolean {
-  let start = 0;
-  while (start < written.length && written[start] === intended[start]) start++;
-  let end = 0;
-  const limit = Math.min(written.length, intended.length) - start;
-  while (end < limit && written.at(-1 - end) === intended.at(-1 - end)) end++;
-  const left = written.slice(start, written.length - end);
-  const right = intended.slice(start, intended.length - end);
-  return (left.length <= 1 && right.length <= 1) || (left.length === 2 && left === [...right].reverse().join(''));
 }
 
 /** The variables that declare the address and the port of a join URL in this host's layout. */

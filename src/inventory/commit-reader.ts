@@ -98,6 +98,7 @@ export class CommitReader {
     }
   }
 
+  /** Words an error for a report. It hides the text that the error quotes if that may be a secret. */
   problemIn(path: string, { code, line, wording }: InventoryParseError): Problem {
     const message = wording.text(
       (quotation) => this.#decrypted.has(path) || this.#mayBeCredential(quotation, path, line),
@@ -113,7 +114,10 @@ export class CommitReader {
     };
   }
 
-  /** A damaged credential can fall apart into several words, and continue on the next line. */
+  /**
+   * Whether a quotation may be part of a credential. A syntax error can split a credential into several words, or move
+   * it to the next line, so the error's line and the one before it are searched too.
+   */
   #mayBeCredential(quotation: string, path: string, line: number | null): boolean {
     if (credentialIn(quotation) !== '') return true;
     const lines = this.#lines.get(path) ?? withLineFeeds(new TextDecoder().decode(this.#files.get(path))).split('\n');
@@ -171,7 +175,7 @@ export class CommitReader {
     }
   }
 
-  /** Decrypts a value and records it as a secret. Throws a InventoryParseError (`vault-locked`) without the right password. */
+  /** Decrypts a value and records it as a secret. Throws `vault-locked` without the right password. */
   decrypted(envelope: string): string {
     const text = this.#open(envelope);
     this.secrets.add(text);

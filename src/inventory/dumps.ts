@@ -1,4 +1,5 @@
-// A dump is the whole output of `ansible-inventory --list`, used as an inventory. Unlike an export, it has every variable.
+// A dump is the whole output of `ansible-inventory --list`, used as an inventory. It has every variable, unlike the
+// export that `fleet-role export` writes. This file recognizes dumps, so that a plan can warn about them.
 
 import { exportedSource, isDynamic, isScript } from './exports.js';
 import { type CommitFiles, folderOf, hasInventoryName, type InventorySource, isSmallFile } from './paths.js';
@@ -10,7 +11,7 @@ export interface Dump {
 }
 
 const MAX_ORIGINS = 100;
-/** `_meta` may have been removed. */
+/** A JSON dump has `_meta`. If that has been removed, it still lists `ungrouped` as a child. */
 const JSON_DUMP = /"_meta":\s*\{|"children":\s*\[[^[\]]*"ungrouped"/;
 /** Only some versions of Ansible print this. */
 const EMPTY_UNGROUPED = /^ {4}ungrouped: \{\}$/m;
@@ -19,7 +20,10 @@ export async function readTexts(files: CommitFiles, paths: readonly string[]): P
   return new Map([...(await files.read(paths))].map(([path, bytes]) => [path, new TextDecoder().decode(bytes)]));
 }
 
-/** A tidy YAML inventory looks like a dump, so it counts as one only if there is something that it could be a dump of. */
+/**
+ * The dumps among an inventory's files. A tidy YAML inventory looks like a dump, so it counts as one only if the commit
+ * has a plugin or script that could have produced it.
+ */
 export async function findDumps(files: CommitFiles, source: InventorySource): Promise<readonly Dump[]> {
   const dumps: Dump[] = [];
   for (const [file, text] of await readTexts(files, source.files)) {
@@ -35,11 +39,22 @@ export async function findDumps(files: CommitFiles, source: InventorySource): Pr
 
 /** Ansible's YAML starts with `all`, sorts hosts and groups, and has neither comments nor empty values. */
 function hasAnsibleStyle(text: string): boolean {
-  if (!/^all:\r?\n {2}children:/.test(text) || /^ {0,4}#|^( *)[^\s:]+:\r?\n(?!\1[ -])/m.test(text)) return false;
-  const lastKeys = new Map<number, string>();
-  for (const [, { length: indent } = '', key = ''] of text.matchAll(/^( *)([\w.-]+):/gm)) {
-    if (/^(?:hosts|children)$/.test(lastKeys.get(indent - 2) ?? '') && key < (lastKeys.get(indent) ?? '')) return false;
-    lastKeys.set(indent, key).delete(indent + 2);
+  const startsWithAll = /^all:\r?\n {2}children:/;
+  const commentOrEmptyValue = /^ {0,4}#|^( *)[^\s:]+:\r?\n(?!\1[ -])/m;
+  if (!startsWithAll.test(text) || commentOrEmptyValue.test(text)) return false;
+  return hasSortedEntries(text);
+}
+
+/** Whether the keys under each `hosts` and `children` are in order, given an indentation of two spaces. */
+function hasSortedEntries(text: string): boolean {
+  const lastKeyByIndent = new Map<number, string>();
+  for (const [, spaces = '', key = ''] of text.matchAll(/^( *)([\w.-]+):/gm)) {
+    const indent = spaces.length;
+    const parent = lastKeyByIndent.get(indent - 2);
+    const previous = lastKeyByIndent.get(indent) ?? '';
+    if ((parent === 'hosts' || parent === 'children') && key < previous) return false;
+    lastKeyByIndent.set(indent, key);
+    lastKeyByIndent.delete(indent + 2);
   }
   return true;
 }

@@ -24,10 +24,15 @@ export function isScript(text: string): boolean {
   return text.startsWith('#!');
 }
 
-/** Whether a file is a script or configures a plugin. Unlike a group of that name, the key `plugin` has a word as its value. */
+/**
+ * Whether a file is a script, or has the top-level key `plugin` with a word as its value. A group of that name has no
+ * such value.
+ */
 export function isDynamic(text: string): boolean {
-  const indent = /^( *)[^\s#%-]/m.exec(text)?.[1] ?? '';
-  const start = /^\s*\{/.test(text) ? String.raw`^\s*\{(?:[^{}]*,)?\s*` : `(?:^|\n) {${indent.length}}`;
+  const topLevelIndent = /^( *)[^\s#%-]/m.exec(text)?.[1] ?? '';
+  const isJson = /^\s*\{/.test(text);
+  // What precedes a top-level key.
+  const start = isJson ? String.raw`^\s*\{(?:[^{}]*,)?\s*` : `(?:^|\n) {${topLevelIndent.length}}`;
   return isScript(text) || new RegExp(String.raw`${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text);
 }
 

@@ -2,8 +2,10 @@ import type { Value } from './value.js';
 
 export type Scalar = string | number | boolean | null;
 
+export type Conversion = (value: Scalar, fallback?: Value) => Value;
+
 /** The Jinja filters that convert a scalar, by name. */
-export const CONVERSIONS: ReadonlyMap<string, (value: Scalar, fallback?: Value) => Value> = new Map(
+export const CONVERSIONS: ReadonlyMap<string, Conversion> = new Map(
   Object.entries({
     string: toText,
     lower: (value: Scalar): string => toText(value).toLowerCase(),

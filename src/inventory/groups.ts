@@ -24,10 +24,11 @@ const MAX_CACHED_GROUPS = 16;
 /** The groups and hosts of all inventory files, merged as Ansible merges them. */
 export class Groups {
   readonly #groups = new Map<string, Group>();
+  /** The direct parents of each group, except `all`. */
   readonly #parents = new Map<string, Set<string>>();
-  readonly #listed = new Map<string, Set<string>>();
-  readonly #names = new Map<string, readonly string[]>();
-  readonly #members = new Map<string, ReadonlyMap<string, SourceLocation>>();
+  readonly #groupsByHost = new Map<string, Set<string>>();
+  readonly #namesCache = new Map<string, readonly string[]>();
+  readonly #hostsCache = new Map<string, ReadonlyMap<string, SourceLocation>>();
   #links = 0;
   /** Each group's depth, set by `finish`. Groups in a cycle have no entry. */
   #depths: ReadonlyMap<string, number> = new Map();
@@ -39,7 +40,7 @@ export class Groups {
     for (const name of ['all', 'ungrouped']) this.add(name, { file: null, line: null });
   }
 
-  /** Throws a InventoryParseError (`too-big`) above the size limit, as do `addChild` and `addHost`. */
+  /** Throws an InventoryParseError (`too-big`) above the size limit, as do `addChild` and `addHost`. */
   add(name: string, location: SourceLocation): Group {
     const known = this.#groups.get(name);
     if (known !== undefined) return known;
@@ -65,7 +66,7 @@ export class Groups {
   /** Adds a host to a group and returns its inline variables. */
   addHost(group: Group, name: string, location: SourceLocation): Variables {
     if (!group.hosts.has(name)) group.hosts.set(name, location);
-    addTo(this.#listed, name, group.name);
+    addTo(this.#groupsByHost, name, group.name);
     const known = this.hosts.get(name);
     if (known !== undefined) return known;
     checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', location);
@@ -85,27 +86,27 @@ export class Groups {
 
   /** The names of the groups that contain the host directly. */
   directGroupsOf(host: string): readonly string[] {
-    return [...(this.#listed.get(host) ?? [])];
+    return [...(this.#groupsByHost.get(host) ?? [])];
   }
 
   /** The hosts of a group and its descendants, in Ansible's breadth-first order. Call it after all files are read. */
   hostsOf(name: string): ReadonlyMap<string, SourceLocation> {
-    const known = this.#members.get(name);
+    const known = this.#hostsCache.get(name);
     if (known !== undefined) return known;
     const hosts = new Map<string, SourceLocation>();
     for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
       for (const [host, location] of this.#groups.get(member)?.hosts ?? [])
         if (!hosts.has(host)) hosts.set(host, location);
     }
-    if (this.#members.size >= MAX_CACHED_GROUPS) this.#members.clear();
-    this.#members.set(name, hosts);
+    if (this.#hostsCache.size >= MAX_CACHED_GROUPS) this.#hostsCache.clear();
+    this.#hostsCache.set(name, hosts);
     return hosts;
   }
 
   /** The names from `hostsOf`, cached because templates request them repeatedly. */
   namesOf(name: string): readonly string[] {
-    const names = this.#names.get(name) ?? [...this.hostsOf(name).keys()];
-    this.#names.set(name, names);
+    const names = this.#namesCache.get(name) ?? [...this.hostsOf(name).keys()];
+    this.#namesCache.set(name, names);
     return names;
   }
 

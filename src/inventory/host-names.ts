@@ -16,7 +16,7 @@ const RANGE = /\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]/;
 
 /**
  * Expands a host pattern with ranges (`node[01:12]`, `rack-[a:c]`, `n[1:9:2]`) and an optional port, in Ansible's
- * order. Throws a InventoryParseError for an invalid range or host name.
+ * order. Throws an InventoryParseError for an invalid range or host name.
  */
 export function expandHostPattern(pattern: string, line: number): ExpandedHosts {
   const { name, port } = splitPort(pattern);

@@ -32,7 +32,7 @@ export interface SkippedEntry {
 
 /**
  * Adds one file's groups and hosts. As in Ansible, YAML and JSON need their own extension or none, and INI may have
- * any. Throws a InventoryParseError for an invalid or dynamic inventory.
+ * any. Throws an InventoryParseError for an invalid or dynamic inventory.
  */
 export function addInventoryFile(file: InventoryFile): void {
   const { path, text } = file;
@@ -172,7 +172,8 @@ class YamlInventory {
     };
     if (isMap(node)) return this.#yaml.pairs(node, onRepeat);
     const value = this.#yaml.value(node);
-    const names = value === null ? [] : Array.isArray(value) ? value : [value];
+    if (value === null) return [];
+    const names: readonly Value[] = Array.isArray(value) ? value : [value];
     return names.map((name) => ({
       key: typeof name === 'object' ? show(name) : String(name),
       line: isSeq(node) ? line : this.#yaml.lineOf(node),
@@ -203,7 +204,7 @@ export function addVariables(into: Variables, yaml: Yaml, node: YAMLMap, file: s
   for (const { key, line, node: written } of yaml.pairs(node, (error, { key }) => repetitions.set(key, error))) {
     const value = yaml.value(written, (error) => repetitions.set(key, error));
     const repetition = repetitions.get(key);
-    into.set(key, { value, file, line, ...(repetition && { repetition }) });
+    into.set(key, repetition === undefined ? { value, file, line } : { value, file, line, repetition });
   }
 }
 
@@ -225,7 +226,7 @@ class IniInventory {
     let group: Group | null = null;
     let section = 'hosts';
     const declared = new Set<string>();
-    const named = new Map<string, number>();
+    const referenced = new Map<string, number>();
     const lines = text.split('\n');
     for (const [index, written] of lines.entries()) {
       const line = index + 1;
@@ -251,7 +252,7 @@ class IniInventory {
         const name = header[1] as string;
         section = header[2] ?? 'hosts';
         if (section !== 'vars') declared.add(name);
-        else if (groups.get(name) === undefined) named.set(name, line);
+        else if (groups.get(name) === undefined) referenced.set(name, line);
         group = groups.add(name, location);
       } else if (content.startsWith('[') && content.endsWith(']')) {
         const message = quoting`${show(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
@@ -259,7 +260,7 @@ class IniInventory {
       } else if (section === 'children' && group !== null) {
         const child = withoutAssignedValue(content.replace(/\s*#.*$/, ''));
         // A group from an earlier inventory file counts as declared.
-        if (groups.get(child) === undefined) named.set(child, line);
+        if (groups.get(child) === undefined) referenced.set(child, line);
         groups.addChild(group, child, location);
         groups.add(child, location);
       } else if (section === 'vars' && group !== null) {
@@ -267,7 +268,7 @@ class IniInventory {
         group.variables.set(name, { value: literal(value), ...location });
       } else this.#host(group ?? groups.add('ungrouped', location), content, location);
     }
-    const undeclared = [...named].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
+    const undeclared = [...referenced].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
     if (undeclared !== undefined) {
       const [name, line] = undeclared;
       const message = name.includes('=')

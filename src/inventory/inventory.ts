@@ -1,16 +1,23 @@
+// A parsed Ansible inventory, which answers what value a variable has for a host.
+//
+// `valuesOf` gives the assignments as they are written. `resolve` also evaluates templates and decrypts Vault values.
+// Reports are public, so it tracks whether a secret went into the result. For example, if `vault_ip` is encrypted, then
+// `ansible_host: "{{ vault_ip }}"` is confidential too, and its text is recorded in `confidential` for reports to hide.
+
 import { option } from '../options.js';
 import type { Problem, SourceLocation } from '../problem.js';
 import { isCredentialName } from '../text/secret-names.js';
-import { type CommitReader, isEncrypted, type Layer, type LockedFile } from './commit-reader.js';
+import { type CommitReader, isEncrypted, type LockedFile } from './commit-reader.js';
 import { hasCredential } from './credentials.js';
 import { exportedSource, exportPathOf, isDynamic } from './exports.js';
-import { type Group, Groups } from './groups.js';
+import { Groups } from './groups.js';
 import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';
-import { hasSopsName, joinPath, variablesFiles, variablesFolders } from './paths.js';
+import { variablesFolders } from './paths.js';
 import { ownWords, quoting } from './quoting.js';
 import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { type Assignment, InventoryParseError, textsIn, type Value, type Variables, Vaulted } from './value.js';
+import { VariableLayers } from './variable-layers.js';
 
 /** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {
@@ -39,25 +46,31 @@ export interface ConfidentialValue {
   readonly isCredential: boolean;
 }
 
-/** What went into a resolved value. */
+/**
+ * Why a resolved value must be hidden. It is `confidential` if it uses decrypted text or a value that contains a
+ * credential, and `credential` if it uses a variable or an item that is named like a password or a token.
+ */
 type Sensitivity = 'confidential' | 'credential';
 
+/** The sensitivities are cached with a value, because they apply to every template that uses it. */
 interface CachedValue {
   readonly value: Value;
-  readonly ingredients: ReadonlySet<Sensitivity>;
+  readonly sensitivities: ReadonlySet<Sensitivity>;
+}
+
+/** Why a variable cannot be resolved. */
+interface Failure {
+  /** A predicate that completes a sentence about the variable. */
+  readonly why: string;
+  readonly code: Problem['code'];
+  /** A run that has the Vault password or the SOPS key may be able to resolve it. */
+  readonly isLocked: boolean;
 }
 
 /** A variable after templating and decryption, or the reason why that failed. */
 export type Resolved =
   | (Variable & { readonly kind: 'known'; readonly value: Value })
-  | (Variable & {
-      readonly kind: 'unresolved';
-      /** A predicate that completes a sentence about the variable. */
-      readonly why: string;
-      readonly code: Problem['code'];
-      /** A run that has the Vault password or the SOPS key may be able to resolve it. */
-      readonly isLocked: boolean;
-    });
+  | (Variable & Failure & { readonly kind: 'unresolved' });
 
 /** A file with more errors is probably no inventory, and is not read further. */
 const MAX_ERRORS = 50;
@@ -79,21 +92,20 @@ export class Inventory {
   readonly skipped: SkippedEntry[] = [];
   /** The exports that were read in place of a plugin or a script. */
   readonly exports = new Set<string>();
-  /** By text. It grows as variables are resolved. */
+  /** The values that reports must hide, by their text. The map grows as variables are resolved. */
   readonly confidential = new Map<string, ConfidentialValue>();
-  /** Of the value that is being resolved. */
+  /** What has gone into the value that is being resolved. `resolve` and `renderPublic` reset it. */
   #sensitivities = new Set<Sensitivity>();
   readonly #reader: CommitReader;
-  readonly #folders: readonly string[];
-  readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
-  /** Cached by a host's direct groups, because hosts in the same groups inherit the same variables. */
-  readonly #groupLayers = new Map<string, { readonly inline: readonly Layer[]; readonly files: readonly Layer[] }>();
-  readonly #layers = new Map<string, readonly Layer[]>();
+  readonly #layers: VariableLayers;
+
   /** Resolved values by host and name. `undefined` marks a resolution in progress. */
   readonly #values = new Map<string, CachedValue | undefined>();
+  /** The assignments with a repeated YAML key that have been looked up. `problemsOf` reports them. */
   readonly #repeated = new Map<Assignment, { readonly layer: Variables; readonly problem: Problem }>();
   /** Cached because every host of a group looks up the same assignments, and a value can be large. */
   readonly #isConfidential = new Map<Assignment, boolean>();
+  /** The names of all variables of all hosts, collected on first use. */
   #defined: ReadonlySet<string> | undefined;
   readonly #scope: TemplateScope = {
     variable: (host, name) => this.#resolveForTemplate(host, name),
@@ -110,19 +122,23 @@ export class Inventory {
     },
   };
 
-  /** `paths` are the inventory's files, in Ansible's order. `tree` lists all files, and shows where the playbooks are. */
+  /**
+   * `paths` are the inventory's files, in Ansible's order. `tree` lists all files of the commit, in which the playbook
+   * directory is detected if `playbookDir` is null.
+   */
   constructor(paths: readonly string[], reader: CommitReader, playbookDir: string | null = null, tree = reader.paths) {
     this.#reader = reader;
-    this.#folders = variablesFolders(paths, tree, playbookDir);
-    this.#variablesFiles = variablesFiles(reader.paths);
+    this.#layers = new VariableLayers(this.groups, reader, variablesFolders(paths, tree, playbookDir));
     this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
     this.#keepSecrets();
   }
 
   #addFile(path: string, paths: readonly string[]): readonly Problem[] {
-    // If a static file has replaced the plugin, the export is a leftover.
+    // An export directly follows its plugin in `paths`. If a static file has replaced the plugin, the export is
+    // obsolete.
     const origin = exportedSource(path);
-    if (origin !== null && paths.includes(origin) && !this.exports.has(path)) return [];
+    const isObsoleteExport = origin !== null && paths.includes(origin) && !this.exports.has(path);
+    if (isObsoleteExport) return [];
     const problems: Problem[] = [];
     const report: InventoryFile['report'] = (error, entry) => {
       if (problems.length >= MAX_ERRORS) throw error;
@@ -138,6 +154,7 @@ export class Inventory {
     return fatal === null ? problems : [...problems, fatal];
   }
 
+  /** Records the variables of an inventory file that is encrypted as a whole. */
   #keepSecrets(): void {
     const groupVariables = [this.groups.get('all'), this.groups.get('ungrouped'), ...this.groups.named].map(
       (group) => group?.variables ?? new Map(),
@@ -146,11 +163,12 @@ export class Inventory {
   }
 
   /**
-   * Problems in this host's variables files. Errors in the files of unrelated hosts do not affect it. Ansible only warns
-   * about a repeated key, so that counts only in the variables that have been looked up by now.
+   * Problems in this host's variables files. Errors in the files of unrelated hosts do not affect it. Ansible only
+   * warns about a repeated key, so one is a problem only in a variable that has been looked up. Call this after the
+   * host's variables have been read.
    */
   problemsOf(host: string): readonly Problem[] {
-    const layers = this.#layersOf(host);
+    const layers = this.#layers.of(host);
     const repeated = [...this.#repeated].filter(([, { layer }]) => layers.some(({ variables }) => variables === layer));
     return [...layers.flatMap(({ problem }) => problem ?? []), ...repeated.map(([, { problem }]) => problem)];
   }
@@ -172,7 +190,7 @@ export class Inventory {
 
   /** The encrypted files that apply to a host and could not be read. */
   lockedFilesOf(host: string): readonly LockedFile[] {
-    const layers = this.#layersOf(host);
+    const layers = this.#layers.of(host);
     const { locked } = this.#reader;
     return locked.size === 0 ? [] : layers.flatMap(({ source }) => locked.get(source) ?? []);
   }
@@ -180,13 +198,13 @@ export class Inventory {
   /** The names of all variables of a host. */
   namesOf(host: string): readonly string[] {
     const names = new Set<string>();
-    for (const { variables } of this.#layersOf(host)) for (const name of variables.keys()) names.add(name);
+    for (const { variables } of this.#layers.of(host)) for (const name of variables.keys()) names.add(name);
     return [...names];
   }
 
   /** The names of the variables that a host has itself, rather than from a group. */
   ownNamesOf(host: string): ReadonlySet<string> {
-    return new Set(this.#ownLayersOf(host).flatMap(({ variables }) => [...variables.keys()]));
+    return new Set(this.#layers.ownOf(host).flatMap(({ variables }) => [...variables.keys()]));
   }
 
   /** Whether any host has this variable. Most lookups are for variables that none has. */
@@ -196,7 +214,7 @@ export class Inventory {
   }
 
   #allNames(): ReadonlySet<string> {
-    const layers = new Set([...this.groups.hosts.keys()].flatMap((host) => this.#layersOf(host)));
+    const layers = new Set([...this.groups.hosts.keys()].flatMap((host) => this.#layers.of(host)));
     return new Set([...layers].flatMap(({ variables }) => [...variables.keys()]));
   }
 
@@ -204,20 +222,28 @@ export class Inventory {
   valuesOf(host: string, name: string): readonly Variable[] {
     if (!this.defines(name)) return NO_VALUES;
     const values: Variable[] = [];
-    for (const { source, variables } of this.#layersOf(host)) {
+    for (const { source, variables } of this.#layers.of(host)) {
       const found = variables.get(name);
       if (found === undefined) continue;
-      const { value: written, file, line, isDecrypted = false } = found;
-      const isConfidential = this.#isConfidential.get(found) ?? (isDecrypted || hasCredential(written));
-      this.#isConfidential.set(found, isConfidential);
-      values.push({ name, written, source, file, line, isConfidential });
-      if (found.repetition !== undefined && !this.#repeated.has(found))
-        this.#repeated.set(found, {
-          layer: variables,
-          problem: this.#reader.problemIn(found.file ?? '', found.repetition),
-        });
+      const { value: written, file, line } = found;
+      values.push({ name, written, source, file, line, isConfidential: this.#checkConfidential(found) });
+      this.#recordRepetition(found, variables);
     }
     return values;
+  }
+
+  #checkConfidential(assignment: Assignment): boolean {
+    const known = this.#isConfidential.get(assignment);
+    if (known !== undefined) return known;
+    const isConfidential = assignment.isDecrypted === true || hasCredential(assignment.value);
+    this.#isConfidential.set(assignment, isConfidential);
+    return isConfidential;
+  }
+
+  #recordRepetition(assignment: Assignment, layer: Variables): void {
+    const { file, repetition } = assignment;
+    if (repetition === undefined || this.#repeated.has(assignment)) return;
+    this.#repeated.set(assignment, { layer, problem: this.#reader.problemIn(file ?? '', repetition) });
   }
 
   /** Resolves a host's variable; null if it is not set. */
@@ -228,37 +254,32 @@ export class Inventory {
     try {
       const value = this.#evaluate(variable.written, host);
       const isConfidential = this.#sensitivities.size > 0;
-      if (isConfidential) this.#reader.keepCredentials(name, value);
-      // The sudo password is in no report. If it were a common word, hiding that word would give it away.
-      if (isConfidential && !isCredentialName(name)) this.#keepConfidential(name, value);
+      if (isConfidential) this.#keepConfidential(name, value);
       return { ...variable, kind: 'known', value, isConfidential };
     } catch (error) {
-      if (error instanceof InventoryParseError) {
-        return {
-          ...variable,
-          kind: 'unresolved',
-          why: error.message,
-          code: error.code,
-          isLocked: error.code === 'vault-locked',
-        };
-      }
-      if (!(error instanceof Unresolved || error instanceof RangeError)) throw error;
-      const why =
-        error instanceof Unresolved ? error.wording.text(() => this.#sensitivities.size > 0) : 'is nested too deeply';
-      const [locked] = error instanceof Missing ? this.locked : [];
-      const hint =
-        locked === undefined ? '' : ` (it may be in ${locked}, which requires the ${option('vault-password')})`;
-      return {
-        ...variable,
-        kind: 'unresolved',
-        why: why + hint,
-        code: 'unresolved-template',
-        isLocked: locked !== undefined,
-      };
+      return { ...variable, kind: 'unresolved', ...this.#explainFailure(error) };
     }
   }
 
+  /** Rethrows any error that the inventory's content cannot cause. */
+  #explainFailure(error: unknown): Failure {
+    if (error instanceof InventoryParseError)
+      return { why: error.message, code: error.code, isLocked: error.code === 'vault-locked' };
+    const code = 'unresolved-template';
+    if (error instanceof RangeError) return { why: 'is nested too deeply', code, isLocked: false };
+    if (!(error instanceof Unresolved)) throw error;
+    const why = error.wording.text(() => this.#sensitivities.size > 0);
+    const [lockedFile] = error instanceof Missing ? this.locked : [];
+    if (lockedFile === undefined) return { why, code, isLocked: false };
+    const hint = `(it may be in ${lockedFile}, which requires the ${option('vault-password')})`;
+    return { why: `${why} ${hint}`, code, isLocked: true };
+  }
+
   #keepConfidential(variable: string, value: Value): void {
+    this.#reader.keepCredentials(variable, value);
+    // A credential such as the sudo password is in no report. If it were a common word, hiding that word wherever it
+    // occurs would give it away.
+    if (isCredentialName(variable)) return;
     const isCredential = this.#sensitivities.has('credential');
     for (const text of textsIn(value))
       if (isCredential || !this.confidential.has(text)) this.confidential.set(text, { text, variable, isCredential });
@@ -287,6 +308,7 @@ export class Inventory {
    * Null for any other value. Nothing is decrypted.
    */
   inlineVaultOf(host: string, name: string): Variable | null {
+    // This scope follows templates like `#scope`, but leaves values encrypted and remembers where each came from.
     const origins = new Map<Value | undefined, Variable>();
     let lookups = 0;
     const scope: TemplateScope = {
@@ -323,18 +345,19 @@ export class Inventory {
     const key = `${host} ${name}`;
     const known = this.#values.get(key);
     if (known !== undefined) {
-      for (const each of known.ingredients) this.#sensitivities.add(each);
+      for (const each of known.sensitivities) this.#sensitivities.add(each);
       return known.value;
     }
     if (this.#values.has(key)) throw new Unresolved(quoting`uses ${name}, which refers to itself`);
     this.#values.set(key, undefined);
+    // This variable's own sensitivities are collected apart for the cache, and then added to the calling template's.
     const outer = this.#sensitivities;
-    this.#sensitivities = new Set(
-      isCredentialName(name) ? ['credential'] : variable.isConfidential ? ['confidential'] : [],
-    );
+    this.#sensitivities = new Set();
+    if (isCredentialName(name)) this.#sensitivities.add('credential');
+    else if (variable.isConfidential) this.#sensitivities.add('confidential');
     try {
       const value = this.#evaluate(variable.written, host);
-      this.#values.set(key, { value, ingredients: this.#sensitivities });
+      this.#values.set(key, { value, sensitivities: this.#sensitivities });
       return value;
     } catch (error) {
       this.#values.delete(key);
@@ -344,6 +367,7 @@ export class Inventory {
     }
   }
 
+  /** Decrypts a value and evaluates its templates. A mapping is returned as it is. Throws if that fails. */
   #evaluate(value: Value, host: string): Value {
     if (value instanceof SopsValue) throw new InventoryParseError('vault-locked', ownWords(value.why), null);
     if (value instanceof Vaulted) {
@@ -352,49 +376,5 @@ export class Inventory {
     }
     if (Array.isArray(value)) return value.map((item) => this.#evaluate(item, host));
     return typeof value === 'string' && isTemplate(value) ? resolveTemplate(value, host, this.#scope) : value;
-  }
-
-  /** Highest precedence first. */
-  #layersOf(host: string): readonly Layer[] {
-    const known = this.#layers.get(host);
-    if (known !== undefined) return known;
-    const { inline, files } = this.#layersOfGroups(host);
-    const layers = [...this.#ownLayersOf(host), ...files, ...inline];
-    this.#layers.set(host, layers);
-    return layers;
-  }
-
-  #ownLayersOf(host: string): readonly Layer[] {
-    const variables = this.groups.hosts.get(host) ?? new Map();
-    return [...this.#filesOf('host_vars', [host]), { source: `host ${host}`, variables, problem: null }];
-  }
-
-  #layersOfGroups(host: string): { readonly inline: readonly Layer[]; readonly files: readonly Layer[] } {
-    const key = JSON.stringify(this.groups.directGroupsOf(host));
-    const known = this.#groupLayers.get(key);
-    if (known !== undefined) return known;
-    const chain = this.groups.chainOf(host);
-    const names = chain.map(({ name }) => name);
-    const all = this.groups.get('all') as Group;
-    const layers = {
-      inline: [all, ...chain].reverse().map(({ name, variables }) => {
-        return { source: `group ${name}`, variables, problem: null };
-      }),
-      files: [...this.#filesOf('group_vars', names), ...this.#filesOf('group_vars', ['all'])],
-    };
-    this.#groupLayers.set(key, layers);
-    return layers;
-  }
-
-  /** The variables files for these groups or hosts, highest precedence first, ordered by directory and then by name. */
-  #filesOf(kind: 'group_vars' | 'host_vars', names: readonly string[]): readonly Layer[] {
-    if (this.#variablesFiles.size === 0) return [];
-    const paths = this.#folders.flatMap((folder) => {
-      const within = joinPath(folder, kind);
-      const files = names.flatMap((name) => this.#variablesFiles.get(joinPath(within, name)) ?? []);
-      // The SOPS plugin runs after the built-in one has read the files of all groups.
-      return files.sort((a, b) => Number(hasSopsName(a)) - Number(hasSopsName(b)));
-    });
-    return paths.reverse().map((path) => this.#reader.variablesIn(path));
   }
 }

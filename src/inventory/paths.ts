@@ -32,9 +32,12 @@ const MAX_FILE_BYTES = 1024 * 1024;
 /** The limit per search round. The shallowest paths are kept. */
 const MAX_CANDIDATES = 300;
 
+/** Directories that hold no inventory of this fleet. */
 const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
 const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
+/** A file directly or indirectly under `inventory/`, or one with `hosts` or `inventory` in its name. */
 const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
+/** A file whose own name suggests an inventory, wherever it is. */
 const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
 /** Files that Ansible ignores in an inventory directory. */
 const IGNORED_BY_ANSIBLE =
@@ -49,8 +52,13 @@ export function hasInventoryName(path: string): boolean {
   return HAS_INVENTORY_NAME.test(path) && !NOT_SEARCHED.test(path);
 }
 
+export function hasExport(entries: Entries, path: string): boolean {
+  return entries.has(exportPathOf(path));
+}
+
+/** The paths, each followed by its export if it has one. */
 export function withExports(entries: Entries, paths: readonly string[]): readonly string[] {
-  return paths.flatMap((path) => (entries.has(exportPathOf(path)) ? [path, exportPathOf(path)] : path));
+  return paths.flatMap((path) => (hasExport(entries, path) ? [path, exportPathOf(path)] : path));
 }
 
 /** The `ansible.cfg` files that may name an inventory, to be read before the search. */
@@ -74,47 +82,79 @@ export interface SearchRounds {
   readonly skipped: { readonly byName: readonly string[]; readonly others: readonly string[] };
 }
 
+/**
+ * Lists the files of a commit that may be the inventory, from their paths alone. For example, `inventory/hosts.yml` is
+ * searched before `lab.yml`, and nothing under `roles/` is. `configs` has the contents of `configPaths`.
+ */
 export function searchRounds(entries: Entries, configs: ReadonlyMap<string, Uint8Array>): SearchRounds {
-  const missing: string[] = [];
-  const configured = [...configs].flatMap(([path, bytes]) => {
-    const named = inventoriesIn(withLineFeeds(new TextDecoder().decode(bytes))).map((each) =>
-      joinPath(folderOf(path), each),
-    );
-    const places = named.map((each) => inventoryAt(entries, each));
-    missing.push(...named.filter((each, index) => places[index] === null && normalizePath(each) !== null));
-    const [first, ...more] = places.filter((location) => location !== null);
-    // Several sources in one line are one inventory.
-    return first === undefined ? [] : [{ path: first.path, files: [first, ...more].flatMap(({ files }) => files) }];
-  });
-  const isExported = (path: string): boolean => entries.has(exportPathOf(path));
-  const isLikely = (path: string): boolean => hasInventoryName(path) || isExported(path);
-  const possible = [...entries.keys()]
-    .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) || isExported(path))
-    .filter((path) => !NOT_SEARCHED.test(path) && exportedSource(path) === null)
-    .filter((path) => entries.get(path)?.type === 'file')
-    .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
-  const places = (paths: readonly string[]): readonly InventorySource[] =>
-    paths
-      .filter((path) => isSmallFile(entries, path))
-      .slice(0, MAX_CANDIDATES)
-      .map((path) => ({ path, files: withExports(entries, [path]) }));
-  const called = places(possible.filter(isLikely));
-  const folders = [...Map.groupBy(called, ({ path }) => folderOf(path))].flatMap(([folder, { length }]) =>
-    folder === '' || length < 2 ? [] : (inventoryAt(entries, folder) ?? []),
+  const { configured, missing } = readConfiguredSources(entries, configs);
+  const possible = listPossibleInventories(entries);
+  const isLikely = (path: string): boolean => hasInventoryName(path) || hasExport(entries, path);
+  const likely = limitCandidates(entries, possible.filter(isLikely));
+  const others = limitCandidates(
+    entries,
+    possible.filter((path) => !isLikely(path)),
   );
-  const others = places(possible.filter((path) => !isLikely(path)));
-  const searched = new Set([...called, ...others].map(({ path }) => path));
+  const searched = new Set([...likely, ...others].map(({ path }) => path));
   const skipped = possible.filter((path) => !searched.has(path));
   return {
-    configured: [...new Map(configured.map((location) => [location.path, location])).values()],
+    configured,
     missing,
-    byName: [...called, ...folders.filter(({ files }) => files.every((file) => isSmallFile(entries, file)))],
+    byName: [...likely, ...findInventoryDirectories(entries, likely)],
     others,
     skipped: {
       byName: skipped.filter((path) => HAS_INVENTORY_NAME.test(path)),
       others: skipped.filter((path) => !HAS_INVENTORY_NAME.test(path)),
     },
   };
+}
+
+function readConfiguredSources(
+  entries: Entries,
+  configs: ReadonlyMap<string, Uint8Array>,
+): Pick<SearchRounds, 'configured' | 'missing'> {
+  const byPath = new Map<string, InventorySource>();
+  const missing: string[] = [];
+  for (const [config, bytes] of configs) {
+    const sources: InventorySource[] = [];
+    for (const written of inventoriesIn(withLineFeeds(new TextDecoder().decode(bytes)))) {
+      const path = joinPath(folderOf(config), written);
+      const source = inventoryAt(entries, path);
+      if (source !== null) sources.push(source);
+      else if (normalizePath(path) !== null) missing.push(path);
+    }
+    // The sources of one ansible.cfg are one inventory, which is named after the first.
+    const path = sources[0]?.path;
+    if (path !== undefined) byPath.set(path, { path, files: sources.flatMap(({ files }) => files) });
+  }
+  return { configured: [...byPath.values()], missing };
+}
+
+/** The regular files with an inventory's extension, with none, or with an export. The shallowest come first. */
+function listPossibleInventories(entries: Entries): readonly string[] {
+  return [...entries.keys()]
+    .filter((path) => /(?:^|\/)[^/.]*$|\.(?:ya?ml|ini|json)$/i.test(path) || hasExport(entries, path))
+    .filter((path) => !NOT_SEARCHED.test(path) && exportedSource(path) === null)
+    .filter((path) => entries.get(path)?.type === 'file')
+    .sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1));
+}
+
+function limitCandidates(entries: Entries, paths: readonly string[]): readonly InventorySource[] {
+  return paths
+    .filter((path) => isSmallFile(entries, path))
+    .slice(0, MAX_CANDIDATES)
+    .map((path) => ({ path, files: withExports(entries, [path]) }));
+}
+
+/** The subdirectories that contain several of these candidates, which Ansible may be meant to merge. */
+function findInventoryDirectories(
+  entries: Entries,
+  candidates: readonly InventorySource[],
+): readonly InventorySource[] {
+  return [...Map.groupBy(candidates, ({ path }) => folderOf(path))]
+    .filter(([folder, contents]) => folder !== '' && contents.length > 1)
+    .flatMap(([folder]) => inventoryAt(entries, folder) ?? [])
+    .filter(({ files }) => files.every((file) => isSmallFile(entries, file)));
 }
 
 /** Says which files a search did not read. */
@@ -203,6 +243,7 @@ export function linkedVariables(
   return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has(folderOf(path)));
 }
 
+/** YAML files that are no playbooks, such as `requirements.yml`. */
 const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
 
 function containsPlaybook(folder: string, all: readonly string[], inventory: readonly string[]): boolean {
@@ -227,32 +268,44 @@ export function nearestPlaybookFolder(entries: Entries, folder: string, source: 
 
 /**
  * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
- * the playbook directory. The latter defaults to the nearest ancestor, or its `playbooks` subdirectory, that has
- * variables.
+ * the playbook directory. `inventory` lists the inventory's files, and `all` those of the commit.
  */
 export function variablesFolders(
   inventory: readonly string[],
   all: readonly string[],
   playbookDir: string | null,
 ): readonly string[] {
-  const withVariables = foldersWithVariables(all);
   const own = [...new Set(inventory.map(folderOf))];
   if (playbookDir !== null) return [...own.filter((folder) => folder !== playbookDir), playbookDir];
-  // Ansible reads variables in the parent of `playbooks/` only if the parent also contains a playbook.
-  const isPlaybook = (path: string): boolean => /\.ya?ml$/.test(path) && !inventory.includes(path);
-  const isPlaybookDir = (folder: string): boolean =>
-    withVariables.has(folder) &&
-    (!all.some((path) => path.startsWith(`${joinPath(folder, 'playbooks')}/`)) ||
-      all.some((path) => folderOf(path) === folder && isPlaybook(path)));
-  const hasPlaybook = (folder: string): boolean => containsPlaybook(folder, all, inventory);
-  const above = own.flatMap((folder) => {
-    const candidates = playbookFoldersAbove(folder);
-    // With `inventory/prod`, the directory `inventory` has no playbook if the playbooks are further up.
-    const isBelowPlaybooks = (candidate: string, index: number): boolean =>
-      !hasPlaybook(candidate) && candidates.slice(index + 1).some(hasPlaybook);
-    return candidates.find((each, index) => isPlaybookDir(each) && !isBelowPlaybooks(each, index)) ?? [];
+  const withVariables = foldersWithVariables(all);
+  const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
+  return [...new Set([...own, ...detected])];
+}
+
+/**
+ * Ansible also reads the variables beside the playbook, but fleet-role does not know which playbook is run. It assumes
+ * the nearest ancestor of the inventory's `folder`, or that ancestor's `playbooks` subdirectory, that has variables.
+ * For example, `inventory/prod/hosts.yml` gets the `group_vars` beside a `site.yml` in the repository root.
+ */
+function detectPlaybookFolder(
+  folder: string,
+  withVariables: ReadonlySet<string>,
+  all: readonly string[],
+  inventory: readonly string[],
+): string | undefined {
+  const hasPlaybook = (each: string): boolean => containsPlaybook(each, all, inventory);
+  const hasPlaybooksFolder = (each: string): boolean =>
+    all.some((path) => path.startsWith(`${joinPath(each, 'playbooks')}/`));
+  const hasOtherYaml = (each: string): boolean =>
+    all.some((path) => folderOf(path) === each && /\.ya?ml$/.test(path) && !inventory.includes(path));
+  const candidates = playbookFoldersAbove(folder);
+  return candidates.find((candidate, index) => {
+    if (!withVariables.has(candidate)) return false;
+    // Ansible reads variables in the parent of `playbooks/` only if the parent also contains a playbook.
+    if (hasPlaybooksFolder(candidate) && !hasOtherYaml(candidate)) return false;
+    // With `inventory/prod`, the directory `inventory` does not count if the playbooks are further up.
+    return hasPlaybook(candidate) || !candidates.slice(index + 1).some(hasPlaybook);
   });
-  return [...new Set([...own, ...above])];
 }
 
 /**
@@ -265,23 +318,34 @@ export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, rea
     const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
     return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
   });
-  return new Map(
-    [...Map.groupBy(files, ({ target }) => target)].map(([target, own]) => {
-      const firstOf = (extensions: readonly string[]): readonly string[] => {
-        const first = extensions.find((each) => own.some(({ extension }) => extension === each));
-        return own
-          .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
-          .map(({ path }) => path);
-      };
-      const plain = firstOf(['', '.yml', '.yaml', '.json']);
-      return [
-        target,
-        [...plain.filter((path) => !hasSopsName(path)), ...firstOf(SOPS_EXTENSIONS), ...plain.filter(hasSopsName)],
-      ];
-    }),
-  );
+  const byTarget = Map.groupBy(files, ({ target }) => target);
+  return new Map([...byTarget].map(([target, own]) => [target, selectReadFiles(own)]));
 }
 
+/** A path below `group_vars` or `host_vars`, as `VARIABLES_FILE` splits it. */
+interface VariablesPath {
+  readonly path: string;
+  readonly extension: string;
+  readonly within: string;
+}
+
+/** The files of one target that are read, lowest precedence first. */
+function selectReadFiles(files: readonly VariablesPath[]): readonly string[] {
+  const withFirstExtension = (extensions: readonly string[]): readonly string[] => {
+    const first = extensions.find((each) => files.some(({ extension }) => extension === each));
+    return files
+      .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
+      .map(({ path }) => path);
+  };
+  const builtIn = withFirstExtension(['', '.yml', '.yaml', '.json']);
+  return [
+    ...builtIn.filter((path) => !hasSopsName(path)),
+    ...withFirstExtension(SOPS_EXTENSIONS),
+    ...builtIn.filter(hasSopsName),
+  ];
+}
+
+/** Captures the target, such as `prod/group_vars/all`, its extension, and the rest if the target is a directory. */
 const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
 /** Ansible skips hidden files, other extensions, and subdirectories that have an extension. */
 const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;

@@ -19,6 +19,7 @@ export class Quoting {
     this.#inserts = inserts;
   }
 
+  /** The message, with `NOT_SHOWN` in place of each secret quotation. By default, all of them are secret. */
   text(isSecret: (quotation: string) => boolean = () => true): string {
     const inserts = this.#inserts.map((insert) => {
       if (insert instanceof Quoting) return insert.text(isSecret);
@@ -37,7 +38,10 @@ export function ownWords(text: string): Quoting {
   return new Quoting([text], []);
 }
 
-/** A string literal or a `Quoting`. Any other string is a type error, because it may contain the input. */
+/**
+ * A string literal or a `Quoting`. Any other string is a type error, because it may contain the input. The condition
+ * tells them apart: an empty object fits `Record<string, true>`, but not a record with a literal key.
+ */
 export type Wording<T extends string> = Quoting | (Record<never, never> extends Record<T, true> ? never : T);
 
 /** An error about an input. Its `message` omits every quotation. */

@@ -1,4 +1,17 @@
-import { CONVERSIONS } from './filters.js';
+// Evaluates the subset of Jinja that inventories commonly use, such as `{{
+// hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}`.
+//
+// `Expression` is a recursive-descent parser that computes the value as it goes. Its grammar, from the loosest binding
+// to the tightest, has one method for each rule:
+//
+//   Conditional  ListSum [if ListSum else Conditional]
+//   ListSum      TextJoin {+ TextJoin}
+//   TextJoin     Filters {~ Filters}
+//   Filters      ItemAccess {| name [(arguments)]}
+//   ItemAccess   Primary {[Filters] or .name}
+//   Primary      a literal, a list, {}, a name or (Conditional)
+
+import { CONVERSIONS, type Conversion } from './filters.js';
 import { InputError, type Quoting, quoting } from './quoting.js';
 import { isValueMap, show, type Value, Vaulted } from './value.js';
 
@@ -9,7 +22,7 @@ export interface TemplateScope {
   /** The names of a group's hosts in order; undefined when there is no such group. */
   group(name: string): readonly string[] | undefined;
   hasHost(name: string): boolean;
-  /** Decrypts an item of a mapping. Throws a InventoryParseError without the key. */
+  /** Decrypts an item of a mapping. Throws an InventoryParseError without the key. */
   decrypt(value: Vaulted): Value;
   /** Called with the key of each item that is taken from a mapping. */
   selected?(key: string): void;
@@ -32,12 +45,14 @@ export function isTemplate(text: string): boolean {
 export function resolveTemplate(text: string, host: string, scope: TemplateScope): Value {
   if (text.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
   if (/\{[%#]/.test(text)) throw new Unresolved('contains a Jinja statement or comment');
+  // The parts alternate between plain text and expressions.
   const parts = text.split(/\{\{(.*?)\}\}/s);
   const results = parts.map((part, index) =>
     index % 2 === 0 ? part : requireDefined(new Expression(part, host, scope).evaluate()),
   );
   const [before, only, after] = results;
-  if (parts.length === 3 && before === '' && /^\n?$/.test(String(after))) return only as Value;
+  const isSingleExpression = parts.length === 3 && before === '' && /^\n?$/.test(String(after));
+  if (isSingleExpression) return only as Value;
   const rendered = results.map(stringify).join('');
   if (rendered.length > MAX_LENGTH) throw new Unresolved(TOO_LONG);
   return rendered;
@@ -78,7 +93,19 @@ function requireDefined(result: Result): Value {
   return result;
 }
 
-const TOKEN = /\s*(?:([A-Za-z_]\w*)|(-?\d+)|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([[\]().|,{}+~]))/y;
+const TOKEN =
+  /\s*(?:(?<name>[A-Za-z_]\w*)|(?<number>-?\d+)|'(?<singleQuoted>(?:[^'\\]|\\.)*)'|"(?<doubleQuoted>(?:[^"\\]|\\.)*)"|(?<symbol>[[\]().|,{}+~]))/y;
+
+/** Exactly one of the optional fields is set. */
+interface Token {
+  /** Includes the white space before it. */
+  readonly length: number;
+  readonly name?: string;
+  readonly number?: string;
+  readonly singleQuoted?: string;
+  readonly doubleQuoted?: string;
+  readonly symbol?: string;
+}
 
 /** Parses and evaluates one `{{ … }}` expression in a single pass. */
 class Expression {
@@ -105,36 +132,29 @@ class Expression {
     );
   }
 
-  /** Consumes the next token if it is this symbol. */
-  #accept(symbol: string): boolean {
-    const match = this.#peek();
-    if (match?.[5] !== symbol) return false;
-    this.#position += match[0].length;
-    return true;
+  #peek(): Token | null {
+    TOKEN.lastIndex = this.#position;
+    const match = TOKEN.exec(this.#text);
+    return match === null ? null : { ...match.groups, length: match[0].length };
   }
 
-  #peek(): RegExpExecArray | null {
-    TOKEN.lastIndex = this.#position;
-    return TOKEN.exec(this.#text);
+  /** Consumes the next token if it is this symbol or keyword. */
+  #accept(text: string): boolean {
+    const token = this.#peek();
+    if (token === null || (token.symbol ?? token.name) !== text) return false;
+    this.#position += token.length;
+    return true;
   }
 
   #expect(symbol: string): void {
     if (!this.#accept(symbol)) throw this.#unsupported();
   }
 
-  /** Consumes the next token if it is this keyword. */
-  #acceptWord(word: string): boolean {
-    const match = this.#peek();
-    if (match?.[1] !== word) return false;
-    this.#position += match[0].length;
-    return true;
-  }
-
   #parseConditional(): Result {
     const result = this.#parseListSum();
-    if (!this.#acceptWord('if')) return result;
+    if (!this.#accept('if')) return result;
     const condition = this.#parseListSum();
-    if (!this.#acceptWord('else')) throw this.#unsupported();
+    this.#expect('else');
     const otherwise = this.#parseConditional();
     return isTruthy(requireDefined(condition)) ? result : otherwise;
   }
@@ -150,7 +170,7 @@ class Expression {
     return result;
   }
 
-  /** An undefined operand is an error only if the result is used, because both branches of a condition are evaluated. */
+  /** Both branches of a condition are evaluated, so an undefined operand is an error only if the result is used. */
   #parseTextJoin(): Result {
     const operands = [this.#parseFilters()];
     while (this.#accept('~')) operands.push(this.#parseFilters());
@@ -168,28 +188,35 @@ class Expression {
   #parseFilters(): Result {
     let result = this.#parseItemAccess();
     for (;;) {
-      const before = this.#position;
+      const start = this.#position;
       if (!this.#accept('|')) return result;
-      const name = this.#peek()?.[1];
-      const convert = CONVERSIONS.get(name ?? '');
+      const name = this.#peek()?.name ?? '';
+      const convert = CONVERSIONS.get(name);
       if (name !== 'default' && name !== 'd' && convert === undefined) {
-        this.#position = before;
+        // The error quotes the filter with its bar.
+        this.#position = start;
         throw this.#unsupported();
       }
-      this.#position += this.#peek()?.[0].length ?? 0;
-      if (convert !== undefined) {
-        const [fallback] = this.#parseArguments(name === 'int' ? ['default'] : []);
-        const value = requireDefined(result);
-        if (typeof value === 'object' && value !== null)
-          throw new Unresolved(quoting`applies ${String(name)} to a list or a mapping`);
-        result = convert(value, fallback === undefined ? undefined : requireDefined(fallback));
-        this.#scope.converted?.(value, result);
-        continue;
-      }
-      const [fallback, alsoEmpty] = this.#parseArguments(['default_value', 'boolean']);
-      const isEmpty = result instanceof Missing || (alsoEmpty === true && !isTruthy(result));
-      if (isEmpty) result = fallback ?? '';
+      this.#expect(name);
+      result = convert === undefined ? this.#applyDefault(result) : this.#applyConversion(result, name, convert);
     }
+  }
+
+  /** `default(x)` replaces an undefined value, and `default(x, true)` also an empty one. */
+  #applyDefault(input: Result): Result {
+    const [fallback, replacesEmpty] = this.#parseArguments(['default_value', 'boolean']);
+    const isReplaced = input instanceof Missing || (replacesEmpty === true && !isTruthy(input));
+    return isReplaced ? (fallback ?? '') : input;
+  }
+
+  #applyConversion(input: Result, name: string, convert: Conversion): Value {
+    const [fallback] = this.#parseArguments(name === 'int' ? ['default'] : []);
+    const value = requireDefined(input);
+    if (typeof value === 'object' && value !== null)
+      throw new Unresolved(quoting`applies ${name} to a list or a mapping`);
+    const converted = convert(value, fallback === undefined ? undefined : requireDefined(fallback));
+    this.#scope.converted?.(value, converted);
+    return converted;
   }
 
   /** A filter's positional and keyword arguments, in the order of `names`. */
@@ -225,10 +252,10 @@ class Expression {
         this.#expect(']');
         result = this.#selectItem(result, key);
       } else if (this.#accept('.')) {
-        const name = this.#peek();
-        if (name === null || (name[1] ?? name[2]) === undefined) throw this.#unsupported();
-        this.#position += name[0].length;
-        result = this.#selectItem(result, name[1] ?? Number(name[2]));
+        const token = this.#peek();
+        if (token === null || (token.name ?? token.number) === undefined) throw this.#unsupported();
+        this.#position += token.length;
+        result = this.#selectItem(result, token.name ?? Number(token.number));
       } else return result instanceof Vaulted ? this.#scope.decrypt(result) : result;
     }
   }
@@ -245,11 +272,11 @@ class Expression {
       return {};
     }
     const token = this.#peek();
-    if (token === null || token[5] !== undefined) throw this.#unsupported();
-    this.#position += token[0].length;
-    const [, name, number, single, double] = token;
+    if (token === null || token.symbol !== undefined) throw this.#unsupported();
+    this.#position += token.length;
+    const { name, number, singleQuoted, doubleQuoted } = token;
     if (number !== undefined) return Number(number);
-    if (name === undefined) return (single ?? double ?? '').replace(/\\(.)/g, '$1');
+    if (name === undefined) return (singleQuoted ?? doubleQuoted ?? '').replace(/\\(.)/g, '$1');
     if (/^[Tt]rue$|^[Ff]alse$/.test(name)) return /^t/i.test(name);
     return /^[Nn]one$/.test(name) ? null : this.#lookUpName(name);
   }
@@ -284,14 +311,14 @@ class Expression {
     }
   }
 
-  #selectItem(of: Result, key: Value): Result {
-    if (of instanceof Missing) return of;
-    if (of instanceof Lookup) return of.item(String(key));
-    if (Array.isArray(of) && typeof key === 'number')
-      return of.at(key) ?? new Missing(quoting`list item ${String(key)}`);
-    if (isValueMap(of) && Object.hasOwn(of, String(key))) {
+  #selectItem(container: Result, key: Value): Result {
+    if (container instanceof Missing) return container;
+    if (container instanceof Lookup) return container.item(String(key));
+    if (Array.isArray(container) && typeof key === 'number')
+      return container.at(key) ?? new Missing(quoting`list item ${String(key)}`);
+    if (isValueMap(container) && Object.hasOwn(container, String(key))) {
       this.#scope.selected?.(String(key));
-      return of[String(key)] as Value;
+      return container[String(key)] as Value;
     }
     return new Missing(quoting`the item ${show(key)}`);
   }

@@ -74,7 +74,7 @@ export class InventoryParseError<T extends string = string> extends InputError<T
 export class Budget {
   #remaining = 600_000;
 
-  /** Throws a InventoryParseError (`too-big`) when the budget is exhausted. */
+  /** Throws an InventoryParseError (`too-big`) when the budget is exhausted. */
   spend(tokens: number, line: number | null): void {
     this.#remaining -= tokens;
     if (this.#remaining >= 0) return;

@@ -38,7 +38,8 @@ function reject(error: InventoryParseError): never {
 /** `ansible-inventory --list` writes the tags `!unsafe` and `!vault` as mappings with one key. */
 function unwrap(map: ValueMap): Value {
   const { __ansible_unsafe: unsafe, __ansible_vault: vault } = map;
-  return typeof unsafe === 'string' ? unsafe : typeof vault === 'string' ? new Vaulted(vault) : map;
+  if (typeof unsafe === 'string') return unsafe;
+  return typeof vault === 'string' ? new Vaulted(vault) : map;
 }
 
 /** Ansible users rely on these YAML 1.1 booleans. All other scalars follow YAML 1.2. */
@@ -51,7 +52,7 @@ const YES_AND_NO: ScalarTag = {
 const VAULT: ScalarTag = { tag: '!vault', resolve: (text) => new Vaulted(text) };
 const UNSAFE: ScalarTag = { tag: '!unsafe', resolve: (text) => text };
 
-/** A parsed YAML or JSON document. Methods throw a InventoryParseError for invalid content. */
+/** A parsed YAML or JSON document. Methods throw an InventoryParseError for invalid content. */
 export class Yaml {
   /** Null for an empty document, such as `---` alone. */
   readonly root: YamlNode;
@@ -178,6 +179,7 @@ export class Yaml {
     return this.#lines.linePos(node?.range?.[0] ?? 0).line;
   }
 
+  /** The target of an alias, or else the node itself. */
   #follow(node: Node | null): YamlNode {
     return (this.#targets.get(node as Alias) ?? node) as YamlNode;
   }

@@ -31,8 +31,9 @@ export function addAgentBeforeApply(host: Host): string {
 /** How to install k3s on a server that is fenced. */
 export function reinstallServer(host: Host): string {
   const inline = host.tool === 'k3s-ansible' ? inlineTokenFault(host) : null;
-  const token = inline === null ? (lacksToken(host) ? [SET_TOKEN] : []) : [inline.cause, inline.fix];
-  return [...token, toolOf(host).reinstallServer(host.name)].join(' ');
+  const advice = toolOf(host).reinstallServer(host.name);
+  if (inline !== null) return `${inline.cause} ${inline.fix} ${advice}`;
+  return lacksToken(host) ? `${SET_TOKEN} ${advice}` : advice;
 }
 
 function lacksToken({ tool, token }: Host): boolean {
@@ -47,7 +48,10 @@ export function holdPlaybook(host: Host | undefined): string {
     : `Do not run your playbook: see ${guide}.`;
 }
 
-/** Whether `restart` can run the playbook on an adopted cluster. It stops at a node whose guards the playbook removes. */
+/**
+ * Whether `restart` can run the playbook on an adopted cluster. It cannot if the playbook removes a node's guards,
+ * because `restart` stops at such a node.
+ */
 export function canRunOneAtATime({ hosts }: Cluster): boolean {
   return toolOf(hosts[0]).limitedPlaybook !== null && !hosts.some(losesOverride);
 }

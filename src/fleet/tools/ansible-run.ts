@@ -1,3 +1,6 @@
+// Finds out what a `command` input would do with Ansible, so that a harmful playbook run can be refused. For example,
+// for `cd ansible && ansible-playbook site.yml`, it reads `ansible/site.yml` and its imports, and lists their roles.
+
 import { parse } from 'yaml';
 import { folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
 
@@ -24,6 +27,7 @@ const PLAYBOOK = /^[^-@][^=]*\.ya?ml$|^(?:k3s\.orchestration|exadev\.github_runn
 /** Options whose value may look like a playbook. */
 const TAKES_FILE = /^(?:-i|--inventory(?:-file)?|--vault-pass(?:word)?-file|--vault-id)$/;
 const SELECTS_TASKS = /^(?:-t|--tags|--skip-tags|--start-at-task)(?:=|$)/;
+/** An assignment to `token`, or variables from a file or the environment, which may contain one. */
 const SETS_TOKEN = /\btoken["']?\s*[=:]|\bvars_files":|\s(?:-e|--extra-vars)[\s="']*[@$]/;
 /** A template may yield `installed`, so only a literal counts. */
 const OTHER_K3S_STATE = /\bk3s_state\\?["']?\s*[=:]\s*\\?["']?(?!(?:un)?installed)[a-z]/;

@@ -7,7 +7,7 @@ const NAMES = Object.keys(TOOLS) as readonly ToolName[];
 
 const isOfCollection = (name: string): boolean => name.startsWith('github_runner_');
 
-/** The tool that provisions a cluster. A wrong guess would give harmful advice, so signs of two tools mean `unknown`. */
+/** The tool that provisions a cluster. A wrong guess gives harmful advice, so evidence of two tools means `unknown`. */
 export function recogniseTool(inventory: Inventory, members: readonly Member[]): ToolName {
   const servers = members.filter(({ role }) => role === 'server');
   const layout: Layout = {

@@ -21,11 +21,15 @@ export interface Layout {
   readonly isCollectionLayout: () => boolean;
 }
 
+/** A way of running a tool that harms an existing cluster. */
 export interface HarmfulRun {
   readonly run: string;
   /** Completes a sentence about the run. */
   readonly effect: string;
-  /** Whether a `command` is such a run. Tools share names, so a common name counts only if `isRecognised`. */
+  /**
+   * Whether a `command` is such a run. Tools share names, so a common name counts only if the inventory shows this tool
+   * (`isRecognised`). Absent if no command is tested for this run.
+   */
   readonly matches?: (command: AnsibleRun, isRecognised: boolean) => boolean;
 }
 
@@ -46,6 +50,7 @@ export interface Tool {
   readonly guide: string;
   /** Variables that point to this tool. One of them in an inventory rules the other tools out. */
   readonly signs: readonly string[];
+  /** Whether the inventory has everything that this tool needs. Without that, the tool is not recognized. */
   readonly requires: (layout: Layout) => boolean;
   /** The variable for the address that nodes join. */
   readonly endpointVariable: string;
@@ -207,17 +212,16 @@ export const TOOLS: Readonly<Record<ToolName, Tool>> = {
     isRerunnable: true,
     addsWithFullRun: false,
     addAgent: runCollection,
-    // Extra variables apply to every host, and the collection rejects a bootstrap host that has a URL. Without that
-    // host's claim on a server's place, the order could give the place to the new host.
+    // Extra variables apply to every host, and the collection rejects a bootstrap host that has a URL, so `bootstrap`
+    // is turned off. That host is then no longer certain to be a server, and host order could make the new host one
+    // instead, so the role is given too.
     addAgentThrough(host, { url, hasDeclaredBootstrap }) {
-      const options = limitWith(host, {
-        github_runner_cluster_server_url: url,
-        ...(hasDeclaredBootstrap && {
-          github_runner_cluster_bootstrap: 'false',
-          github_runner_cluster_node_role: 'agent',
-        }),
-      });
-      return `Run your playbook with ${options}.`;
+      const variables: Record<string, string> = { github_runner_cluster_server_url: url };
+      if (hasDeclaredBootstrap) {
+        variables.github_runner_cluster_bootstrap = 'false';
+        variables.github_runner_cluster_node_role = 'agent';
+      }
+      return `Run your playbook with ${limitWith(host, variables)}.`;
     },
     reinstallServer: runCollection,
     upgradeCommand: null,

@@ -11,7 +11,10 @@ export interface ApiPort {
   readonly warnings: readonly Warning[];
 }
 
-/** `api_port` decides, because it may be the port of a load balancer. Otherwise the servers' k3s settings do. */
+/**
+ * `api_port` decides, because it may be the port of a load balancer. Otherwise the servers' `https-listen-port` does.
+ * The first argument is any host of the cluster, which supplies the cluster-wide settings.
+ */
 export function determineApiPort({ read }: DeclaredHost, servers: readonly DeclaredHost[]): ApiPort {
   const variable = [`${PREFIX}api_port`, 'api_port'].find((name) => read.reader.isSet(name)) ?? null;
   const declared: ApiPort = { port: read.settings.apiPort, variable, problems: [], warnings: [] };

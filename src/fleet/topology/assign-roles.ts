@@ -1,3 +1,8 @@
+// Turns the declared hosts of one cluster into a validated `Cluster`, with roles, a bootstrap server and join URLs.
+//
+// Where no group or variable gives a role, host order does. For example, of four hosts without a role, the first three
+// become servers, and the first of those bootstraps the cluster.
+
 import type { Problem, Warning } from '../../problem.js';
 import { droppedOverrideWarnings } from '../collection-override.js';
 import { deprecationWarnings, impliedRoles } from '../deprecated.js';
@@ -62,44 +67,46 @@ export function declareCluster(
   const datastore = isSqlite ? 'sqlite' : first.read.settings.datastore;
   const settings: ClusterSettings = { ...first.read.settings, datastore, apiPort: apiPort.port };
   const { bootstrap } = roles;
-  const isStandby = (host: DeclaredHost): boolean =>
-    host.eligible === true && host.sources.has(`${PREFIX}voter_eligible`);
-  const sanHosts = declared.filter((host) => servers.includes(host) || isStandby(host));
-  const tlsSans = sanHosts.map((host) => host.address);
-  const urlOf = (address: string): string => joinUrlOf(address, settings.apiPort);
-  const endpointOf = (host: DeclaredHost): string | null =>
-    host === bootstrap || host.read.endpoint?.toLowerCase() === host.address.toLowerCase() ? null : host.read.endpoint;
-  const joinUrl = (host: DeclaredHost): string | null => {
-    if (host.serverUrl !== null || host === bootstrap) return host.serverUrl;
-    const address = endpointOf(host) ?? bootstrap?.address;
-    return address === undefined ? null : urlOf(address);
-  };
+  const joining: Joining = { bootstrap, port: apiPort.port };
+  const serverAddresses = declared
+    .filter((host) => servers.includes(host) || isStandby(host))
+    .map(({ address }) => address);
   const hosts = declared.map((host): Host => {
     const { read, ...described } = host;
-    const ownUrl = host.serverUrl === null ? null : `${PREFIX}server_url`;
+    const ownUrlVariable = host.serverUrl === null ? null : `${PREFIX}server_url`;
+    const endpointVariable = usableEndpoint(host, joining) === null ? null : read.endpointVariable;
     return {
       ...described,
       role: roles.roles.get(host.name) ?? 'agent',
       bootstrap: host === bootstrap,
       hostsHeadscale: host === bootstrap && host.headscale?.isInCluster === true,
-      joinUrl: joinUrl(host),
-      joinAddressVariable: ownUrl ?? (endpointOf(host) === null ? null : read.endpointVariable),
-      joinPortVariable: ownUrl ?? apiPort.variable,
+      joinUrl: chooseJoinUrl(host, joining),
+      joinAddressVariable: ownUrlVariable ?? endpointVariable,
+      joinPortVariable: ownUrlVariable ?? apiPort.variable,
       // The collection treats an empty list as unset.
-      tlsSans: read.tlsSans?.length ? read.tlsSans : tlsSans,
-      serverAddresses: tlsSans,
+      tlsSans: read.tlsSans?.length ? read.tlsSans : serverAddresses,
+      serverAddresses,
       joinUrlFile: null,
     };
   });
-  const all = [
+  const joinUrl = (host: DeclaredHost): string | null => chooseJoinUrl(host, joining);
+  const allProblems = [
     ...problems,
     ...apiPort.problems,
     ...clusterProblems({ found, declared, settings, roles: roles.roles, bootstrap, servers, joinUrl }),
   ];
+  const listWarnings = (): readonly Warning[] => [
+    ...evenServers(found, servers),
+    ...apiPort.warnings,
+    ...connectionWarnings(declared),
+    ...deprecationWarnings(declared),
+    ...collectionWarnings(declared, hosts, settings),
+    ...(settings.isEnabled ? droppedOverrideWarnings(declared) : []),
+  ];
   const cluster: Cluster = {
     name: found.name,
     readable: true,
-    valid: all.length === 0,
+    valid: allProblems.length === 0,
     discoverySummary: found.discoverySummary,
     groups: found.pin,
     hasExplicitGroups: found.isExplicit === true,
@@ -110,21 +117,39 @@ export function declareCluster(
     bootstrap: bootstrap?.name ?? null,
     servers: servers.map((host) => host.name),
     lostHosts: mergeLists(declared.map(({ read }) => read.lostHosts)),
-    problems: all,
-    warnings:
-      all.length > 0
-        ? []
-        : [
-            ...evenServers(found, servers),
-            ...apiPort.warnings,
-            ...connectionWarnings(declared),
-            ...deprecationWarnings(declared),
-            ...collectionWarnings(declared, hosts, settings),
-            ...(settings.isEnabled ? droppedOverrideWarnings(declared) : []),
-          ],
+    problems: allProblems,
+    warnings: allProblems.length > 0 ? [] : listWarnings(),
     hosts,
   };
   return settings.isEnabled ? asEnabled(cluster) : cluster;
+}
+
+/** A host that the collection's role controller may promote. The deprecated variable does not make a host one. */
+function isStandby({ eligible, sources }: DeclaredHost): boolean {
+  return eligible === true && sources.has(`${PREFIX}voter_eligible`);
+}
+
+/** What the default join URLs of a cluster depend on. */
+interface Joining {
+  readonly bootstrap: DeclaredHost | null;
+  readonly port: number;
+}
+
+/**
+ * The host's own `server_url`, or else the shared endpoint, or else the bootstrap server, which itself joins nothing.
+ */
+function chooseJoinUrl(host: DeclaredHost, joining: Joining): string | null {
+  if (host.serverUrl !== null || host === joining.bootstrap) return host.serverUrl;
+  const address = usableEndpoint(host, joining) ?? joining.bootstrap?.address;
+  return address === undefined ? null : joinUrlOf(address, joining.port);
+}
+
+/**
+ * The shared endpoint; null if there is none, if it is the host's own address, or if the host bootstraps the cluster.
+ */
+function usableEndpoint(host: DeclaredHost, { bootstrap }: Joining): string | null {
+  const { endpoint } = host.read;
+  return host === bootstrap || endpoint?.toLowerCase() === host.address.toLowerCase() ? null : endpoint;
 }
 
 /** The cluster as it would be with fleet-role enabled, including each host's join-url file. */
@@ -152,7 +177,7 @@ function evenServers(found: DiscoveredCluster, servers: readonly DeclaredHost[])
   return [{ code: 'even-servers', message, ...last.location, hosts: servers.map(({ name }) => name) }];
 }
 
-/** Each name as often as any one of the lists has it. */
+/** Merges the hosts' lists of lost hosts. A name can repeat, and is kept as often as the list with the most has it. */
 function mergeLists(lists: readonly (readonly string[])[]): readonly string[] {
   const merged = new Map<string, readonly string[]>();
   for (const list of lists)

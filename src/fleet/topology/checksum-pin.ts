@@ -3,8 +3,9 @@ import type { ChecksumPin } from '../fleet.js';
 import { K3S_SHA256 } from '../variables.js';
 
 /**
- * The collection's pin names neither a release nor an architecture. Its playbook compares it with whichever binary the
- * host is to get, so a pin that was left over from another release fails. An empty value means no pin.
+ * Reads the checksum that the collection requires of a host's k3s binary; undefined if it is unset or empty.
+ * The variable names neither a release nor an architecture. The playbook compares it with whichever binary the host is
+ * to get, so a checksum that is left over from another release fails.
  */
 export function readChecksumPin(inventory: Inventory, host: string): ChecksumPin | undefined {
   const resolved = inventory.resolve(host, K3S_SHA256);

@@ -17,7 +17,10 @@ export function connectionWarnings(declared: readonly DeclaredHost[]): readonly 
   });
 }
 
-/** If each host takes its address from a file that git ignores, all of them have one problem, on different lines. */
+/**
+ * Merges the problems with the same code and variable. For example, if each host takes its address from a file that git
+ * ignores, all of them have the same problem on different lines.
+ */
 export function mergeByVariable(problems: readonly VariableProblem[]): readonly VariableProblem[] {
   const groups = Map.groupBy(problems, ({ code, variable }) => `${code} ${variable}`);
   return [...groups.values()].flatMap(([first, ...others]) => {

@@ -1,11 +1,17 @@
+// Reads how to reach a host from Ansible's connection variables.
+//
+// Inventory values are untrusted, because they can come from a pull request. SSH arguments are therefore never passed
+// on as text. They are parsed, and only a few validated options are kept. For example, `-o ProxyCommand="ssh -W %h:%p
+// bastion"` becomes `ProxyJump bastion`, and any other ProxyCommand is a problem.
+
 import { split } from 'shlex';
 import type { HostConnection, SshOption } from '../fleet.js';
 import { isMalformedIp } from '../join-url.js';
 import type { VariableReader } from '../variable-reader.js';
 import { PASSWORD_VARIABLES } from '../variables.js';
 
-// Inventory values are untrusted. Reject characters that ssh or a shell could interpret. `%` is allowed after the first
-// character for IPv6 zone IDs.
+// These reject the characters that ssh or a shell could interpret. `%` is allowed after the first character of a host,
+// for IPv6 zone IDs.
 const HOST = /^[A-Za-z0-9_:][A-Za-z0-9._:%-]*$/;
 const USER = /^[A-Za-z0-9._][A-Za-z0-9._@+-]*\$?$/;
 const SECONDS = /^[1-9][0-9]{0,3}$/;
@@ -50,20 +56,23 @@ export function readConnection(reader: VariableReader): HostConnection {
   const portVariable = name('ansible_ssh_port', 'ansible_port');
   const port = reader.integer(portVariable, parsed.port ?? 22, 1, 65_535);
   const password = name(...PASSWORD_VARIABLES);
-  return {
+  const connection: Writable<HostConnection> = {
     type: reader.text('ansible_connection') === 'local' ? 'local' : 'ssh',
     host: withoutBrackets(address ?? reader.host),
-    ...(reader.isLocked(hostVariable) && { isHostLocked: true }),
     port,
     user: user ?? parsed.user,
     become: reader.boolean('ansible_become', false),
-    ...((reader.isSet(portVariable) || parsed.port !== null) && { hasExplicitPort: true }),
-    ...(reader.isSet(password) && { becomePassword: () => readPassword(reader, password) }),
     // An unresolvable key path is not an error, because an input may supply the key.
     keyFile: reader.textIfKnown(name('ansible_ssh_private_key_file', 'ansible_private_key_file')),
     options: parsed.options,
   };
+  if (reader.isLocked(hostVariable)) connection.isHostLocked = true;
+  if (reader.isSet(portVariable) || parsed.port !== null) connection.hasExplicitPort = true;
+  if (reader.isSet(password)) connection.becomePassword = () => readPassword(reader, password);
+  return connection;
 }
+
+type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Runs only when sudo asks for a password, so an unresolvable value does not block other hosts. */
 function readPassword(reader: VariableReader, name: string): string | null {
@@ -101,6 +110,7 @@ function readArguments(reader: VariableReader): SshArguments {
     if (text === undefined) continue;
     try {
       for (const [keyword, value] of parseOptions(split(text))) applyOption(parsed, keyword, value, reader, name);
+      // If the variable is confidential, so is the user name of a jump host.
       for (const { value } of parsed.options)
         for (const user of value.match(/[^,/@]+(?=@)/g) ?? []) reader.part(name, user);
     } catch {
@@ -132,6 +142,7 @@ function parseOptions(words: readonly string[]): readonly (readonly [string, str
   return pairs;
 }
 
+/** Adds one option from `variable` to `parsed`, or records a problem. */
 function applyOption(
   parsed: SshArguments,
   keyword: string,
@@ -139,21 +150,26 @@ function applyOption(
   reader: VariableReader,
   variable: string,
 ): void {
-  const reject = (reason: string): void => refuse(reader, variable, reason);
   if (value.toLowerCase() === 'none') return;
   const jump = /^ProxyCommand$/i.test(keyword) ? proxyCommandAsJump(value) : null;
-  const known = Object.entries(OPTIONS).find(([name]) => name.toLowerCase() === keyword.toLowerCase());
-  if (jump !== null) parsed.options.push({ keyword: 'ProxyJump', value: jump });
-  else if (REFUSED.test(keyword)) {
-    reject(
-      `contains ${keyword}, which is not allowed because it could run a local command. Remove it, or use ProxyJump to connect through another host`,
-    );
-  } else if (/^Port$/i.test(keyword) && /^\d{1,5}$/.test(value)) parsed.port = Number(value);
-  else if (/^User$/i.test(keyword) && isUserName(value)) parsed.user = reader.part(variable, value);
-  else if (known !== undefined) {
-    const [name, accepts] = known;
-    if (accepts(value)) parsed.options.push({ keyword: name as SshOption['keyword'], value });
-    else reject(`sets ${keyword} to the invalid value ${reader.quote(variable, value)}. Correct or remove the option`);
+  const passedThrough = Object.entries(OPTIONS).find(([name]) => name.toLowerCase() === keyword.toLowerCase());
+  if (jump !== null) {
+    parsed.options.push({ keyword: 'ProxyJump', value: jump });
+  } else if (REFUSED.test(keyword)) {
+    const reason = `contains ${keyword}, which is not allowed because it could run a local command. Remove it, or use ProxyJump to connect through another host`;
+    refuse(reader, variable, reason);
+  } else if (/^Port$/i.test(keyword) && /^\d{1,5}$/.test(value)) {
+    parsed.port = Number(value);
+  } else if (/^User$/i.test(keyword) && isUserName(value)) {
+    parsed.user = reader.part(variable, value);
+  } else if (passedThrough !== undefined) {
+    const [name, isValid] = passedThrough;
+    if (isValid(value)) {
+      parsed.options.push({ keyword: name as SshOption['keyword'], value });
+    } else {
+      const reason = `sets ${keyword} to the invalid value ${reader.quote(variable, value)}. Correct or remove the option`;
+      refuse(reader, variable, reason);
+    }
   }
 }
 
@@ -171,6 +187,8 @@ function proxyCommandAsJump(command: string): string | null {
     else return null;
   }
   if (hop.forwards === undefined || hop.host === undefined) return null;
-  const jump = `${hop.user === undefined ? '' : `${hop.user}@`}${hop.host}${hop.port === undefined ? '' : `:${hop.port}`}`;
+  const user = hop.user === undefined ? '' : `${hop.user}@`;
+  const port = hop.port === undefined ? '' : `:${hop.port}`;
+  const jump = user + hop.host + port;
   return isJumpHost(jump) ? jump : null;
 }

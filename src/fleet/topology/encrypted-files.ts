@@ -1,3 +1,6 @@
+// Reports what a run cannot know because it lacks the Vault password or the SOPS key. A pull request's job often lacks
+// them on purpose, so only an encrypted role is a problem, and the rest are warnings.
+
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, VariableProblem, Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
@@ -32,22 +35,19 @@ export function encryptedFileWarnings(inventory: Inventory, hosts: readonly Decl
     const needed = [...new Set([...direct, ...indirect])];
     const hidesNames = files.some(({ names }) => names === null);
     if (!hidesNames && needed.length === 0) return [];
-    const effect = hidesNames
-      ? 'Any roles, addresses or logins in it are ignored.'
-      : `fleet-role needs these encrypted values: ${needed.join(', ')}.`;
     const paths = files.map(({ file }) => file);
-    const subject = `${paths.length > 1 ? 'Each of ' : ''}${listNames(paths)}`;
-    const isLiveOnly = !hidesNames && needed.every(isLogin);
-    const aboutLogin = `${subject} ${why}. Only a run that logs in needs the key, for ${needed.join(', ')}.`;
-    return {
+    const cause = `${paths.length > 1 ? 'Each of ' : ''}${listNames(paths)} ${why}.`;
+    const warn = (effect: string): Warning => ({
       code: 'encrypted-file',
-      message: isLiveOnly ? aboutLogin : `${subject} ${why}. ${effect}`,
-      ...(isLiveOnly && { isLiveOnly }),
+      message: `${cause} ${effect}`,
       namesFile: true,
       file: paths[0] ?? null,
       line: null,
       hosts: affected.map(({ name }) => name),
-    };
+    });
+    if (hidesNames) return warn('Any roles, addresses or logins in it are ignored.');
+    if (!needed.every(isLogin)) return warn(`fleet-role needs these encrypted values: ${needed.join(', ')}.`);
+    return { ...warn(`Only a run that logs in needs the key, for ${needed.join(', ')}.`), isLiveOnly: true };
   });
 }
 
@@ -63,7 +63,8 @@ export function encryptedConnectionWarnings(
   const hosts = [...new Set(problems.flatMap((each) => each.hosts))];
   const isLiveOnly = problems.every(({ variable }) => isLogin(variable));
   const message = `The connection settings of ${listNames(hosts)} are encrypted, so this run did not check them. A run that logs in needs the Vault password.`;
-  return [{ ...problems[0], code: 'encrypted-file', message, hosts, ...(isLiveOnly && { isLiveOnly }) }];
+  const warning: Warning = { ...problems[0], code: 'encrypted-file', message, hosts };
+  return [isLiveOnly ? { ...warning, isLiveOnly } : warning];
 }
 
 /** An encrypted role variable could put any host of the inventory into the cluster, in either role. */

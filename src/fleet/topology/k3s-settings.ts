@@ -1,3 +1,9 @@
+// Finds the few k3s server settings that affect a plan in the provisioning tools' free-form variables.
+//
+// Such a variable is a command line, a YAML document or a mapping, and may have templates that only Ansible can
+// evaluate. Those are replaced with a placeholder, so that the rest can be parsed. For example, `--cluster-init
+// --https-listen-port={{ lookup('env', 'PORT') }}` gives `cluster-init`, and a port whose value is unknown.
+
 import { split } from 'shlex';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { isValueMap, type Value } from '../../inventory/value.js';
@@ -53,39 +59,66 @@ export function isOn(setting: K3sSetting | undefined): setting is K3sSetting {
   return setting !== undefined && !/^(?:|false|f|0)$/i.test(setting.value ?? 'true');
 }
 
+/** The settings in one variable. Of two entries with the same name, the later counts. */
 function readEntries({ name, written }: Variable, render: Render): readonly Entry[] {
   const value = render(written) ?? written;
   if (isValueMap(value)) return Object.entries(value);
-  const unresolved: string[] = [];
   const template = [value]
     .flat()
     .filter((item) => typeof item !== 'object')
     .join(' ');
-  const text = template.replace(/\{([{%#])(?:(?!\{[{%#]).)*?[}%#]\}/gs, (tag, kind) => {
+  const { text, unresolved } = renderPartly(template, render);
+  // Most values have none of the settings, and parsing them for each of 1,000 hosts would take seconds.
+  if (!NAMES.some((each) => text.includes(each) || template.includes(each))) return [];
+  const parsed = name.endsWith('_args') ? parseFlags(text) : parseKeys(text);
+  return [...guessEntries(text, unresolved), ...parsed];
+}
+
+/** A Jinja expression, statement or comment. The capture group is its second character, which tells them apart. */
+const JINJA_TAG = /\{([{%#])(?:(?!\{[{%#]).)*?[}%#]\}/gs;
+
+/**
+ * Drops statements and comments, and resolves the expressions that can be. Each other expression is replaced with a
+ * placeholder that has its index in `unresolved`.
+ */
+function renderPartly(
+  template: string,
+  render: Render,
+): { readonly text: string; readonly unresolved: readonly string[] } {
+  const unresolved: string[] = [];
+  const text = template.replace(JINJA_TAG, (tag, kind) => {
     if (kind !== '{') return '';
     const result = render(tag);
     if (result !== undefined) return String(result ?? '');
-    return `${UNKNOWN}${unresolved.push(tag) - 1}_`;
+    unresolved.push(tag);
+    return `${UNKNOWN}${unresolved.length - 1}_`;
   });
-  // Most values have none of the settings, and parsing them for each of 1,000 hosts would take seconds.
-  if (!NAMES.some((each) => text.includes(each) || template.includes(each))) return [];
-  // An expression such as `{{ '--cluster-init' if ha else '' }}` may produce a whole setting.
-  const active = text.replace(/(?:^|\s)#.*/g, '');
-  const words = [...active.matchAll(new RegExp(`${UNKNOWN}(\\d+)_`, 'g'))].flatMap(
-    ([, index]) => unresolved[Number(index)]?.match(/\w[\w-]*/g) ?? [],
-  );
-  const possible = words.map((word): Entry => [word, UNKNOWN]);
-  return [...possible, ...(name.endsWith('_args') ? parseFlags(text) : parseKeys(text))];
+  return { text, unresolved };
+}
+
+/**
+ * An expression such as `{{ '--cluster-init' if ha else '' }}` may produce a whole setting. Each word of an unresolved
+ * expression therefore counts as a setting with an unknown value, unless it is in a comment.
+ */
+function guessEntries(text: string, unresolved: readonly string[]): readonly Entry[] {
+  const withoutComments = text.replace(/(?:^|\s)#.*/g, '');
+  const placeholders = [...withoutComments.matchAll(new RegExp(`${UNKNOWN}(\\d+)_`, 'g'))];
+  const words = placeholders.flatMap(([, index]) => unresolved[Number(index)]?.match(/\w[\w-]*/g) ?? []);
+  return words.map((word): Entry => [word, UNKNOWN]);
 }
 
 function parseFlags(text: string): readonly Entry[] {
   const words = wordsIn(text.replace(/^[ \t]*#.*/gm, ''));
   return words.flatMap((word, index): readonly Entry[] => {
     const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    return name === undefined ? [] : [[name, value ?? (name === 'cluster-init' ? true : (words[index + 1] ?? ''))]];
+    if (name === undefined) return [];
+    if (value !== undefined) return [[name, value]];
+    // Of the settings that matter, only `cluster-init` takes no value.
+    return [[name, name === 'cluster-init' ? true : (words[index + 1] ?? '')]];
   });
 }
 
+/** Splits a command line by shell rules. */
 export function wordsIn(text: string): readonly string[] {
   try {
     return split(text);

@@ -24,7 +24,10 @@ export function groupsListedAsHosts(inventory: Inventory, { name, members }: Dis
   });
 }
 
-/** Whether the cluster would be the same if the skipped entry were corrected. */
+/**
+ * Whether the cluster would be the same if the skipped entry were corrected. For example, a misspelt key under the
+ * group `printers` is unrelated, but one under `k3s_cluster` may hide a node.
+ */
 export function isUnrelated(
   { groups }: Inventory,
   cluster: DiscoveredCluster,

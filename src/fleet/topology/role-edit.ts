@@ -10,18 +10,23 @@ export interface RoleEdit extends SourceLocation {
   readonly text: string;
 }
 
+/** The edit to suggest for giving a host this role. It uses whatever gives the host its current role. */
 export function roleEdit({ hosts }: Cluster, host: Host, role: Role): RoleEdit {
-  const variable = (name: string, value: string | boolean): RoleEdit => {
-    const own = host.sources.get(name);
-    const { file, line } = own?.source === `host ${host.name}` ? own : host.location;
-    return { host: host.name, file, line, text: `${name}${/\.(?:ya?ml|json)$/.test(file ?? '') ? ': ' : '='}${value}` };
-  };
-  const group = host.sources.get(ROLE_SOURCE);
-  if (group === undefined || host.sources.has(`${PREFIX}node_role`)) return variable(`${PREFIX}node_role`, role);
-  if (!group.value.startsWith('the group '))
-    return variable(group.value, group.value === 'k3s_control_node' ? role === 'server' : role);
-  const other = hosts.find((each) => each.role === role)?.sources.get(ROLE_SOURCE)?.value;
-  return { host: host.name, ...host.location, text: `belongs in ${other ?? `a group of ${role}s`}` };
+  const origin = host.sources.get(ROLE_SOURCE)?.value;
+  if (origin === undefined || host.sources.has(`${PREFIX}node_role`))
+    return variableEdit(host, `${PREFIX}node_role`, role);
+  if (origin === 'k3s_control_node') return variableEdit(host, origin, role === 'server');
+  if (!origin.startsWith('the group ')) return variableEdit(host, origin, role);
+  const targetGroup = hosts.find((each) => each.role === role)?.sources.get(ROLE_SOURCE)?.value;
+  return { host: host.name, ...host.location, text: `belongs in ${targetGroup ?? `a group of ${role}s`}` };
+}
+
+/** Sets a variable at the host's entry in the inventory file, in the syntax of that file. */
+function variableEdit(host: Host, name: string, value: string | boolean): RoleEdit {
+  const current = host.sources.get(name);
+  const { file, line } = current?.source === `host ${host.name}` ? current : host.location;
+  const separator = /\.(?:ya?ml|json)$/.test(file ?? '') ? ': ' : '=';
+  return { host: host.name, file, line, text: `${name}${separator}${value}` };
 }
 
 /** What else an edit of some roles would do, because the other roles may follow the order of the hosts. */

@@ -19,6 +19,7 @@ const K3S_ANSIBLE = {
   agent: ['agent_config_yaml', 'extra_agent_args'],
 };
 
+/** The variables from which each tool takes the k3s settings of each role, in the order in which it merges them. */
 const VARIABLES: Readonly<Record<ToolName, Readonly<Record<Role, readonly string[]>>>> = {
   'k3s-ansible': K3S_ANSIBLE,
   'techno-tim': { server: ['extra_server_args'], agent: ['extra_agent_args'] },
@@ -38,6 +39,7 @@ export function readRoleSettings(inventory: Inventory, host: string, tool: ToolN
       // The PyratLabs role merges its two mappings, and a key of the second replaces the whole value of the first.
       const isReplaced = ({ flag }: DeclaredFlag): boolean =>
         tool === 'pyratlabs' && flag !== ANY_FLAG && read.some((each) => each.flag === flag);
+      // Only the assignment with the highest precedence takes effect.
       if (index === 0) flags = [...flags.filter((each) => !isReplaced(each)), ...read];
     }
   }
@@ -47,8 +49,13 @@ export function readRoleSettings(inventory: Inventory, host: string, tool: ToolN
 /** Stands for an unknown part. It is one plain word in both YAML and the shell. */
 const PLACEHOLDER = /FLEET_ROLE_PART(\d+)_/g;
 const ONLY_PLACEHOLDERS = /^\s*(?:FLEET_ROLE_PART\d+_\s*)+$/;
+/** A Jinja expression, statement or comment. It is captured, so that `split` keeps it. */
 const TAG = /(\{[{%#](?:(?!\{[{%#]).)*?[}%#]\})/s;
-/** The API would reject any other label or taint, in the middle of the change. */
+const BLOCK_START = /^\{%[-+\s]*(?:if|for)\b/;
+const BLOCK_END = /^\{%[-+\s]*end(?:if|for)\b/;
+/** A flag in the text of a template, as `--name` or as a YAML key. It captures the name and the word that follows. */
+const SPELLED_FLAG = /(?:--|^ *(?=[a-z-]+:))([a-z][a-z-]*)[=: ]*(?=([^\s'"]{0,200}))/gm;
+/** A label or taint of any other form counts as unknown, because the API would reject it in the middle of a change. */
 const SYNTAX = new Map([
   ['node-label', /^\w[\w./-]*(?:=[\w.-]{0,63})?$/],
   ['node-taint', /^\w[\w./-]*(?:=[\w.-]{0,63})?:(?:NoSchedule|PreferNoSchedule|NoExecute)$/],
@@ -57,7 +64,10 @@ const SYNTAX = new Map([
 const MAX_REFERENCES = 20;
 const MAX_LENGTH = 20_000;
 
-/** Reads one assignment for one host. */
+/**
+ * Reads one assignment for one host. It replaces each unknown part with a placeholder, parses the result as arguments
+ * or as YAML, and then puts the templates back into the values.
+ */
 class FlagReader {
   readonly #inventory: Inventory;
   readonly #host: string;
@@ -87,18 +97,35 @@ class FlagReader {
     const whole = this.#inventory.renderPublic(this.#host, value);
     if (whole !== undefined) return whole;
     if (typeof value !== 'string' || value.length > MAX_LENGTH) return this.#placeholder(this.#variable.name);
-    let [text, block, depth] = ['', '', 0];
-    for (const part of value.split(TAG).filter((each) => !each.startsWith('{#'))) {
-      if (/^\{%[-+\s]*(?:if|for)\b/.test(part)) depth += 1;
-      if (depth > 0) block += part;
-      else text += TAG.test(part) ? this.#expandTag(part) : part;
-      if (/^\{%[-+\s]*end(?:if|for)\b/.test(part) && --depth === 0)
-        [text, block] = [text + this.#placeholder(block), ''];
-    }
-    return block === '' ? text : text + this.#placeholder(block);
+    return this.#expandText(value);
   }
 
-  /** techno-tim's sample gives both roles `{{ extra_args }}`, of which only a part can be resolved. */
+  /**
+   * A whole `{% if %}` or `{% for %}` block becomes one placeholder, because it is unknown which of its text applies.
+   */
+  #expandText(template: string): string {
+    let text = '';
+    let openBlock = '';
+    let depth = 0;
+    for (const part of template.split(TAG)) {
+      if (part.startsWith('{#')) continue;
+      if (BLOCK_START.test(part)) depth += 1;
+      if (depth > 0) openBlock += part;
+      else text += TAG.test(part) ? this.#expandTag(part) : part;
+      if (!BLOCK_END.test(part)) continue;
+      depth -= 1;
+      if (depth === 0) {
+        text += this.#placeholder(openBlock);
+        openBlock = '';
+      }
+    }
+    return openBlock === '' ? text : text + this.#placeholder(openBlock);
+  }
+
+  /**
+   * A tag that only names a variable is expanded part by part too. techno-tim's sample gives both roles `{{ extra_args
+   * }}`, of which only a part can be resolved.
+   */
   #expandTag(tag: string): string {
     const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(tag)?.[1] ?? '';
     const [named] = isCredentialName(name) ? [] : this.#inventory.valuesOf(this.#host, name);
@@ -121,17 +148,23 @@ class FlagReader {
     const flags: DeclaredFlag[] = [];
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
       const [, name, value] = /^--?([a-z][a-z\d-]*)(?:=(.*))?$/s.exec(word) ?? [];
+      if (name === undefined) {
+        flags.push(...this.#guessFlags(word));
+        continue;
+      }
       const [next = '-'] = words;
+      // The next word is a flag, or a template that spells one out.
+      const isFlagNext = /^-|\{.*--\w/s.test(this.#restore(next));
       // The value of `--kubelet-arg --max-pods=250` only looks like a flag.
-      const takesNext = name?.endsWith('-arg') || !/^-|\{.*--\w/s.test(this.#restore(next));
-      if (name === undefined) flags.push(...this.#guessFlags(word));
-      else
-        flags.push(...this.#buildFlags(SHORT_FLAGS[name] ?? name, value ?? (takesNext ? (words.shift() ?? '') : true)));
+      const takesNext = value === undefined && (name.endsWith('-arg') || !isFlagNext);
+      const written = takesNext ? (words.shift() ?? '') : (value ?? true);
+      flags.push(...this.#buildFlags(SHORT_FLAGS[name] ?? name, written));
     }
     return flags;
   }
 
   #readDocument(text: string): readonly DeclaredFlag[] {
+    // A line with nothing but placeholders is not valid in a YAML mapping, so it is read separately.
     const { open = [], plain = [] } = Object.groupBy(text.split('\n'), (line) =>
       ONLY_PLACEHOLDERS.test(line) ? 'open' : 'plain',
     );
@@ -146,11 +179,11 @@ class FlagReader {
     );
   }
 
-  /** A template in the place of a flag produces the flags that it spells out. If it spells out none, it may produce any. */
+  /** A template in the place of a flag may produce the flags that it spells out, or any flag if it spells out none. */
   #guessFlags(word: string): readonly DeclaredFlag[] {
     const template = this.#restore(word);
     if (template === word) return [];
-    const named = [...template.matchAll(/(?:--|^ *(?=[a-z-]+:))([a-z][a-z-]*)[=: ]*(?=([^\s'"]{0,200}))/gm)];
+    const named = [...template.matchAll(SPELLED_FLAG)];
     if (named.length === 0) return [this.#unknownFlag(ANY_FLAG, template)];
     return named.map(([, flag = '', value]) => this.#unknownFlag(flag, `${value} ${template}`));
   }
@@ -161,7 +194,8 @@ class FlagReader {
       if (typeof item === 'object') return [this.#unknownFlag(flag, JSON.stringify(item))];
       return itemsIn(flag, String(item)).map((value) => {
         const isKnown = this.#restore(value) === value && (SYNTAX.get(flag) ?? /^\P{Cc}*$/u).test(value);
-        const form = Array.isArray(written) ? 'list' : typeof item === 'string' ? 'text' : 'literal';
+        const scalarForm = typeof item === 'string' ? 'text' : 'literal';
+        const form = Array.isArray(written) ? 'list' : scalarForm;
         return { flag, value: this.#restore(value), isKnown, form, variable: this.#variable.name };
       });
     });

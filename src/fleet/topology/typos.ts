@@ -2,8 +2,9 @@ import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../problem.js';
 import { roleName } from '../discovery/role-groups.js';
 import { isMalformedIp } from '../join-url.js';
-import { intendedVariable, isFreeForm, isOneTypo, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
+import { isFreeForm, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
+import { intendedVariable, isOneTypo } from './misspellings.js';
 import { mergeByLocation } from './validate.js';
 
 // Mistakes that Ansible accepts, and that would produce a plausible but wrong plan.
@@ -32,6 +33,7 @@ function misspeltVariables(inventory: Inventory, hosts: readonly DeclaredHost[])
     if (intended === null) return [];
     const message = `${written} has no effect. Did you mean ${intended}? Correct the name or remove the line.`;
     return hosts.flatMap(({ name, sources, read }): readonly Problem[] => {
+      // A helper variable with a similar name is no mistake if the real variable's template uses it.
       const isReferenced = sources.get(intended)?.value.includes(written) === true;
       if (isReferenced || inventory.valuesOf(name, written).length === 0) return [];
       return [{ code: 'misspelt-variable', message, ...read.reader.location(written), hosts: [name] }];
@@ -91,7 +93,10 @@ function missingPrefixes(hosts: readonly DeclaredHost[]): readonly Warning[] {
   });
 }
 
-/** A report hides such a value, so the reviewer could not see the mistake. Free-form settings may contain a token. */
+/**
+ * Warns about a setting whose template resolves to a password or a token. A report hides such a value, so the reviewer
+ * could not see the mistake. Free-form settings are exempt, because they may contain a token.
+ */
 export function credentialsAsSettings({ confidential }: Inventory, hosts: readonly DeclaredHost[]): readonly Warning[] {
   const credentials = [...confidential.values()].filter(({ isCredential, text }) => isCredential && text !== '');
   const texts = new Set(credentials.map(({ text }) => text));

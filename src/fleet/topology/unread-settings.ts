@@ -56,6 +56,7 @@ export function garbledValues(inventory: Inventory, hosts: readonly DeclaredHost
   return mergeByLocation(found);
 }
 
+/** A variable's name must match `SHARED_ADDRESS` and `API`, and must not match `OTHER_PURPOSE`. */
 const SHARED_ADDRESS =
   /(?:^|_)(?:(?:kube)?vip|virtual_(?:ip|ipaddress|address)|floating_ip|endpoint|lb|load_?balancer|registration|server_url|k3s_url)(?:_|$)/i;
 const API =
@@ -72,30 +73,49 @@ export function findSharedAddress(inventory: Inventory, hosts: readonly Declared
     read.reader.isSet(read.endpointVariable) ||
     inventory.valuesOf(name, 'api_endpoint').length > 0;
   if (hosts.length < 2 || hosts.some(isDeclared)) return undefined;
-  const own = new Set(hosts.flatMap(({ name, address }) => [name, address]));
+  const hostAddresses = new Set(hosts.flatMap(({ name, address }) => [name, address]));
   // The first host is a server, and the last an agent if there is one.
-  for (const { name: host, read } of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
-    for (const name of inventory.namesOf(host)) {
-      const words = name.replace(/([a-z0-9])([A-Z])/g, '$1_$2');
-      if (!SHARED_ADDRESS.test(words) || !API.test(words) || OTHER_PURPOSE.test(words) || name.startsWith(PREFIX))
-        continue;
-      const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
-      const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
-      if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || own.has(address)) continue;
-      // A playbook may have a default address for a feature that is off, as with `kube_vip_enabled: false`.
-      const feature = name.replace(/_(?:address|ip|vip)$/, '');
-      const switches = [`${feature}_enabled`, `enable_${feature}`, `use_${feature}`];
-      if (switches.some((each) => inventory.valuesOf(host, each)[0]?.written === false)) continue;
-      const port = /[^:]:(\d+)\/?$/.exec(text.replace(address, 'host'))?.[1];
-      const isConfidential = inventory.resolve(host, name)?.isConfidential === true;
-      // A template would fail on a host that lacks the variable, such as an agent if only the servers' group sets it.
-      const isSetForAll = hosts.every((each) => each.read.reader.textIfKnown(name) === address);
-      const canCopy = !isConfidential && (port === undefined || Number(port) === read.settings.apiPort);
-      const endpoint = isSetForAll ? `{{ ${name} }}` : canCopy ? address : null;
-      return { variable: name, address, endpoint, isConfidential, ...read.reader.location(name) };
+  for (const host of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
+    for (const name of inventory.namesOf(host.name).filter(suggestsSharedAddress)) {
+      const shared = readSharedAddress(inventory, hosts, host, name, hostAddresses);
+      if (shared !== undefined) return shared;
     }
   }
   return undefined;
+}
+
+function suggestsSharedAddress(name: string): boolean {
+  const words = name.replace(/([a-z0-9])([A-Z])/g, '$1_$2');
+  return SHARED_ADDRESS.test(words) && API.test(words) && !OTHER_PURPOSE.test(words) && !name.startsWith(PREFIX);
+}
+
+/** Undefined unless the variable has an address that is in use, and that is none of the `hostAddresses`. */
+function readSharedAddress(
+  inventory: Inventory,
+  hosts: readonly DeclaredHost[],
+  { name: host, read }: DeclaredHost,
+  name: string,
+  hostAddresses: ReadonlySet<string>,
+): SharedAddress | undefined {
+  // The value may be a URL, or an address with a port or a prefix length.
+  const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
+  const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
+  if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || hostAddresses.has(address))
+    return undefined;
+  // A playbook may have a default address for a feature that is off, as with `kube_vip_enabled: false`.
+  const feature = name.replace(/_(?:address|ip|vip)$/, '');
+  const switches = [`${feature}_enabled`, `enable_${feature}`, `use_${feature}`];
+  if (switches.some((each) => inventory.valuesOf(host, each)[0]?.written === false)) return undefined;
+
+  const port = /[^:]:(\d+)\/?$/.exec(text.replace(address, 'host'))?.[1];
+  const isConfidential = inventory.resolve(host, name)?.isConfidential === true;
+  // A template would fail on a host that lacks the variable, such as an agent if only the servers' group sets it.
+  const isSetForAll = hosts.every((each) => each.read.reader.textIfKnown(name) === address);
+  const canCopy = !isConfidential && (port === undefined || Number(port) === read.settings.apiPort);
+  let endpoint: string | null = null;
+  if (isSetForAll) endpoint = `{{ ${name} }}`;
+  else if (canCopy) endpoint = address;
+  return { variable: name, address, endpoint, isConfidential, ...read.reader.location(name) };
 }
 
 export function undeclaredEndpoint(shared: SharedAddress | undefined): readonly Warning[] {

@@ -36,6 +36,7 @@ export function mergeByLocation(problems: readonly Problem[]): readonly Problem[
   return [...lines.values()].map((same) => ({ ...(same[0] as Problem), hosts: same.flatMap(({ hosts }) => hosts) }));
 }
 
+/** The variables that can set each cluster-wide setting. */
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
   isEnabled: [ENABLED, `${PREFIX}role_controller`, `${PREFIX}controller`],
   rollsOut: [ROLLOUT],
@@ -167,6 +168,7 @@ export function isDnsName(text: string): boolean {
   return text.length <= 253 && text.split('.').every(isLabel);
 }
 
+/** A problem at the line that sets one of the collection's variables. `short` is its name without the prefix. */
 function problemAtVariable(
   host: DeclaredHost,
   code: ProblemCode,

@@ -5,7 +5,10 @@ import { type CheckedHost, type HostFix, rejectHosts, textOf } from './rejection
 const ADDRESS = 'etcd_lan_address';
 const PEERS = 'etcd_peers_over_lan';
 
-/** The collection's tasks/native/main.yml. A native host that joins a group of Docker hosts inherits their mode. */
+/**
+ * Mirrors the collection's tasks/native/main.yml, which rejects Docker's host network. A native host inherits that mode
+ * if it joins a group of Docker hosts.
+ */
 export function checkNetworkMode(hosts: readonly CheckedHost[]): readonly Warning[] {
   const affected = hosts.filter((host) => host.runtime === 'native' && textOf(host, 'network_mode') === 'host');
   return rejectHosts(hosts, affected, {
@@ -85,7 +88,7 @@ const FAULTS = {
   },
 } as const satisfies Record<string, HostFix>;
 
-/** The rules of the collection's filter cluster_etcd_lan_problems. */
+/** Mirrors the rules of the collection's filter cluster_etcd_lan_problems. Returns the first that the host breaks. */
 function addressFault(host: CheckedHost, peersUseLan: boolean, isDuplicate: boolean): HostFix | null {
   const address = textOf(host, ADDRESS);
   if (!mayVote(host)) return address ? FAULTS.unused : null;
@@ -94,6 +97,7 @@ function addressFault(host: CheckedHost, peersUseLan: boolean, isDuplicate: bool
     if (!peersUseLan) return null;
     return host.role === 'server' ? FAULTS.nativeServer : FAULTS.nativeStandby;
   }
+  // A value that cannot be resolved is not checked.
   if (address === null) return null;
   if (address === '') return peersUseLan ? FAULTS.missing : null;
   const number = parseIPv4(address);

@@ -2,7 +2,7 @@ import type { Warning } from '../../../problem.js';
 import { PREFIX } from '../../variables.js';
 import { type CheckedHost, rejectHosts } from './rejection.js';
 
-/** The collection's tasks/regrade.yml. */
+/** Mirrors the collection's tasks/regrade.yml, which rejects its `regrade` setting on some kinds of host. */
 export function checkRegrading(hosts: readonly CheckedHost[]): readonly Warning[] {
   const regraded = hosts.filter(({ reader }) => reader.boolean(`${PREFIX}regrade`, false));
   const serverCount = hosts.filter(({ role }) => role === 'server').length;

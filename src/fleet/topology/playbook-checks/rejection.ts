@@ -39,8 +39,9 @@ export interface HostFix {
 }
 
 /**
- * One warning for each line that sets the variable for a single host. A line that other hosts also use must stay as it
- * is, so the remaining hosts share one warning at the first one's entry, where a host variable overrides that line.
+ * Warns that `hosts` need the fix. A host with a line of its own for the variable gets a warning at that line. A line
+ * that other hosts of `all` also use must stay as it is, so the remaining hosts share one warning at the first one's
+ * entry, where a host variable would override that line.
  */
 export function rejectHosts(all: readonly CheckedHost[], hosts: readonly CheckedHost[], fix: HostFix): Warning[] {
   if (hosts.length === 0) return [];

@@ -9,8 +9,9 @@ const MAX_SERVERS = `${PREFIX}max_servers`;
 const MIN_VOTERS = 3;
 
 /**
- * The collection's tasks/voters.yml and its actuators. `max_servers` and the eligible hosts are checked against the
- * number that `voters` should have, so that one plan lists every line to change.
+ * Mirrors the assertions of the collection's own role controller, in tasks/voters.yml and its actuators. `max_servers`
+ * and the eligible hosts are checked against the number that `voters` should have, so that one plan lists every line to
+ * change.
  */
 export function checkRoleController(hosts: readonly CheckedHost[], settings: ClusterSettings): readonly Warning[] {
   const first = hosts.find(({ collectionController }) => collectionController);
@@ -22,8 +23,9 @@ export function checkRoleController(hosts: readonly CheckedHost[], settings: Clu
   if (written === null) return [];
   const voters = /^(?:[1-9]\d*)?$/.test(written) ? Number(written || MIN_VOTERS) : Number.NaN;
   // Without a bootstrap host, the cluster has further servers outside the inventory.
-  const isCounted = isVoterCount(servers.length) && servers.some(({ bootstrap }) => bootstrap);
-  const target = isCounted ? servers.length : isVoterCount(voters) ? voters : MIN_VOTERS;
+  const followsServerCount = isVoterCount(servers.length) && servers.some(({ bootstrap }) => bootstrap);
+  const validVoters = isVoterCount(voters) ? voters : MIN_VOTERS;
+  const target = followsServerCount ? servers.length : validVoters;
   const locate = (name: string): SourceLocation => first.reader.location(first.reader.isSet(name) ? name : SWITCH);
   const set = (name: string, value: number): string =>
     `Set ${assignment(locate(name), name, value)} for the whole cluster`;
@@ -58,7 +60,10 @@ function isVoterCount(count: number): boolean {
   return count >= MIN_VOTERS && count % 2 === 1;
 }
 
-/** fleet-role's switch defaults to the collection's, so it must be set to stay on. */
+/**
+ * Advises turning the collection's controller off. fleet-role's switch defaults to the collection's, so it must then be
+ * set to stay on.
+ */
 function turnOff({ reader }: CheckedHost, reason: string): Warning {
   const location = reader.location(SWITCH);
   const keepsEnabled = reader.isSet(ENABLED) ? '' : ` and ${assignment(location, ENABLED, true)}`;

@@ -35,16 +35,21 @@ function missingSans(host: CheckedHost): readonly string[] {
   return wanted.filter((san) => !host.tlsSans.includes(san));
 }
 
-/** The collection's tasks/etcd_timing.yml. A promoted host lacks the timing if each server sets it for itself. */
+/**
+ * Mirrors the collection's tasks/etcd_timing.yml, which requires the same timing on all servers. A promoted host lacks
+ * it if each server sets it for itself.
+ */
 export function checkEtcdTiming(hosts: readonly CheckedHost[]): readonly Warning[] {
   const servers = hosts.filter(({ role }) => role === 'server');
   return ['etcd_heartbeat_interval', 'etcd_election_timeout'].flatMap((short) => {
     const byValue = Map.groupBy(servers, (host) => textOf(host, short));
     if (byValue.size < 2 || byValue.has(null)) return [];
-    const [[common = ''] = []] = [...byValue].sort(([, a], [, b]) => b.length - a.length);
-    // After growth from one server, the new servers without a value are the majority.
+    const byFrequency = [...byValue].sort(([, a], [, b]) => b.length - a.length);
+    const mostCommon = byFrequency[0]?.[0];
+    // After growth from one server, the new servers without a value are the majority. The bootstrap server's value is
+    // then the one to keep.
     const bootstrap = servers.find((host) => host.bootstrap);
-    const wanted = common || (bootstrap && textOf(bootstrap, short)) || '';
+    const wanted = mostCommon || (bootstrap && textOf(bootstrap, short)) || '';
     if (!/^\d*$/.test(wanted)) return [];
     const differing = servers.filter((host) => textOf(host, short) !== wanted);
     return rejectHosts(hosts, differing, {

@@ -2,12 +2,13 @@ import { isTemplate } from '../inventory/templates.js';
 import type { SourceLocation, Warning } from '../problem.js';
 import { listNames } from '../text/lists.js';
 import { DEPRECATED_NAMES } from './deprecated.js';
-import type { Host } from './fleet.js';
+import type { Host, Source } from './fleet.js';
 import { ENABLED, PREFIX, ROLE_SOURCE } from './variables.js';
 
-// The guards of a Compose host need the override in COMPOSE_FILE. The playbook of exadev.github_runner copies that file
-// to every host, but it also rewrites `.env`, and lists the override only for hosts that take part in its own controller.
-// On any other host, its next run would recreate the container without the guards, unless the inventory has:
+// The guards of a Compose host need fleet-role's Compose file, the override, in COMPOSE_FILE. The playbook of
+// exadev.github_runner copies that file to every host, but it also rewrites `.env`, and lists the override only for
+// hosts that take part in its own controller. On any other host, its next run would recreate the container without the
+// guards, unless the inventory has:
 //
 //   github_runner_cluster_compose_files: "{{ ['docker-compose.fleet-role.yml'] if fleet_role_enabled | … else [] }}"
 //
@@ -84,30 +85,30 @@ export interface OverrideEdit {
 
 function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   const list = host.sources.get(COMPOSE_FILES);
-  // The list has the override, but the condition around it is false.
-  const isConditional = list?.value.includes(OVERRIDE) === true;
-  const switchSource = host.sources.get(findSwitchVariable(host));
-  const { file = null, line = null, source = '' } = (isConditional ? switchSource : (list ?? switchSource)) ?? {};
-  const location = { file, line };
-  // That happens with a value such as `y`, which Ansible's bool filter reads as false although it is true elsewhere.
-  if (isConditional) return { kind: 'enable', location, instruction: `Set ${findSwitchVariable(host)} to true.` };
-  const isIni = /^(?:group|host) /.test(source) && !/\.(?:ya?ml|json)$/.test(file ?? '');
+  const switchVariable = findSwitchVariable(host);
+  const switchSource = host.sources.get(switchVariable);
+  const locate = (source: Source | undefined): SourceLocation => ({
+    file: source?.file ?? null,
+    line: source?.line ?? null,
+  });
+  // The list has the override, but the condition around it is false. That happens with a value such as `y`, which
+  // Ansible's bool filter reads as false although it is true elsewhere.
+  if (list?.value.includes(OVERRIDE))
+    return { kind: 'enable', location: locate(switchSource), instruction: `Set ${switchVariable} to true.` };
+
+  const target = list ?? switchSource;
+  const location = locate(target);
+  const isIni = /^(?:group|host) /.test(target?.source ?? '') && !/\.(?:ya?ml|json)$/.test(location.file ?? '');
   const assign = (own?: string): string =>
     `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(host, own))}`;
-  if (list === undefined)
-    return {
-      kind: 'add',
-      location,
-      instruction: `Run "fleet-role init", or add this next to ${ENABLED}:`,
-      line: assign(),
-    };
-  if (isTemplate(list.value))
-    return {
-      kind: 'extend',
-      location,
-      instruction: `Rename the setting to ${OWN_FILES}, and add:`,
-      line: assign(OWN_FILES),
-    };
+  if (list === undefined) {
+    const instruction = `Run "fleet-role init", or add this next to ${ENABLED}:`;
+    return { kind: 'add', location, instruction, line: assign() };
+  }
+  if (isTemplate(list.value)) {
+    const instruction = `Rename the setting to ${OWN_FILES}, and add:`;
+    return { kind: 'extend', location, instruction, line: assign(OWN_FILES) };
+  }
   const paths = host.composeFiles.map((path) => `'${path.replace(/['\\]/g, '\\$&')}'`);
   return { kind: 'extend', location, instruction: 'Change the setting to:', line: assign(`[${paths.join(', ')}]`) };
 }

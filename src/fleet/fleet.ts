@@ -96,7 +96,10 @@ export interface ChecksumPin extends SourceLocation {
   readonly sha256: string | null;
 }
 
-/** How the inventory gives k3s-ansible's variable `token`. It is `locked` if an unread encrypted file may contain it. */
+/**
+ * How the inventory gives k3s-ansible's variable `token`. It is `locked` if an encrypted file that was not read may
+ * contain it.
+ */
 export type DeclaredToken =
   | { readonly kind: 'set' | 'missing' | 'locked' }
   /** `variable` has the inline `!vault` value. It is `token` itself, or one that `token` refers to. */

@@ -100,7 +100,9 @@ export function isListFlag(flag: string): boolean {
   return /^node-(?:label|taint)$|-arg$|^airgap-extra-registry$/.test(flag);
 }
 
-/** Whether both set the same thing: a single-valued flag, a label, a component's argument, or a taint with its effect. */
+/**
+ * Whether both set the same thing: a single-valued flag, a label, a component's argument, or a taint with its effect.
+ */
 export function replaces(one: Flag, other: Flag): boolean {
   const keyOf = ({ flag, value }: Flag): string => value.replace(flag === 'node-taint' ? /=[^:]*/ : /=.*/, '');
   return one.flag === other.flag && (!isListFlag(one.flag) || keyOf(one) === keyOf(other));

@@ -36,11 +36,7 @@ export async function readFleet(
   isEdited: (path: string) => boolean = () => false,
 ): Promise<ReadFleet> {
   const { commit } = files;
-  const locate = (): Promise<Candidate | NotFound> =>
-    inputs.inventory === null
-      ? searchForInventory(files, inputs, previousPath, isEdited)
-      : readInventoryAt(files, inputs, inputs.inventory);
-  const found = checkPlaybookDir(files, inputs) ?? (await locate());
+  const found = await locateInventory(files, inputs, previousPath, isEdited);
   if (isNotFound(found)) {
     const { paths = [], ...problem } = found;
     const problems = [{ ...problem, line: null, hosts: [] }];
@@ -52,6 +48,18 @@ export async function readFleet(
       ? { commit, inventory: location.path, clusters }
       : unreadableFleet(commit, location.path, inputs.clusterGroups, inventory.problems);
   return { fleet, inventory, paths };
+}
+
+async function locateInventory(
+  files: CommitFiles,
+  inputs: FindInputs,
+  previousPath: string | null,
+  isEdited: (path: string) => boolean,
+): Promise<Candidate | NotFound> {
+  const problem = checkPlaybookDir(files, inputs);
+  if (problem !== null) return problem;
+  if (inputs.inventory !== null) return readInventoryAt(files, inputs, inputs.inventory);
+  return searchForInventory(files, inputs, previousPath, isEdited);
 }
 
 /** A missing playbook directory is an error: without its variables, hosts could get other roles. */

@@ -24,7 +24,10 @@ export function credentialIn(text: string): string {
   return lead === null ? '' : text.slice(lead.index + lead[0].length).trim();
 }
 
-/** Whether a value has swallowed a credential, as after a lost line break or a wrong indentation. */
+/**
+ * Whether a value contains a credential, as when a lost line break or a wrong indentation makes the next variable part
+ * of it.
+ */
 export function hasCredential(value: Value): boolean {
   // A template such as `{{ vault_token | trim }}` only names a credential.
   if (typeof value === 'string') return credentialIn(value.replace(/\{\{[\w\s.|()]*\}\}/g, '')) !== '';

@@ -1,3 +1,5 @@
+// The files of a commit, and which of them make up an inventory. All paths are relative to the repository root.
+
 import { option } from '../options.js';
 import { listNames } from '../text/lists.js';
 import { exportedSource, exportPathOf } from './exports.js';
@@ -33,10 +35,10 @@ const MAX_FILE_BYTES = 1024 * 1024;
 const MAX_CANDIDATES = 300;
 
 /** Directories that hold no inventory of this fleet. */
-const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
+export const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
 const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
 /** A file directly or indirectly under `inventory/`, or one with `hosts` or `inventory` in its name. */
-const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
+export const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
 /** A file whose own name suggests an inventory, wherever it is. */
 const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
 /** Files that Ansible ignores in an inventory directory. */

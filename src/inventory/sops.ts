@@ -5,7 +5,10 @@ export type SopsResult = { readonly text: string } | { readonly failure: string 
 
 export type SopsDecrypter = (encrypted: string) => SopsResult;
 
-/** A value in a SOPS file that could not be decrypted. Its name is readable, so it still overrides other definitions. */
+/**
+ * A value in a SOPS file that could not be decrypted. Its variable's name is readable, so it still overrides other
+ * definitions.
+ */
 export class SopsValue extends Vaulted {
   /** Completes a sentence about the variable. */
   readonly why: string;

@@ -4,9 +4,9 @@ import type { Fleet } from '../fleet.js';
 const VARIABLES_FILE = /^((?:.*\/)?(?:group|host)_vars\/[^/]+)\.(?:ya?ml|json)$/;
 
 /**
- * Ansible reads a directory such as `group_vars/all/` instead of the file `group_vars/all.yml`. An edit that creates the
- * directory, for example to hold a Vault file, therefore unsets that file's variables. `base` and `head` are the paths
- * of the inventory and variables files in each commit.
+ * Ansible reads a directory such as `group_vars/all/` instead of the file `group_vars/all.yml`. An edit that creates
+ * the directory, for example to hold a Vault file, therefore unsets that file's variables. `base` and `head` are the
+ * paths of the inventory and variables files in each commit.
  */
 export function withHiddenFileWarnings(fleet: Fleet, base: readonly string[], head: readonly string[]): Fleet {
   const directoriesIn = (paths: readonly string[]): ReadonlySet<string> =>

@@ -33,7 +33,10 @@ export function memberGroupsOf({ hosts = [], servers = [], agents = [] }: Pin): 
   return [...hosts, ...servers, ...agents];
 }
 
-/** As the only entry of `agents`, this leaves the agents to discovery. A cluster without agents has no group to name. */
+/**
+ * As the only entry of `agents`, this leaves the agents to discovery. It is for a cluster that has no agents yet, and
+ * so no agent group to name.
+ */
 export const AUTO = 'auto';
 
 export function hasAutoAgents({ groups }: Inventory, { agents }: Pin): boolean {
@@ -47,6 +50,7 @@ export function readPins(inventory: Inventory): Pins | null {
   const seen = new Set<Value>();
   for (const host of inventory.groups.hosts.keys()) {
     const variable = inventory.resolve(host, PINS);
+    // Most hosts inherit the same assignment, which is parsed only once.
     if (variable === null || seen.has(variable.written)) continue;
     seen.add(variable.written);
     const location = { file: variable.file, line: variable.line };
@@ -63,13 +67,13 @@ export function readPins(inventory: Inventory): Pins | null {
       const parsed = parsePin(entry, variable);
       if ('fault' in parsed)
         return invalid(`has an invalid entry ${variable.isConfidential ? NOT_SHOWN : name}: ${parsed.fault}`);
-      const other = pins.get(name) ?? { name, pin: parsed, location };
-      if (JSON.stringify(other.pin) !== JSON.stringify(parsed))
+      const first = pins.get(name) ?? { name, pin: parsed, location };
+      if (JSON.stringify(first.pin) !== JSON.stringify(parsed))
         return invalid(
-          `has another entry for ${name} at ${other.location.file}:${other.location.line}. Set it once, for the group all`,
+          `has another entry for ${name} at ${first.location.file}:${first.location.line}. Set it once, for the group all`,
           'setting-differs',
         );
-      pins.set(name, other);
+      pins.set(name, first);
     }
   }
   return { pins: [...pins.values()] };

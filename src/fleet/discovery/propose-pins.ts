@@ -27,7 +27,10 @@ export function doubtedHosts(inventory: Inventory, inputs: GroupInputs): readonl
     .flatMap((cluster) => doubtedMembers(inventory, cluster).map(({ name }) => name));
 }
 
-/** The pins that give the same clusters, hosts, order and roles as discovery with these inputs, except for `leftOut`. */
+/**
+ * The pins that give the same clusters, hosts, order and roles as discovery with these inputs, but without the hosts in
+ * `leftOut`.
+ */
 export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: readonly string[] = []): PinProposal {
   const impossible = (reason: string): PinProposal => ({ kind: 'impossible', reason });
   const clusters = findClusters(inventory, inputs);

@@ -76,6 +76,7 @@ export function byControlNodes(
     .map(({ host }) => host)
     .filter((host) => !isGlobal(inventory.valuesOf(host, 'k3s_control_node')[0]));
   const parent = scope ?? enclosingGroup(inventory, [...new Set([...control, ...flagged])]);
+  // Without a common parent or a single pair of role groups, the servers may belong to several clusters.
   const namedAgents = findRoleGroups(inventory, 'agent', null);
   const hasRoleGroups = namedAgents.length === 1 && findRoleGroups(inventory, 'server', null).length === 1;
   const disjoint = parent === 'all' && !hasRoleGroups ? groupsWithBoth(inventory, new Set(control)) : [];
@@ -202,7 +203,9 @@ function contradictingFlag(inventory: Inventory, host: string, role: Role | null
   const flags = inventory.namesOf(host).filter((name) => ROLE_FLAG.test(name));
   const serverFlags = flags.filter((name) => ROLE_FLAG.exec(name)?.[1] !== undefined);
   // A server may also be flagged as a worker, so agent flags count only if there is no server flag.
-  const [names, expected] = serverFlags.length > 0 ? [serverFlags, role === 'server'] : [flags, role === 'agent'];
+  const hasServerFlag = serverFlags.length > 0;
+  const names = hasServerFlag ? serverFlags : flags;
+  const expected = role === (hasServerFlag ? 'server' : 'agent');
   return names
     .filter((name) => new VariableReader(inventory, host, NO_LOCATION).boolean(name, expected) !== expected)
     .map((name) => inventory.valuesOf(host, name)[0])

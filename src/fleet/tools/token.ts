@@ -46,7 +46,10 @@ export function inlineTokenWarnings({ hosts }: Cluster): readonly Warning[] {
   return [...warnings.values()];
 }
 
-/** Whether a command runs k3s-ansible's tasks that write the token. Other tools use some of the same names. */
+/**
+ * Whether a command runs k3s-ansible's tasks that write the token. Other tools use some of the same playbook and role
+ * names, so those count only if the host has k3s-ansible's variable `api_endpoint`.
+ */
 export function writesToken({ playbooks, unread, roles }: AnsibleRun, { sources }: Host): boolean {
   const isOwnName = (name: string): boolean =>
     /^k3s\.orchestration\.(?:site|upgrade|k3s_server|k3s_agent)$|\bk3s_upgrade$/.test(name);

@@ -20,29 +20,30 @@ export function determineApiPort({ read }: DeclaredHost, servers: readonly Decla
   const declared: ApiPort = { port: read.settings.apiPort, variable, problems: [], warnings: [] };
   const server = servers.find((each) => each.read.listenPort !== undefined);
   if (server?.read.listenPort === undefined) return declared;
+
   const { name, file, line } = server.read.listenPort.variable;
-  const portOf = (host: DeclaredHost): number =>
+  const listenPortOf = (host: DeclaredHost): number =>
     host.read.listenPort === undefined ? declared.port : Number(host.read.listenPort.value);
-  const port = portOf(server);
+  const port = listenPortOf(server);
+  const isValidPort = Number.isInteger(port) && port >= 1 && port <= 65_535;
   const warn = (message: string): ApiPort => ({
     ...declared,
     warnings: [{ code: 'api-port', message, file, line, hosts: [] }],
   });
-  if (!Number.isInteger(port) || port < 1 || port > 65_535) {
-    if (variable !== null) return declared;
-    return warn(
-      `https-listen-port in ${name} cannot be resolved to a port, so ${declared.port} is assumed. Set api_port for the whole cluster.`,
-    );
-  }
   if (variable !== null) {
-    const isBalanced = read.endpoint !== null && !servers.some(({ address }) => address === read.endpoint);
-    if (port === declared.port || isBalanced) return declared;
+    const hasLoadBalancer = read.endpoint !== null && !servers.some(({ address }) => address === read.endpoint);
+    if (!isValidPort || port === declared.port || hasLoadBalancer) return declared;
     return warn(
       `${variable} is ${declared.port}, but https-listen-port in ${name} is ${port}. Join URLs use ${declared.port}. Make the two agree.`,
     );
   }
-  const others = servers.filter((each) => portOf(each) !== port).map((each) => each.name);
-  if (others.length === 0) return { ...declared, port, variable: name };
-  const message = `https-listen-port in ${name} is ${port} for ${server.name}, but not for ${others.join(', ')}. Set the same port for all servers.`;
-  return { ...declared, problems: [{ code: 'setting-differs', message, file, line, hosts: others }] };
+  if (!isValidPort) {
+    return warn(
+      `https-listen-port in ${name} cannot be resolved to a port, so ${declared.port} is assumed. Set api_port for the whole cluster.`,
+    );
+  }
+  const differing = servers.filter((each) => listenPortOf(each) !== port).map((each) => each.name);
+  if (differing.length === 0) return { ...declared, port, variable: name };
+  const message = `https-listen-port in ${name} is ${port} for ${server.name}, but not for ${differing.join(', ')}. Set the same port for all servers.`;
+  return { ...declared, problems: [{ code: 'setting-differs', message, file, line, hosts: differing }] };
 }

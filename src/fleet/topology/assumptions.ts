@@ -9,7 +9,10 @@ export function setsEndpoint({ sources }: Host): boolean {
   return ENDPOINT_VARIABLES.some((name) => !['', 'null'].includes(sources.get(name)?.value ?? ''));
 }
 
-/** Whether the host joins a server only by default. The bootstrap server has no join address, so the others decide. */
+/**
+ * Whether the inventory declares no join address for the host, so that the bootstrap server's is assumed. The bootstrap
+ * server never has one, so for it the other hosts decide.
+ */
 export function isJoinAddressAssumed({ hosts }: Cluster, host: Host): boolean {
   const isDeclared = (each: Host): boolean =>
     Boolean(each.joinAddressVariable) ||

@@ -1,5 +1,6 @@
-// Evaluates the subset of Jinja that inventories commonly use, such as `{{
-// hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}`.
+// Evaluates the subset of Jinja that inventories commonly use, as in:
+//
+//   {{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}
 //
 // `Expression` is a recursive-descent parser that computes the value as it goes. Its grammar, from the loosest binding
 // to the tightest, has one method for each rule:

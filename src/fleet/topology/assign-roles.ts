@@ -1,7 +1,5 @@
-// Turns the declared hosts of one cluster into a validated `Cluster`, with roles, a bootstrap server and join URLs.
-//
-// Where no group or variable gives a role, host order does. For example, of four hosts without a role, the first three
-// become servers, and the first of those bootstraps the cluster.
+// Decides which hosts of a cluster are servers. Where no group or variable gives a role, host order does. For example,
+// of four hosts without a role, the first three become servers, and the first of those bootstraps the cluster.
 
 import type { Problem, Warning } from '../../problem.js';
 import { droppedOverrideWarnings } from '../collection-override.js';
@@ -51,7 +49,10 @@ export function assignRoles<H extends RoleInput>(hosts: readonly H[], settings: 
   return { roles, bootstrap, forced, target };
 }
 
-/** Assigns roles and validates the cluster. `problems` come from reading the inventory and also make it invalid. */
+/**
+ * Turns the declared hosts of one cluster into a validated `Cluster`, with roles, a bootstrap server and join URLs.
+ * `problems` come from reading the inventory, and also make the cluster invalid.
+ */
 export function declareCluster(
   found: DiscoveredCluster,
   declared: readonly DeclaredHost[],

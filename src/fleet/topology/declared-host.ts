@@ -183,8 +183,6 @@ export function withAgentServers(inventory: Inventory, hosts: readonly DeclaredH
   });
 }
 
-export { ROLE_SOURCE };
-
 /** The origin of each variable that fleet-role reads, and under `ROLE_SOURCE` what gave the host its role. */
 function listSources(inventory: Inventory, { name, location, role, by }: Member): ReadonlyMap<string, Source> {
   const sources = new Map<string, Source>();

@@ -72,7 +72,7 @@ function takeSecretsFromEnvironment(): Options {
 }
 
 /** Whether the command needs SSH settings and a sudo password. */
-function mayLogIn(options: Options, readInput: FrontEnd['readInput']): boolean {
+function mayLogIn(options: Options, readInput: (name: string) => string): boolean {
   if (options.mode === 'move' || options.mode === 'export') return false;
   const command = commandNamed(options.mode);
   // `init` and `auto` decide later whether to contact the hosts.

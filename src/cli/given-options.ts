@@ -32,16 +32,16 @@ export const PATH_OPTIONS = [
 const SECRETS = ['token', 'vault-password', 'command'];
 
 interface PasswordPrompt {
-  /** The long name of the switch that asks for the password. */
-  readonly name: string;
+  /** The switch that asks for the password is `--ask-KIND-pass`. */
+  readonly kind: 'vault' | 'become';
   readonly shortFlag: string;
   /** The options that it replaces if their values cannot be repeated. */
   readonly replaces: readonly string[];
 }
 
 const PASSWORD_PROMPTS: readonly PasswordPrompt[] = [
-  { name: 'ask-vault-pass', shortFlag: '-J', replaces: ['vault-password', 'vault-password-file'] },
-  { name: 'ask-become-pass', shortFlag: '-K', replaces: ['become-password-file'] },
+  { kind: 'vault', shortFlag: '-J', replaces: ['vault-password', 'vault-password-file'] },
+  { kind: 'become', shortFlag: '-K', replaces: ['become-password-file'] },
 ];
 
 export interface GivenOptions {
@@ -91,8 +91,12 @@ export function givenOptions({ mode, ...options }: Options, usesShortOption: boo
 /** The long flags that make another command ask for the passwords that were typed, or given as text or in a pipe. */
 export function listPasswordPrompts(options: Options): readonly string[] {
   const isWithheld = (name: string): boolean => Boolean(options[name] && !isRepeatable(name, options[name]));
-  const needed = PASSWORD_PROMPTS.filter(({ name, replaces }) => replaces.some(isWithheld) || options[name] === 'true');
-  return needed.map(({ name }) => `--${name}`);
+  const flags: string[] = [];
+  for (const { kind, replaces } of PASSWORD_PROMPTS) {
+    const prompt = `ask-${kind}-pass`;
+    if (replaces.some(isWithheld) || options[prompt] === 'true') flags.push(`--${prompt}`);
+  }
+  return flags;
 }
 
 /** An HTTP URL with a user or a query, or any URL with a password. */

@@ -72,7 +72,7 @@ function readPathInput(readInput: ReadInput, name: string, content?: RegExp): st
 function readDefaultUser(
   readInput: ReadInput,
   config: AnsibleConfig,
-): Pick<Workstation, 'defaultUser' | 'defaultUserError'> {
+): { readonly defaultUser: string | null; readonly defaultUserError: string | undefined } {
   const given = readInput('ssh-user');
   if (given !== '') return { defaultUser: given, defaultUserError: undefined };
   const user = config('remote_user');

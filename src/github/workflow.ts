@@ -85,7 +85,7 @@ export function connectWorkflow(
 function driftIssueKeys(
   { repository, checkName }: Settings,
   inventory: string,
-): Pick<DriftIssueOptions, 'fleet' | 'legacyKey'> {
+): { readonly fleet: string; readonly legacyKey: string } {
   const nameSuffix = checkName === null ? '' : ` ${checkName}`;
   return {
     fleet: `${repository ?? ''} ${inventory}${nameSuffix}`,

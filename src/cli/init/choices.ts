@@ -13,7 +13,7 @@ import { isActionReference, ownAction, PLACEHOLDER_ACTION } from './own-action.j
 import type { Questions } from './questions.js';
 import { isHosted, parseLabels } from './runners.js';
 import { triggerPaths } from './trigger-paths.js';
-import type { Password, WorkflowSpec } from './workflow.js';
+import type { Job, Password, WorkflowSpec } from './workflow.js';
 
 type Choices = { -readonly [Key in keyof WorkflowSpec]?: WorkflowSpec[Key] };
 
@@ -110,7 +110,7 @@ function choosePasswords(chosen: Partial<WorkflowSpec>, project: Project, settin
 }
 
 /** A workstation without the SOPS key cannot see what depends on it, so it keeps the earlier choice. */
-function chooseSopsJobs(chosen: Partial<WorkflowSpec>, { sops }: Project): WorkflowSpec['sopsJobs'] {
+function chooseSopsJobs(chosen: Partial<WorkflowSpec>, { sops }: Project): readonly Job[] {
   const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
   if (sops.plans || keptJobs.includes('plan')) return ['plan', 'hosts'];
   if (sops.connects || keptJobs.includes('hosts')) return ['hosts'];

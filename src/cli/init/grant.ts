@@ -1,11 +1,13 @@
 import { isIP } from 'node:net';
 import type { Login } from './logins.js';
 
+/** The tag with which the workflow's runner joins the mesh network. */
 export const RUNNER_TAG = 'tag:ci';
 
 /**
- * The policy entry that lets the runner reach the hosts over SSH, as JSON. A grant takes addresses and tags, but no
- * MagicDNS names, so `substitute` stands for the hosts in `names`.
+ * The entry for a Tailscale or Headscale policy that lets the runner reach the hosts over SSH, as JSON. A grant takes
+ * addresses and tags, but no MagicDNS names. The hosts that have only a name are therefore returned as `names`, and
+ * `substitute` stands for them in the grant.
  */
 export function sshGrant(logins: readonly Login[], substitute: string): { grant: string; names: readonly string[] } {
   const direct = logins.filter(({ jumps }) => jumps.length === 0);

@@ -26,6 +26,8 @@ export function headscaleKeyStep(project: Project): Step {
   const bootstrap = findHeadscaleBootstrap(project);
   const purpose = 'create a key for the workflow. It expires in a year';
   if (bootstrap === undefined) return [`On the Headscale server, ${purpose}:`, CREATE_KEY];
+
+  // Headscale runs on the bootstrap server, unless that names another host for it.
   const name = bootstrap.headscale?.host ?? bootstrap.name;
   const setting = (host: string, short: string): string => {
     const found = project.inventory.resolve(host, PREFIX + short);
@@ -47,7 +49,8 @@ export function headscaleKeyStep(project: Project): Step {
 
 /**
  * The steps that admit the runner. The collection's playbook rewrites the policy on every run, so the grant goes into
- * its variable. `base` is the fleet branch while init's pull request is open.
+ * its variable.
+ * @param base the fleet branch if init's files go through a pull request, and otherwise null.
  */
 export function headscalePolicySteps(project: Project, logins: readonly Login[], base: string | null): readonly Step[] {
   // Headscale rejects a policy with an undefined tag, so a placeholder tag that was left in would stop it. The grant
@@ -66,6 +69,8 @@ export function headscalePolicySteps(project: Project, logins: readonly Login[],
         ...entries,
       ],
     ];
+
+  // The collection runs Headscale. The inventory may already replace its default policy.
   const [policy] = project.inventory.valuesOf(bootstrap.name, POLICY);
   const admitsRunner = policy !== undefined && /tag:ci(?![\w-])/.test(JSON.stringify(policy.written));
   if (admitsRunner) return [];
@@ -78,13 +83,16 @@ export function headscalePolicySteps(project: Project, logins: readonly Login[],
     ...(policy === undefined ? wholePolicy(grant) : entries),
   ];
   if (base === null) return [step];
-  const first = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;
-  return [[first, `git switch ${quote(base)}`], step];
+  const switchToBase = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;
+  return [[switchToBase, `git switch ${quote(base)}`], step];
 }
 
 /** The variable replaces the collection's default, so it repeats the entries that the nodes and pods need. */
 function wholePolicy(grant: string): readonly string[] {
-  const [tag, pods, owner] = ['mesh_tag', 'pod_cidr', 'headscale_tag_owner'].map((short) => PREFIX + short);
+  // The names of the collection's variables, which Ansible fills in when it renders this template.
+  const tag = `${PREFIX}mesh_tag`;
+  const pods = `${PREFIX}pod_cidr`;
+  const owner = `${PREFIX}headscale_tag_owner`;
   return [
     `${POLICY}: >-`,
     '  {{ {',

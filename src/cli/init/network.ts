@@ -1,3 +1,6 @@
+// The routes by which the workflow can reach the hosts, and which one to suggest. For example, an address in
+// 100.64.0.0/10 suggests Tailscale, and one in 192.168.0.0/16 a self-hosted runner.
+
 import { BlockList, isIP } from 'node:net';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Project } from '../inventory-editor/project.js';

@@ -16,7 +16,7 @@ import { stabilityOf } from '../crash-loop.js';
 import type { Inspections } from '../inspections.js';
 import { DATASTORE_PATHS } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
-import { withoutSwallowedText } from '../redact.js';
+import { maskTrailingText } from '../redact.js';
 import { confirmingTimeouts, describeFailure } from '../remote-command.js';
 import type { Peer } from '../runtime.js';
 import type { Connection, Result } from '../ssh/connection.js';
@@ -24,8 +24,7 @@ import { composeCommand, misplacedLookup, missingServices, recreateCommands, res
 import { guardsOf, serverLeftovers } from './differences.js';
 import { isLiteral, joinUrlIn } from './env.js';
 import { keepsRoleFile, managedFilesOf, needsJoinUrlFile } from './files.js';
-import type { Probe } from './probe.js';
-import { parseProbe, probeScript, volumeProbeScript } from './probe.js';
+import { type Probe, parseProbe, probeScript, volumeProbeScript } from './probe.js';
 import {
   type Container,
   DATA,
@@ -143,9 +142,7 @@ function joinUrlOf(
   const followsEnv = variable !== undefined && isLiteral(variable) && (container.role === 'server' || !isOwnEntrypoint);
   const created = followsEnv && { containerJoinUrl: container.joinUrl };
   if (fromFile) return { joinUrl: fromFile, ...created };
-  const joinUrl = withoutSwallowedText(
-    variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl,
-  );
+  const joinUrl = maskTrailingText(variable !== undefined && isLiteral(variable) ? variable.value : container.joinUrl);
   return {
     joinUrl,
     ...created,
@@ -232,7 +229,10 @@ function toObservation(host: Host, project: Project, text: string, replacesEntry
   };
 }
 
-/** The probe failed in a running container, so its process list says nothing. A crash loop does that, and so does a fault. */
+/**
+ * The probe failed in a running container, so its process list says nothing. A crash loop does that, and so does a
+ * fault.
+ */
 function isUnprobed(container: Container, probe: Probe): boolean {
   return container.state === 'running' && !probe.isComplete;
 }

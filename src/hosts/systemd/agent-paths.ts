@@ -6,7 +6,7 @@
 
 import { posix } from 'node:path';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
-import { withoutSwallowedText } from '../redact.js';
+import { maskTrailingText } from '../redact.js';
 import { sha256 } from '../sha256.js';
 import { ConfigError } from './config-error.js';
 import { filesOf } from './derive-config.js';
@@ -47,7 +47,7 @@ export async function admitAgentFile(
   texts: readonly string[],
 ): Promise<Admission> {
   const digest = await digestOfFile(connection, path);
-  const subject = `${source} on ${agent.host.name} names ${withoutSwallowedText(path)}`;
+  const subject = `${source} on ${agent.host.name} names ${maskTrailingText(path)}`;
   if (digest === null) {
     // k3s reads some YAML files in its directory without a flag.
     const isInert = posix.dirname(path) === CONFIG_DIRECTORY && !path.trim().endsWith('.yaml');

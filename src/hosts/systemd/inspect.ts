@@ -5,16 +5,22 @@ import { nodeFactsFunction } from '../node-facts.js';
 import { AGENT_PODS, DATASTORE_PATHS, DEMOTED_DATASTORE } from '../paths.js';
 import { K3S_CONTAINERD, podFunctions } from '../pod-processes.js';
 import { RESET_JOB } from '../recovery/datastore.js';
-import { rememberSecret, withoutSwallowedText } from '../redact.js';
+import { maskTrailingText, rememberSecret } from '../redact.js';
 import { confirmingTimeouts } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
-import { containerdOf, DEFAULT_CONFIG, type K3sService, settingsOf, valueOfFlag } from './derive-config.js';
+import { containerdOf, DEFAULT_CONFIG, settingsOf, valueOfFlag } from './derive-config.js';
 import { byPath, collectEntries } from './files.js';
-import type { Machine, Unit } from './machine.js';
-import { CONFIG_DIRECTORY, JOIN_FILE, ROLE_DIRECTORY } from './machine.js';
-import { parseConfig, parseEnvironment, parseUnit, type SettingsFile, type TextFile } from './settings.js';
+import { CONFIG_DIRECTORY, JOIN_FILE, type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
+import {
+  type K3sService,
+  parseConfig,
+  parseEnvironment,
+  parseUnit,
+  type SettingsFile,
+  type TextFile,
+} from './settings.js';
 import { parseUnitVariables } from './unit-variables.js';
 
 const PROPERTIES =
@@ -138,7 +144,7 @@ export function serviceIn(
     DEFAULT_CONFIG;
   if (!config.startsWith(`${CONFIG_DIRECTORY}/`))
     throw new HostError(
-      `${unit} reads ${withoutSwallowedText(config)}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config or K3S_CONFIG_FILE.`,
+      `${unit} reads ${maskTrailingText(config)}, but fleet-role only supports configuration in ${CONFIG_DIRECTORY}. Move the file there and update --config or K3S_CONFIG_FILE.`,
     );
   const configDropIns = [...files.keys()].filter((path) => path.startsWith(`${config}.d/`)).sort();
   const parse = (parser: typeof parseConfig, path: string): SettingsFile => {

@@ -1,7 +1,15 @@
 import type { Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
-import type { Certificate, ServiceObservation, ServiceState } from '../../state/observation.js';
-import { known, type ReachedHost, regradeLevelOf, SPLIT_FLAGS, unknown } from '../../state/observation.js';
+import {
+  type Certificate,
+  known,
+  type ReachedHost,
+  regradeLevelOf,
+  type ServiceObservation,
+  type ServiceState,
+  SPLIT_FLAGS,
+  unknown,
+} from '../../state/observation.js';
 import { hasRoleKey } from '../../state/taint.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
 import { stabilityOf } from '../crash-loop.js';
@@ -9,7 +17,7 @@ import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/syste
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
-import { withoutSwallowedText } from '../redact.js';
+import { maskTrailingText } from '../redact.js';
 import { AGENT_BACKUP } from './agent-backup.js';
 import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
@@ -54,7 +62,7 @@ export function observationOf(machine: Machine): ReachedHost {
     keepsRoleFile: machine.hasOwnGuards,
     hasAgentBackup: files.has(AGENT_BACKUP),
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
-    joinUrl: withoutSwallowedText(flag('server') ?? join.url),
+    joinUrl: maskTrailingText(flag('server') ?? join.url),
     serverForm: serverFormOf(
       machine,
       persistentUnits(machine).find((each) => each === unit),
@@ -62,7 +70,7 @@ export function observationOf(machine: Machine): ReachedHost {
     tlsSans: machine.hasOwnGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
     clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
-    nodeName: hasNodeIdSuffix ? null : withoutSwallowedText(flag('node-name') ?? hostname).toLowerCase(),
+    nodeName: hasNodeIdSuffix ? null : maskTrailingText(flag('node-name') ?? hostname).toLowerCase(),
     isNamedByHostname: flag('node-name') === null,
     dataDir,
     datastore: knownIfRoot(exists(DATASTORE_PATHS.etcd) ? 'etcd' : exists(DATASTORE_PATHS.sqlite) ? 'sqlite' : 'none'),

@@ -1,3 +1,9 @@
+// Records how ready a node's workloads are before its drain (the baseline), and waits afterwards until they are as
+// ready again. For example, if a Deployment had two ready pods and one was on the node, the wait ends when it has two
+// again.
+//
+// The baseline is an annotation of the Node, so that a run that resumes an interrupted one still waits for it.
+
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import {
   type Baseline,
@@ -12,19 +18,16 @@ import {
 import { hasServerLabel } from '../state/node-changes.js';
 import { type Known, known, valueOr } from '../state/observation.js';
 import { abbreviate } from '../state/workloads.js';
-import { BEFORE_RESTART } from './before-restart.js';
-import { END_OF_TURN, patchNode } from './cordon.js';
-import { readDemands } from './demand.js';
+import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from './annotations.js';
+import { readDesiredReplicas } from './demand.js';
 import type { KubectlResult } from './kubectl.js';
-import { BASELINE } from './observe.js';
 import type { ClusterStep, StepOptions } from './options.js';
 import { despiteOutage } from './outage.js';
+import { annotateNode } from './patch-node.js';
 import { poll } from './poll.js';
 import { combine, type Query, query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
-import { controllerOf, NAME_FIELDS, NODES, podQuery, runnerQuery } from './workloads.js';
-
-// The baseline is an annotation of the Node, so that a run that resumes an interrupted one still waits for it.
+import { NAME_FIELDS, NODES, parseController, podQuery, runnerQuery } from './workloads.js';
 
 const PODS = podQuery();
 const REPLICA_SETS = query(
@@ -32,23 +35,27 @@ const REPLICA_SETS = query(
   { ...NAME_FIELDS, owners: '.metadata.ownerReferences', replicas: '.spec.replicas' },
   ({ owners, replicas, ...name }): ReplicaSet => ({
     ...name,
-    controller: controllerOf(owners),
+    controller: parseController(owners),
     replicas: Number(replicas),
   }),
 );
-const CENSUS = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
+/** The ReplicaSets are listed too, because they link a pod to its Deployment. */
+const PODS_AND_NODES = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
 
-function parseCensus(result: KubectlResult | undefined): Known<Census> {
-  const pods = PODS.parse(CENSUS.resultFor('Pod', result));
-  const replicaSets = REPLICA_SETS.parse(CENSUS.resultFor('ReplicaSet', result));
-  const nodes = NODES.parse(CENSUS.resultFor('Node', result));
+function parsePodsAndNodes(result: KubectlResult | undefined): Known<Census> {
+  const pods = PODS.parse(PODS_AND_NODES.resultFor('Pod', result));
+  const replicaSets = REPLICA_SETS.parse(PODS_AND_NODES.resultFor('ReplicaSet', result));
+  const nodes = NODES.parse(PODS_AND_NODES.resultFor('Node', result));
   if (pods.kind === 'unknown') return pods;
   if (replicaSets.kind === 'unknown') return replicaSets;
   if (nodes.kind === 'unknown') return nodes;
   return known({ pods: pods.value, replicaSets: replicaSets.value, nodes: nodes.value });
 }
 
-/** Null unless the node's turn is open. A node without workloads has an empty baseline then. */
+/**
+ * The stored baseline, or null if the node has no unfinished restart. A node without workloads has no baseline
+ * annotation. If it has `BEFORE_RESTART`, its baseline counts as empty, so that `awaitWorkloads` removes that.
+ */
 function baselineQuery(node: string): Query<Baseline | null> {
   const fields = {
     name: '.metadata.name',
@@ -62,47 +69,46 @@ function baselineQuery(node: string): Query<Baseline | null> {
   );
 }
 
-/** An annotation that was edited into something else counts as empty, so that the wait removes it. */
-function parseBaseline(text: string): Baseline | null {
-  if (text === '') return null;
-  try {
-    const counts = Object.entries<unknown>(JSON.parse(text));
-    return Object.fromEntries(counts.filter((entry): entry is [string, number] => Number.isInteger(entry[1])));
-  } catch {
-    return {};
-  }
+/** Null finishes the node's restart, by deleting the baseline and the other annotations that belong to it. */
+function storeBaseline(servers: Servers, node: string, baseline: Baseline | null): Promise<StepResult> {
+  const annotations = baseline === null ? CLEAR_RESTART_ANNOTATIONS : { [BASELINE]: JSON.stringify(baseline) };
+  return annotateNode(servers, node, annotations);
 }
 
-function store(servers: Servers, node: string, baseline: Baseline | null): Promise<StepResult> {
-  const annotations = baseline === null ? END_OF_TURN : { [BASELINE]: JSON.stringify(baseline) };
-  return patchNode(servers, node, { metadata: { annotations } });
-}
-
-/** Stores how ready the node's workloads are, unless it has none. */
+/**
+ * Stores how ready the node's workloads are, unless it has none. A starting server can replace kube-system pods on any
+ * node, so its baseline covers those too. `becomesServer` asks for that on an agent that is about to be promoted.
+ */
 export async function recordBaseline(
   servers: Servers,
   node: string,
   options: StepOptions,
   becomesServer = false,
 ): Promise<StepResult> {
-  const [stored, selected] = [baselineQuery(node), runnerQuery(options.runnerSelector)];
+  const stored = baselineQuery(node);
+  const selected = runnerQuery(options.runnerSelector);
   const result = await despiteOutage(options, async () => {
-    const results = await servers.run([stored, CENSUS, selected]);
-    const [earlier, census] = [stored.parse(results[0]), parseCensus(results[1])];
+    const results = await servers.run([stored, PODS_AND_NODES, selected]);
+    const earlier = stored.parse(results[0]);
+    const census = parsePodsAndNodes(results[1]);
     if (earlier.kind === 'unknown') return failed(earlier.why);
     if (census.kind === 'unknown') return failed(census.why);
     const startsServer =
       becomesServer || census.value.nodes.some(({ name, labels }) => name === node && hasServerLabel(labels));
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(selected.parse(results[2]), []);
+    // Pods may have been evicted or have failed since an earlier count, so the new baseline never lowers one.
     const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
     const baseline = baselineOf(census.value, { node, startsServer, runners }, floor);
-    return Object.keys(baseline).length === 0 ? OK : store(servers, node, baseline);
+    return Object.keys(baseline).length === 0 ? OK : storeBaseline(servers, node, baseline);
   });
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
 }
 
-/** After a failure, and while the node is taken out, the baseline stays so that a later run waits for the same workloads. */
+/**
+ * Waits until the node's workloads are as ready as its baseline says, and then deletes the baseline. After a failure,
+ * and while the node is taken out, the baseline stays so that a later run waits for the same workloads.
+ */
 export async function awaitWorkloads(
   servers: Servers,
   node: string,
@@ -110,6 +116,7 @@ export async function awaitWorkloads(
   options: StepOptions,
 ): Promise<StepResult> {
   const skips = { skipsShutOut: acceptsStranded ?? ifUnready === 'warns', skipsRejected: takenOut !== undefined };
+  // Undefined until the Node has been read, and null if it has no baseline.
   let baseline: Baseline | null | undefined;
   const result = await poll(options.stepTimeoutSeconds, options, async () => {
     if (baseline === undefined) {
@@ -118,38 +125,40 @@ export async function awaitWorkloads(
       baseline = stored.value[0] ?? null;
     }
     if (baseline === null || ifUnready === 'skips') return OK;
-    const unready = await readUnready(servers, node, baseline, skips);
+    const unready = await describeUnreadyWorkloads(servers, node, baseline, skips);
     if (unready.kind === 'unknown') return failed(`Could not list the pods: ${unready.why}`);
     if (unready.value.length === 0) return OK;
     options.progress(`Waiting for ${abbreviate(unready.value)}.`);
     return failed(`These workloads are less ready than before ${node} was changed: ${abbreviate(unready.value)}`);
   });
+
+  // The next node's baseline starts from the kube-system Deployments that this wait has seen ready.
   options.recovered.clear();
   if (result.ok && ifUnready === 'fails') {
     for (const [key, count] of Object.entries(baseline ?? {}))
       if (isSystemDeployment(key)) options.recovered.set(key, count);
   }
-  const isOver = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
-  if (!baseline || !isOver || takenOut === 'this') return result;
-  const removed = await despiteOutage(options, () => store(servers, node, null));
+
+  const isRestartFinished = result.ok || (ifUnready === 'warns' && result.hasTimedOut);
+  if (!baseline || !isRestartFinished || takenOut === 'this') return result;
+  const removed = await despiteOutage(options, () => storeBaseline(servers, node, null));
   return removed.ok ? result : removed;
 }
 
-async function readUnready(
+/** Describes each workload that has fewer ready pods than in the baseline, unless it no longer wants that many. */
+async function describeUnreadyWorkloads(
   servers: Servers,
   node: string,
   baseline: Baseline,
   skips: Pick<Recovery, 'skipsShutOut' | 'skipsRejected'>,
 ): Promise<Known<readonly string[]>> {
-  const census = parseCensus((await servers.run([CENSUS]))[0]);
+  const census = parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
   if (census.kind === 'unknown') return census;
   const recovery = { ...census.value, node, ...skips };
-  const demands = await readDemands(servers, shortfallsOf(baseline, node, census.value));
-  return known(
-    demands.flatMap(([shortfall, demand]) =>
-      demand.kind === 'unknown'
-        ? `${shortfall.key} (it could not be read: ${demand.why})`
-        : (describeShortfall(shortfall, demand.value, recovery) ?? []),
-    ),
-  );
+  const workloads = await readDesiredReplicas(servers, shortfallsOf(baseline, node, census.value));
+  const descriptions = workloads.flatMap(([workload, desired]) => {
+    if (desired.kind === 'unknown') return `${workload.key} (it could not be read: ${desired.why})`;
+    return describeShortfall(workload, desired.value, recovery) ?? [];
+  });
+  return known(descriptions);
 }

@@ -7,13 +7,14 @@ import type { Workloads } from '../state/workloads.js';
 import { recordBaseline } from './baseline.js';
 import type { Kubectl } from './kubectl.js';
 import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
+import { reachKubelet } from './node-readiness.js';
 import { observeServer, type Topic } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
 import { probeCluster } from './preflight.js';
 import { record, recordMaintenance, recordPending } from './record.js';
 import { Servers } from './servers.js';
 import { type SnapshotResult, saveSnapshot } from './snapshot.js';
-import { executeStep, reachKubelet } from './steps.js';
+import { executeStep } from './steps.js';
 import { Watches } from './watches.js';
 import { findOwnNodes, observeWorkloads } from './workloads.js';
 
@@ -63,7 +64,7 @@ export interface ClusterApi {
   publishedFitness(through: readonly Host[]): Promise<string | null>;
 }
 
-/** No server is contacted until a method is called. */
+/** No server is contacted until a method is called. In every method, `through` lists the servers that may be asked. */
 export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: ClusterOptions): ClusterApi {
   const lockLoss = new AbortController();
   const watches = new Watches(options.clock);

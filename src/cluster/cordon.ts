@@ -1,25 +1,31 @@
+// Sets and lifts cordons, and tells fleet-role's own cordon from that of another client.
+//
+// fleet-role lifts only a cordon that it has set, which it marks with the annotation `CORDON`. That annotation can
+// outlive its cordon. For example, a run is killed during a drain, an operator runs `kubectl uncordon`, and somebody
+// later cordons the node for a repair. The Node's `managedFields` then show that the cordon is not fleet-role's.
+
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { hasServerLabel } from '../state/node-changes.js';
 import type { TakenOut } from '../state/observation.js';
-import { BEFORE_RESTART } from './before-restart.js';
+import { CLEAR_RESTART_ANNOTATIONS, CORDON, parseTakenOut, TAKEN_OUT } from './annotations.js';
 import { DNS_PODS, endHandover } from './dns.js';
-import { BASELINE, CORDON } from './observe.js';
+import { FIELD_MANAGER, patchNode } from './patch-node.js';
 import { json, type Query, query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
-import { parseTakenOut, TAKEN_OUT } from './taken-out.js';
 import { READY_FIELD } from './workloads.js';
 
-const FIELD_MANAGER = 'fleet-role';
+/** The field manager of an annotation that fleet-role writes without setting the cordon. See `adoptCordon`. */
 const TAKEOVER_MANAGER = `${FIELD_MANAGER}-takeover`;
 
-/** Deletes the annotations that keep a node's turn open. */
-export const END_OF_TURN = { [BASELINE]: null, [BEFORE_RESTART]: null, [TAKEN_OUT]: null };
-
+/** What a drain and an uncordon need to know of a Node. */
 export interface NodeState {
   readonly ready: boolean;
+  /** `foreign`: another client has cordoned the node, or `takeOut` has. */
   readonly cordon: 'none' | 'ours' | 'foreign';
+  /** The Node has the annotation `CORDON`, which may be stale. */
   readonly isAnnotated: boolean;
   readonly isServer: boolean;
+  /** Set while the node is both cordoned and marked as taken out. */
   readonly takenOut: TakenOut | undefined;
 }
 
@@ -46,12 +52,14 @@ export function nodeQuery(node: string): Query<NodeState> {
   return query(['nodes', `--field-selector=metadata.name=${node}`], FIELDS, (cells): NodeState => {
     const isAnnotated = cells.run !== '';
     const managers = json<readonly ManagedFields[]>(cells.managers, []);
-    const mark = cells.unschedulable === 'true' ? parseTakenOut(cells.takenOut) : undefined;
+    const isCordoned = cells.unschedulable === 'true';
     const owner = isAnnotated && !isAnnotationStale(managers, CORDON) ? 'ours' : 'foreign';
+    const mark = isCordoned ? parseTakenOut(cells.takenOut) : undefined;
     return {
       ready: cells.ready === 'True',
-      cordon: cells.unschedulable === 'true' ? owner : 'none',
+      cordon: isCordoned ? owner : 'none',
       isAnnotated,
+      // A stale mark means that another client has cordoned the node since, so that cordon must stay.
       takenOut: mark && { ...mark, keepsCordon: mark.keepsCordon || isAnnotationStale(managers, TAKEN_OUT) },
       isServer: hasServerLabel(json(cells.labels, {})),
     };
@@ -61,27 +69,31 @@ export function nodeQuery(node: string): Query<NodeState> {
 /** `kubectl uncordon` leaves the annotation behind, but ends fleet-role's ownership of `spec.unschedulable`. */
 function isAnnotationStale(managers: readonly ManagedFields[], annotation: string): boolean {
   const owned = managers.find(({ manager }) => manager === FIELD_MANAGER)?.fieldsV1;
-  return (
-    owned?.['f:metadata']?.['f:annotations']?.[`f:${annotation}`] !== undefined && !owned['f:spec']?.['f:unschedulable']
-  );
+  const ownsAnnotation = owned?.['f:metadata']?.['f:annotations']?.[`f:${annotation}`] !== undefined;
+  const ownsCordon = Boolean(owned?.['f:spec']?.['f:unschedulable']);
+  return ownsAnnotation && !ownsCordon;
 }
 
 /** Sets the cordon and its annotation atomically, because fleet-role never removes a cordon without the annotation. */
 export function cordon(servers: Servers, node: string, run: string): Promise<StepResult> {
-  // A mark that has outlived a `kubectl uncordon` would count again under this cordon.
+  // `kubectl uncordon` leaves a taken-out annotation behind. It would count again under this cordon, so it is removed.
   const annotations = { [CORDON]: run, [TAKEN_OUT]: null };
   return patchNode(servers, node, { metadata: { annotations }, spec: { unschedulable: true } });
 }
 
 /**
- * Claims another client's cordon. A patch that changes no value does not become its owner, so the annotation gets a
- * field manager of its own, for which it never counts as stale.
+ * Makes another client's cordon fleet-role's. A patch that changes no value does not become the owner of
+ * `spec.unschedulable`, so the annotation would look stale at once. It therefore gets a field manager of its own, which
+ * `isAnnotationStale` ignores.
  */
-export function takeCordon(servers: Servers, node: string, run: string): Promise<StepResult> {
+export function adoptCordon(servers: Servers, node: string, run: string): Promise<StepResult> {
   return patchNode(servers, node, { metadata: { annotations: { [CORDON]: run } } }, TAKEOVER_MANAGER);
 }
 
-/** The mark replaces the cordon's annotation, so that a release which does not know the mark leaves the cordon too. */
+/**
+ * Cordons the node and marks it as taken out. The mark replaces the annotation `CORDON`, so that an earlier release,
+ * which does not know the mark, takes the cordon for another client's and leaves it in place.
+ */
 export function takeOut(servers: Servers, node: string, now: number): Promise<StepResult> {
   return withNodeState(servers, node, ({ cordon, takenOut }) => {
     const mark = takenOut ?? { since: new Date(now).toISOString(), keepsCordon: cordon === 'foreign' };
@@ -90,10 +102,11 @@ export function takeOut(servers: Servers, node: string, now: number): Promise<St
   });
 }
 
-/** Gives the cordon back to the owner that it had before `takeOut`. */
+/** Removes the mark of `takeOut`. The node stays cordoned, and that cordon has the same owner as before `takeOut`. */
 export function takeBack(servers: Servers, node: string, run: string): Promise<StepResult> {
   return withNodeState(servers, node, ({ takenOut }) => {
-    const annotations = { [TAKEN_OUT]: null, ...(takenOut?.keepsCordon === false && { [CORDON]: run }) };
+    const annotations: Record<string, string | null> = { [TAKEN_OUT]: null };
+    if (takenOut?.keepsCordon === false) annotations[CORDON] = run;
     return patchNode(servers, node, { metadata: { annotations } }, TAKEOVER_MANAGER);
   });
 }
@@ -109,7 +122,10 @@ async function withNodeState(
   return state === undefined ? failed(`The Node ${node} has been deleted.`) : change(state);
 }
 
-/** Undoes what a drain leaves: a released DNS pod, fleet-role's annotations, and the cordon if fleet-role set it. */
+/**
+ * Undoes what a drain leaves: a released DNS pod, fleet-role's annotations, and the cordon if fleet-role set it. With
+ * `keepsBaseline`, the annotations of the restart stay for the wait for workloads that follows.
+ */
 export async function uncordon(servers: Servers, node: string, keepsBaseline: boolean): Promise<StepResult> {
   const request = nodeQuery(node);
   const [response, dnsPods] = await servers.run([request, DNS_PODS]);
@@ -119,12 +135,6 @@ export async function uncordon(servers: Servers, node: string, keepsBaseline: bo
   const [state] = observed.value;
   if (!state?.isAnnotated) return OK;
   const spec = state.cordon === 'ours' ? { unschedulable: null } : {};
-  const annotations = { [CORDON]: null, ...(!keepsBaseline && END_OF_TURN) };
+  const annotations = keepsBaseline ? { [CORDON]: null } : { [CORDON]: null, ...CLEAR_RESTART_ANNOTATIONS };
   return patchNode(servers, node, { metadata: { annotations }, spec });
-}
-
-/** Applies a JSON merge patch, in which null deletes a field. */
-export function patchNode(servers: Servers, node: string, patch: object, manager = FIELD_MANAGER): Promise<StepResult> {
-  const options = ['--type=merge', `--patch=${JSON.stringify(patch)}`, `--field-manager=${manager}`];
-  return servers.execute(['patch', 'node', node, ...options]);
 }

@@ -11,7 +11,7 @@ const UNSCHEDULED = podQuery('--field-selector=spec.nodeName=');
 const CORDONED = query(['nodes', '--field-selector=spec.unschedulable=true'], NAME_FIELDS, ({ name }) => name);
 
 /** The pods that the scheduler has rejected, at least partly because of a cordon. */
-export async function findCordonedOut(servers: Servers): Promise<readonly Pod[]> {
+export async function findPodsBlockedByCordon(servers: Servers): Promise<readonly Pod[]> {
   return valueOr(await runQuery(servers, UNSCHEDULED), []).filter(
     ({ schedulingError, tolerations }) =>
       schedulingError.includes('unschedulable') && !tolerates(tolerations, CORDON_TAINT),

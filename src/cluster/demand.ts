@@ -1,3 +1,6 @@
+// Reads how many pods a workload wants, from its own object. A Deployment that was scaled down during a drain, for
+// example, will never have as many ready pods as before, so the run must not wait for them.
+
 import type { Demand, Workload } from '../state/baseline.js';
 import { type Known, known } from '../state/observation.js';
 import type { NamespacedName } from '../state/workloads.js';
@@ -27,36 +30,40 @@ const FIELDS = {
   phase: '.status.phase',
 };
 
-const countOf = (cell: string): number | null => (/^\d+$/.test(cell) ? Number(cell) : null);
+const parseCount = (cell: string): number | null => (/^\d+$/.test(cell) ? Number(cell) : null);
 
-/** kubectl also finds a resource by `KIND.GROUP`. */
-function demandQuery(kind: string): Query<Demand & NamespacedName> {
+/** Lists the objects of one kind. A custom resource's kind is `KIND.GROUP`, by which kubectl finds it as well. */
+function desiredReplicasQuery(kind: string): Query<Demand & NamespacedName> {
+  // Only a Deployment's status is used, and it has none until its controller has seen it.
   const hasStatus = ({ observed }: typeof FIELDS): boolean => kind === 'Deployment' && observed !== '';
   return query([RESOURCES.get(kind) ?? kind, '--all-namespaces'], FIELDS, (cells) => ({
     namespace: cells.namespace,
     name: cells.name,
-    replicas: countOf(cells.replicas),
-    daemons: countOf(cells.daemons),
+    replicas: parseCount(cells.replicas),
+    daemons: parseCount(cells.daemons),
     isEditPending: hasStatus(cells) && cells.observed !== cells.generation,
     ready: hasStatus(cells) ? Number(cells.ready) : null,
     isOver: Boolean(cells.deleted || cells.completed || cells.finished) || cells.phase === 'Succeeded',
   }));
 }
 
-/** Reads the object of each workload, with one list for each kind. The demand is null if the object does not exist. */
-export async function readDemands<T extends Workload>(
+/** Pairs each workload with what its object says, or with null if that object does not exist. Lists each kind once. */
+export async function readDesiredReplicas<T extends Workload>(
   servers: Servers,
   workloads: readonly T[],
 ): Promise<readonly (readonly [T, Known<Demand | null>])[]> {
-  const lists = [...Map.groupBy(workloads, ({ kind }) => kind)].map(([kind, own]) => ({ ...demandQuery(kind), own }));
+  const byKind = Map.groupBy(workloads, ({ kind }) => kind);
+  const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
   const results = lists.length === 0 ? [] : await servers.run(lists);
   return lists.flatMap(({ parse, own }, index) => {
     const listed = parse(results[index]);
-    return own.map((workload) => {
-      // A pod's owner can be cluster-scoped.
-      const isIt = ({ namespace, name }: NamespacedName): boolean =>
-        name === workload.name && ['', workload.namespace].includes(namespace);
-      return [workload, listed.kind === 'unknown' ? listed : known(listed.value.find(isIt) ?? null)] as const;
+    return own.map((workload): readonly [T, Known<Demand | null>] => {
+      if (listed.kind === 'unknown') return [workload, listed];
+      // A pod's owner can be cluster-scoped, in which case it has no namespace.
+      const object = listed.value.find(
+        ({ namespace, name }) => name === workload.name && ['', workload.namespace].includes(namespace),
+      );
+      return [workload, known(object ?? null)];
     });
   });
 }

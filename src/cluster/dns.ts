@@ -1,3 +1,12 @@
+// Keeps cluster DNS working while the node that runs it is drained.
+//
+// k3s runs one DNS pod, so its eviction would break name resolution on every node until the replacement is ready. A
+// drain therefore first releases the pod from its ReplicaSet, by removing the label pod-template-hash. The ReplicaSet
+// no longer counts the pod and starts another, which the cordon sends to another node. The Service does not select by
+// that label, so the released pod serves until it is evicted.
+//
+// Scaling the Deployment would start a pod too, but a killed run would leave the user's object changed.
+
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from '../state/dns.js';
 import { type Known, known, valueOr } from '../state/observation.js';
@@ -8,13 +17,6 @@ import type { ClusterOptions } from './options.js';
 import { poll } from './poll.js';
 import type { Servers } from './servers.js';
 import { NODES, podQuery } from './workloads.js';
-
-// k3s runs one DNS pod, so its eviction would break name resolution on every node until the replacement is ready. A drain
-// hands DNS over first: it takes the label pod-template-hash off the pod. The ReplicaSet then no longer counts the pod
-// and starts another, which the cordon sends to another node. The Service does not select by that label, so the released
-// pod serves until it is evicted.
-//
-// Scaling the Deployment would start a pod too, but a killed run would leave the user's object changed.
 
 const HASH_LABEL = 'pod-template-hash';
 export const DNS_PODS = podQuery(`--selector=${DNS_SELECTOR}`);
@@ -27,11 +29,15 @@ interface Dns {
 
 /** Keeps cluster DNS available during the drain of one cordoned node. */
 export class DnsHandover {
-  /** No other node can run the node's DNS pods. Left in place, they outlive k3s or start again with it. */
+  /**
+   * The drain must not evict the node's DNS pods, because the step says so or because nothing would replace them on
+   * another node. Left in place, they outlive k3s or start again with it.
+   */
   keepsPods: boolean;
   readonly #servers: Servers;
   readonly #node: string;
   readonly #options: ClusterOptions;
+  /** The DNS pod could not be released, so its replacement starts only after the eviction. */
   #awaitsReplacement = false;
 
   constructor(servers: Servers, node: string, keepsPods: boolean, options: ClusterOptions) {
@@ -51,7 +57,10 @@ export class DnsHandover {
     );
   }
 
-  /** The replacement of an evicted pod may need this node's API server. The wait for workloads reports a timeout. */
+  /**
+   * Waits for the replacement of an evicted pod, which may need this node's API server to start. A timeout is ignored
+   * here, because the later wait for workloads reports it.
+   */
   async afterEviction(): Promise<void> {
     if (this.#awaitsReplacement) await this.#untilReadyElsewhere(async (dns) => this.#wait(dns));
   }
@@ -75,6 +84,7 @@ export class DnsHandover {
     return released.ok ? this.#wait(dns) : failed(`Could not relabel the DNS pod ${pod.name}: ${released.reason}`);
   }
 
+  /** Reports what the handover is waiting for. The failure makes `poll` check again. */
   #wait({ pods }: Dns): StepResult {
     const starting = pods.find(({ ready }) => !ready);
     const cause = starting === undefined ? '' : `: ${describeUnready(starting)}`;
@@ -102,22 +112,22 @@ export class DnsHandover {
 }
 
 /**
- * Ends a handover that was interrupted. `listed` is the result of `DNS_PODS`. A released pod that is still needed returns
- * to its ReplicaSet, which then deletes the replacement because it is the less ready one. After a failure here the pod
- * keeps serving, and the next uncordon of any node tries again.
+ * Ends a handover that was interrupted. `listed` is the result of `DNS_PODS`. A released pod that is still needed
+ * returns to its ReplicaSet, which then deletes the replacement because it is the less ready one. After a failure here
+ * the pod keeps serving, and the next uncordon of any node tries again.
  */
 export async function endHandover(servers: Servers, listed: Known<readonly Pod[]>): Promise<void> {
   const pods = valueOr(listed, []).filter(isDnsPod);
   const isReplaced = pods.some((pod) => pod.ready && !isReleased(pod));
   for (const pod of pods.filter(isReleased)) {
-    if (isReplaced) await servers.execute(['delete', ...addressOf(pod), '--wait=false', '--ignore-not-found']);
+    if (isReplaced) await servers.execute(['delete', ...podArguments(pod), '--wait=false', '--ignore-not-found']);
     else await relabel(servers, pod, { [HASH_LABEL]: pod.labels[RELEASED_LABEL], [RELEASED_LABEL]: null });
   }
 }
 
-const addressOf = ({ namespace, name }: Pod): readonly string[] => ['pod', name, `--namespace=${namespace}`];
+const podArguments = ({ namespace, name }: Pod): readonly string[] => ['pod', name, `--namespace=${namespace}`];
 
 function relabel(servers: Servers, pod: Pod, labels: object): Promise<StepResult> {
   const patch = JSON.stringify({ metadata: { labels } });
-  return servers.execute(['patch', ...addressOf(pod), '--type=merge', `--patch=${patch}`]);
+  return servers.execute(['patch', ...podArguments(pod), '--type=merge', `--patch=${patch}`]);
 }

@@ -1,3 +1,16 @@
+// Drains a node without interrupting a GitHub Actions job or cluster DNS. The phases are:
+//
+// 1. Cordon the node, so that it gets no new runner.
+// 2. Wait for its runner jobs to finish, and delete its idle runners.
+// 3. Record how ready its workloads are (baseline.ts).
+// 4. Start a DNS pod on another node, if this node has the only ready one (dns.ts).
+// 5. Wait for any Helm job on the node.
+// 6. Evict the remaining pods (eviction.ts).
+// 7. If the node's API server will stop, wait for the jobs on other nodes that may use it (workflow-pods.ts).
+//
+// Phases 2 to 6 run in rounds, each of which lists the node's pods again. If a runner was scheduled just before the
+// cordon and appears late, for example, the drain returns to phase 2.
+
 import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
@@ -16,13 +29,13 @@ import {
 import { quoteWords } from '../text/quoting.js';
 import { waitFor } from '../wait.js';
 import { recordBaseline } from './baseline.js';
-import { cordon, type NodeState, nodeQuery, takeCordon } from './cordon.js';
-import { admitPods, findCordonedOut } from './cordoned-out.js';
+import { adoptCordon, cordon, type NodeState, nodeQuery } from './cordon.js';
+import { admitPods, findPodsBlockedByCordon } from './cordoned-out.js';
 import { DNS_PODS, DnsHandover, endHandover } from './dns.js';
-import { Eviction, type Obstacle } from './eviction.js';
-import { minutes } from './lock.js';
-import type { StepOptions } from './options.js';
+import { Eviction, type EvictionDelay } from './eviction.js';
+import type { ClusterStep, StepOptions } from './options.js';
 import { API_RETRY_SECONDS, DRAIN_OUTAGE_SECONDS } from './outage.js';
+import { formatMinutes } from './poll.js';
 import { runQuery } from './query.js';
 import { deleteIdleRunners, describeRunner, observeRunners, type Runner } from './runners.js';
 import type { Servers } from './servers.js';
@@ -39,6 +52,9 @@ const NOT_READY_SECONDS = 180;
 
 const CANCELLED = failed('The run was cancelled during the drain.');
 
+/** The step's flags select the phases. They are explained where `ClusterAction` declares them. */
+type DrainMode = Extract<ClusterStep, { readonly action: 'drain' }>;
+
 /**
  * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure or a cancellation the
  * node is uncordoned, unless the cordon was not set by fleet-role. With `takesCordon`, such a cordon becomes
@@ -47,16 +63,14 @@ const CANCELLED = failed('The run was cancelled during the drain.');
 export async function drain(
   servers: Servers,
   node: string,
-  waits: boolean,
+  mode: DrainMode,
   options: StepOptions,
-  { takesCordon = false, stopsApi = false, keepsPods = false, keepsDns = false, becomesServer = false } = {},
 ): Promise<StepResult> {
   const { signal, runnerSelector } = options;
   const request = nodeQuery(node);
-  const [response, selected] = await servers.run([
-    request,
-    ...(waits ? [runnerQuery(runnerSelector, onNode(node))] : []),
-  ]);
+  // The runners are listed only to find an invalid selector before the node is cordoned.
+  const calls = mode.waits ? [request, runnerQuery(runnerSelector, onNode(node))] : [request];
+  const [response, selected] = await servers.run(calls);
   const observed = request.parse(response);
   if (observed.kind === 'unknown') return failed(observed.why);
   const [state] = observed.value;
@@ -66,16 +80,19 @@ export async function drain(
     return failed(`${bareOption('runner-selector')} is invalid: ${invalid}. Use a label selector such as app=runner.`);
 
   const empty = async (): Promise<StepResult> => {
-    const emptied = await new NodeDrain(servers, node, { waits, keepsPods, keepsDns, becomesServer }, options).run();
-    return emptied.ok && stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
+    const emptied = await new NodeDrain(servers, node, mode, options).run();
+    return emptied.ok && mode.stopsApi ? awaitWorkflowPods(servers, node, options) : emptied;
   };
   // The cordon is awaited even after a cancellation, so that it cannot overtake the uncordon.
   const cordoned = state.cordon === 'none' && !signal.aborted ? await cordon(servers, node, options.run) : OK;
   const drained = cordoned.ok
     ? await untilCancelled(signal, empty())
     : failed(`Could not cordon ${node}: ${cordoned.reason}.`);
-  if (drained.ok && takesCordon && state.cordon === 'foreign') return takeCordon(servers, node, options.run);
-  if (drained.ok) return drained;
+  if (drained.ok) {
+    return mode.takesCordon && state.cordon === 'foreign' ? adoptCordon(servers, node, options.run) : drained;
+  }
+
+  // The drain has failed, so what it changed is undone. Another client's cordon stays.
   if (state.cordon === 'foreign') {
     await endHandover(servers, await runQuery(servers, DNS_PODS));
     return drained;
@@ -98,14 +115,7 @@ function untilCancelled(signal: AbortSignal, work: Promise<StepResult>): Promise
   return Promise.race([work, promise]).finally(() => listener[Symbol.dispose]());
 }
 
-interface DrainMode {
-  readonly waits: boolean;
-  readonly keepsPods: boolean;
-  readonly keepsDns: boolean;
-  readonly becomesServer: boolean;
-}
-
-interface Occupants {
+interface NodeAndPods {
   /** Undefined if the Node has been deleted. */
   readonly state: NodeState | undefined;
   readonly pods: readonly Pod[];
@@ -118,7 +128,9 @@ type Round = StepResult | { readonly pauseSeconds: number };
 const isFinal = (round: Round): round is StepResult => 'ok' in round;
 const pauseAfter = (round: Round): number => (isFinal(round) ? 0 : round.pauseSeconds);
 
-/** Empties a cordoned node. Every round looks for runners again, because one may be scheduled just before the cordon. */
+/**
+ * Empties a cordoned node. Every round looks for runners again, because one may be scheduled just before the cordon.
+ */
 class NodeDrain {
   readonly #servers: Servers;
   readonly #node: string;
@@ -126,8 +138,9 @@ class NodeDrain {
   readonly #dns: DnsHandover;
   readonly #options: StepOptions;
   readonly #startedAt: number;
+  /** Null until the first eviction, and again whenever a runner appears. */
   #eviction: Eviction | null = null;
-  /** When the baseline was recorded and DNS handed over. */
+  /** When the baseline was recorded and DNS handed over. Null until then, and again whenever a runner appears. */
   #preparedAt: number | null = null;
   #lastReport = '';
   #notReadySince: number | null = null;
@@ -137,13 +150,15 @@ class NodeDrain {
     this.#node = node;
     this.#mode = mode;
     const progress = (text: string): void => this.#report(text);
-    this.#dns = new DnsHandover(servers, node, mode.keepsPods || mode.keepsDns, { ...options, progress });
+    const keepsDnsPods = Boolean(mode.keepsPods || mode.keepsDns);
+    this.#dns = new DnsHandover(servers, node, keepsDnsPods, { ...options, progress });
     this.#options = options;
     this.#startedAt = options.clock();
   }
 
   async run(): Promise<StepResult> {
     const { clock, signal, sleep } = this.#options;
+    // An API outage is measured from here, so that a long round does not count towards it.
     let responseDueAt = clock();
     const round = async (): Promise<Round> => {
       const observed = signal.aborted ? null : await this.#observe();
@@ -162,7 +177,7 @@ class NodeDrain {
     return isFinal(last) ? last : CANCELLED;
   }
 
-  async #observe(): Promise<Known<Occupants>> {
+  async #observe(): Promise<Known<NodeAndPods>> {
     const node = nodeQuery(this.#node);
     const all = podQuery(onNode(this.#node));
     const matching = runnerQuery(this.#options.runnerSelector, onNode(this.#node));
@@ -180,7 +195,8 @@ class NodeDrain {
     return known({ state: states.value[0], pods: pods.value, runners: await observeRunners(this.#servers, awaited) });
   }
 
-  async #advance({ state, pods, runners }: Occupants): Promise<Round> {
+  /** Runs one round on what has just been observed. */
+  async #advance({ state, pods, runners }: NodeAndPods): Promise<Round> {
     if (state === undefined) return OK;
     if (state.cordon === 'none') {
       return failed(
@@ -190,7 +206,7 @@ class NodeDrain {
     this.#notReadySince = state.ready ? null : (this.#notReadySince ?? this.#options.clock());
     if (this.#notReadySince !== null && this.#since(this.#notReadySince) >= NOT_READY_SECONDS) {
       return failed(
-        `The Node ${this.#node} has not been Ready for ${minutes(NOT_READY_SECONDS)}, so its pods cannot finish. If the machine is asleep or offline, wake or reconnect it. Otherwise run this again: a node that is not Ready is not drained.`,
+        `The Node ${this.#node} has not been Ready for ${formatMinutes(NOT_READY_SECONDS)}, so its pods cannot finish. If the machine is asleep or offline, wake or reconnect it. Otherwise run this again: a node that is not Ready is not drained.`,
       );
     }
     const mayRegister = this.#since(this.#startedAt) < Math.min(REGISTER_SECONDS, this.#options.drainTimeoutSeconds);
@@ -204,34 +220,26 @@ class NodeDrain {
   async #awaitRunners(runners: readonly Runner[], state: NodeState): Promise<Round> {
     const { drainTimeoutSeconds, signal } = this.#options;
     const waited = this.#since(this.#startedAt);
-    const names = new Set(runners.map(({ pod }) => keyOf(pod)));
-    const pending = (await findCordonedOut(this.#servers)).filter(({ namespace, labels }) =>
-      names.has(keyOf({ namespace, name: labels[WORKFLOW_LABEL] ?? '' })),
+    const runnerKeys = new Set(runners.map(({ pod }) => keyOf(pod)));
+    // A job's workflow pod may fit only this node. The cordon would then keep the job from ever finishing.
+    const pending = (await findPodsBlockedByCordon(this.#servers)).filter(({ namespace, labels }) =>
+      runnerKeys.has(keyOf({ namespace, name: labels[WORKFLOW_LABEL] ?? '' })),
     );
     if (signal.aborted) return CANCELLED;
     const count = `${runners.length} runner ${runners.length === 1 ? 'pod' : 'pods'}`;
-    const details = [
-      `${abbreviate(runners.map(describeRunner))}.`,
-      ...(pending.length === 0
-        ? []
-        : [`The cordon keeps these workflow pods Pending: ${abbreviate(pending.map(keyOf))}.`]),
-      ...(state.ready
-        ? []
-        : [
-            `The Node is not Ready, so the status of its pods may be outdated. If the machine is asleep or offline, wake or reconnect it. Otherwise the drain stops within ${minutes(NOT_READY_SECONDS)}.`,
-          ]),
-    ].join(' ');
+    const details = describeRunnerWait(runners, pending, state);
     if (waited >= drainTimeoutSeconds) {
       return failed(
-        `${this.#node} still had ${count} after ${minutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${bareOption('drain-timeout')}.`,
+        `${this.#node} still had ${count} after ${formatMinutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${bareOption('drain-timeout')}.`,
       );
     }
-    this.#report(`Waiting for ${count} on ${this.#node} (${minutes(waited)}): ${details}`, drainTimeoutSeconds);
+    this.#report(`Waiting for ${count} on ${this.#node} (${formatMinutes(waited)}): ${details}`, drainTimeoutSeconds);
     await deleteIdleRunners(this.#servers, runners);
     if (state.cordon === 'ours' && !signal.aborted) await admitPods(this.#servers, this.#node, pending);
     return { pauseSeconds: RUNNER_POLL_SECONDS };
   }
 
+  /** Phases 3 to 6, on a node that has no runner left. */
   async #empty(pods: readonly Pod[], state: NodeState): Promise<Round> {
     if (this.#preparedAt === null) {
       // The wait for jobs can take an hour, so the baseline is taken only now.
@@ -246,15 +254,13 @@ class NodeDrain {
     const charts = pods.filter(isRunningHelm);
     if (charts.length > 0) return this.#awaitHelm(charts, this.#preparedAt);
     if (this.#mode.keepsPods) return OK;
-    const result = await this.#evict(
-      pods.filter((pod) => !(this.#dns.keepsPods && isDnsPod(pod))),
-      state,
-    );
+    const leaving = pods.filter((pod) => !(this.#dns.keepsPods && isDnsPod(pod)));
+    const result = await this.#evict(leaving, state);
     if (isFinal(result) && result.ok) await this.#dns.afterEviction();
     return result;
   }
 
-  /** Most runner nodes have nothing to count. */
+  /** Most runner nodes have no workload to count, so the cluster's pods are listed only if there may be one. */
   async #recordBaseline(pods: readonly Pod[], { isServer }: NodeState): Promise<StepResult> {
     const { becomesServer } = this.#mode;
     const countsOtherNodes = isServer || becomesServer || this.#options.recovered.size > 0;
@@ -281,10 +287,10 @@ class NodeDrain {
     const eviction = this.#eviction;
     const remaining = eviction.remaining(pods);
     if (remaining.length === 0) return OK;
-    const obstacles = (): readonly Obstacle[] => eviction.obstacles(remaining, ready, clock());
-    const causes = (): string => abbreviate(obstacles().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
+    const delays = (): readonly EvictionDelay[] => eviction.explainDelays(remaining, ready, clock());
+    const causes = (): string => abbreviate(delays().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
     if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
-      const fixes = new Set(obstacles().flatMap(({ fix }) => fix || []));
+      const fixes = new Set(delays().flatMap(({ fix }) => fix || []));
       const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')})`;
       return failed([`${summary}: ${causes()}.`, ...fixes].join(' '));
     }
@@ -294,6 +300,7 @@ class NodeDrain {
     return { pauseSeconds: EVICTION_POLL_SECONDS };
   }
 
+  /** In seconds. */
   #since(time: number): number {
     return (this.#options.clock() - time) / 1000;
   }
@@ -302,4 +309,16 @@ class NodeDrain {
     if (text !== this.#lastReport && !this.#options.signal.aborted) this.#options.progress(text, limitSeconds);
     this.#lastReport = text;
   }
+}
+
+function describeRunnerWait(runners: readonly Runner[], pending: readonly Pod[], { ready }: NodeState): string {
+  const sentences = [`${abbreviate(runners.map(describeRunner))}.`];
+  if (pending.length > 0)
+    sentences.push(`The cordon keeps these workflow pods Pending: ${abbreviate(pending.map(keyOf))}.`);
+  if (!ready) {
+    sentences.push(
+      `The Node is not Ready, so the status of its pods may be outdated. If the machine is asleep or offline, wake or reconnect it. Otherwise the drain stops within ${formatMinutes(NOT_READY_SECONDS)}.`,
+    );
+  }
+  return sentences.join(' ');
 }

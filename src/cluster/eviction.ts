@@ -15,7 +15,7 @@ const CLEANUP_SECONDS = 15;
 const BATCH_SIZE = 4;
 
 /** Why a pod is still on the node. `fix` is a sentence, or empty if the pod only waits for others. */
-export interface Obstacle {
+export interface EvictionDelay {
   readonly pod: Pod;
   readonly cause: string;
   readonly fix: string;
@@ -28,9 +28,14 @@ export interface Obstacle {
 export class Eviction {
   readonly startedAt: number;
   readonly #servers: Servers;
-  /** Fixed at the start, because the replacement of a pod that tolerates the cordon can return to the node. */
+  /**
+   * The pods to evict. The set is fixed at the start, because the replacement of a pod that tolerates the cordon can
+   * return to the node.
+   */
   readonly #uids: ReadonlySet<string>;
+  /** The UIDs of the pods whose eviction the API has accepted. */
   readonly #accepted = new Set<string>();
+  /** By UID, why the last eviction of a pod was refused. */
   readonly #errors = new Map<string, string>();
   #budgets: readonly DisruptionBudget[] = [];
 
@@ -55,7 +60,7 @@ export class Eviction {
     if (waiting.length === 0) return false;
     this.#budgets = valueOr(await runQuery(this.#servers, BUDGETS), this.#budgets);
     const first = waiting.filter((pod) => !this.#goesLast(pod));
-    // Pods with a budget lead, so that a refusal is reported early on a full node.
+    // Pods with a PodDisruptionBudget go first, so that a refusal is reported early on a full node.
     const budgetCount = (pod: Pod): number => budgetsOf(pod, this.#budgets).length;
     const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
     for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
@@ -72,12 +77,15 @@ export class Eviction {
     return due.some(({ uid }) => this.#accepted.has(uid));
   }
 
-  /** Refused evictions are listed first. */
-  obstacles(pods: readonly Pod[], isNodeReady: boolean, now: number): readonly Obstacle[] {
-    const rank = (pod: Pod): number => (this.#isLeaving(pod) ? 1 : this.#errors.has(pod.uid) ? 0 : 2);
+  /** Says why each pod is still on the node: first the refused evictions, then the terminating pods, then the rest. */
+  explainDelays(pods: readonly Pod[], isNodeReady: boolean, now: number): readonly EvictionDelay[] {
+    const rank = (pod: Pod): number => {
+      if (this.#isLeaving(pod)) return 1;
+      return this.#errors.has(pod.uid) ? 0 : 2;
+    };
     return pods
       .toSorted((a, b) => rank(a) - rank(b))
-      .map((pod) => (this.#isLeaving(pod) ? terminationObstacle(pod, isNodeReady, now) : this.#evictionObstacle(pod)));
+      .map((pod) => (this.#isLeaving(pod) ? explainTermination(pod, isNodeReady, now) : this.#explainRefusal(pod)));
   }
 
   #isLeaving(pod: Pod): boolean {
@@ -94,7 +102,7 @@ export class Eviction {
     return isIrreplaceable && !hasVolumes && budgetsOf(pod, this.#budgets).length === 0;
   }
 
-  #evictionObstacle(pod: Pod): Obstacle {
+  #explainRefusal(pod: Pod): EvictionDelay {
     const error = this.#errors.get(pod.uid);
     if (error === undefined) return { pod, cause: 'not evicted yet', fix: '' };
     const budgets = budgetsOf(pod, this.#budgets).map(keyOf);
@@ -109,7 +117,7 @@ export class Eviction {
   }
 }
 
-function terminationObstacle(pod: Pod, isNodeReady: boolean, now: number): Obstacle {
+function explainTermination(pod: Pod, isNodeReady: boolean, now: number): EvictionDelay {
   if (!isNodeReady) {
     const fix = `Bring the node back, or set ${optionValue('drain', 'none')} for this run, which interrupts anything still running on it.`;
     return { pod, cause: 'cannot terminate because the Node is not Ready', fix };

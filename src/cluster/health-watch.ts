@@ -11,6 +11,7 @@ const MAX_GAP_SECONDS = 2 * POLL_SECONDS;
 /** How long a set of voters has been healthy without interruption. */
 export class HealthWatch {
   readonly #clock: () => number;
+  /** The voters of the last check. Another set of voters starts the count again. */
   #voters = '';
   #checkedAt = Number.NEGATIVE_INFINITY;
   #healthySince: number | null = null;
@@ -25,7 +26,7 @@ export class HealthWatch {
 
   /** Null unless the last check found these voters healthy, and is recent. */
   healthySeconds(voters: readonly Kubectl[]): number | null {
-    const isCurrent = this.#voters === keyOf(voters) && this.secondsSinceCheck <= MAX_GAP_SECONDS;
+    const isCurrent = this.#voters === joinHostNames(voters) && this.secondsSinceCheck <= MAX_GAP_SECONDS;
     return isCurrent && this.#healthySince !== null ? (this.#clock() - this.#healthySince) / 1000 : null;
   }
 
@@ -36,25 +37,29 @@ export class HealthWatch {
       voters.map(async (each) => (valueOr((await queryServer(each, ['ready'])).ready, false) ? [] : [each.host])),
     );
     const unhealthy = responses.flat();
-    this.#voters = keyOf(voters);
+    this.#voters = joinHostNames(voters);
     this.#checkedAt = this.#clock();
     this.#healthySince = unhealthy.length > 0 || voters.length === 0 ? null : (since ?? this.#checkedAt);
     return unhealthy;
   }
 }
 
-function keyOf(voters: readonly Kubectl[]): string {
+function joinHostNames(voters: readonly Kubectl[]): string {
   return voters.map(({ host }) => host).join();
 }
 
 /** Waits until all voters have been continuously healthy for `seconds`. */
-export async function settle(
+export async function awaitStableVoters(
   voters: readonly Kubectl[],
   seconds: number,
   watch: HealthWatch,
   options: ClusterOptions,
 ): Promise<StepResult> {
-  const remaining = (): number => seconds - (watch.healthySeconds(voters) ?? Number.NEGATIVE_INFINITY);
+  const remaining = (): number => {
+    const healthySeconds = watch.healthySeconds(voters);
+    return healthySeconds === null ? Number.POSITIVE_INFINITY : seconds - healthySeconds;
+  };
+  // The next check follows after the usual interval, or as soon as it could end the wait.
   const pause = (): number => Math.max(0, Math.min(POLL_SECONDS - watch.secondsSinceCheck, remaining()));
   const check = async (): Promise<StepResult> => {
     const unhealthy = await watch.check(voters);
@@ -62,6 +67,7 @@ export async function settle(
     if (unhealthy.length > 0) return failed(`These servers are unhealthy: ${unhealthy.join(', ')}`);
     return remaining() <= 0 ? OK : failed(`The servers have not stayed healthy for ${seconds} seconds`);
   };
+  // If the previous step has just found the voters healthy, its check counts as the first one.
   if (watch.healthySeconds(voters) !== null) await options.sleep(pause() * 1000);
   return poll(options.stepTimeoutSeconds, options, check, pause);
 }

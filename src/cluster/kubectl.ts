@@ -1,3 +1,9 @@
+// Runs kubectl on a server over SSH, so that the runner needs neither a kubeconfig nor a route to the API.
+//
+// Several calls share one remote command. kubectl.sh reads each call from its input, as a random mark, the number of
+// words, the words and the call's own input, one per line. After the call's output, it prints the mark again with the
+// exit status and any error, as in `MARK 1 Error from server (NotFound)`.
+
 import { randomUUID } from 'node:crypto';
 import { isLoopback, parseJoinUrl } from '../fleet/join-url.js';
 import type { K3sCommands } from '../hosts/hosts.js';
@@ -50,11 +56,12 @@ export function kubectlOn(host: string, connection: Connection, commands: K3sCom
     host,
     async run(calls, seconds = DEFAULT_TIMEOUT_SECONDS) {
       const mark = randomUUID();
-      // A new shell and a container entry cost more than a query, so queries share a script that keeps running. Writes do
-      // not: a process in the container outlives a timeout on the host, and would go on to the remaining calls.
+      // A new shell and a container entry cost more than a query, so queries share a script that keeps running. Writes
+      // do not: a process in the container outlives a timeout on the host, and would go on to the remaining calls.
       const onlyReads = calls.every(({ args }) => args[0] === 'get' || args.slice(0, 2).join(' ') === 'config view');
       const entersOnce = onlyReads && execPrefix.length > 0;
       const script = entersOnce ? [...execPrefix, 'sh', '-c', SCRIPT].map(quote).join(' ') : SCRIPT;
+      // A script that runs inside the container calls kubectl without `docker exec`.
       const kubectl = commands.kubectl.slice(entersOnce ? execPrefix.length : 0);
       const lines = calls.flatMap(({ args, input = '' }) => {
         // k3s stops parsing flags at the first positional argument.
@@ -112,6 +119,7 @@ export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
 
 /** Returns fewer results than calls if the output is incomplete. */
 function parseResults(stdout: string, mark: string, host: string): readonly KubectlResult[] {
+  // Captures a call's output, its exit status and its error.
   const each = new RegExp(`([^]*?)\\n${mark} (\\d+) (.*)\\n`, 'g');
   return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) =>
     status === '0'
@@ -126,10 +134,8 @@ function scriptFailure(host: string, result: Result): KubectlResult {
   if (result.kind === 'timed-out') {
     return callFailure('timed-out', `${host}: kubectl timed out after ${result.seconds} seconds`);
   }
-  return callFailure(
-    'refused',
-    `${host}: ${(result.kind === 'exited' && result.stderr.trim()) || 'kubectl did not run'}`,
-  );
+  const error = result.kind === 'exited' ? result.stderr.trim() : '';
+  return callFailure('refused', `${host}: ${error || 'kubectl did not run'}`);
 }
 
 function callFailure(kind: 'refused' | 'unreachable' | 'timed-out', why: string): KubectlResult {

@@ -1,13 +1,29 @@
+// The cluster lock, which keeps two runs from changing a cluster at the same time.
+//
+// A run acquires the lock by writing its name into one or two Leases (leases.ts), and renews them every 15 seconds. If
+// the run is killed, the next run sees that the Leases stay unchanged for a minute, and takes them over. A run can
+// therefore lose the lock, for example while its laptop sleeps, so it calls `verify` before it changes anything.
+
 import { randomUUID } from 'node:crypto';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { type Known, known, valueOr } from '../state/observation.js';
 import { quoteWords } from '../text/quoting.js';
 import { type WaitOptions, waitFor } from '../wait.js';
-import { create, DEFAULT_TIMEOUT_SECONDS, type KubectlCall } from './kubectl.js';
+import { DEFAULT_TIMEOUT_SECONDS } from './kubectl.js';
+import {
+  COLLECTION_LEASE,
+  LEASE_SECONDS,
+  type Lease,
+  type LeaseVersion,
+  OWN_LEASE,
+  readLeases,
+  specHeldBy,
+  writeLeases,
+} from './leases.js';
 import { API_OUTAGE_SECONDS, despiteOutage } from './outage.js';
+import { formatMinutes } from './poll.js';
 import type { Servers } from './servers.js';
-import { list, type Row } from './table.js';
 
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {
@@ -40,47 +56,12 @@ export interface LockOptions extends WaitOptions {
   readonly onLost?: (reason: string) => void;
 }
 
-/** Prevents two fleet-role runs from changing a cluster at the same time. */
-const OWN_LEASE = 'fleet-role';
-/**
- * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, which wait
- * for any other holder. Its playbook stops only for its own controller, so this lock does not keep a playbook run out.
- */
-const COLLECTION_LEASE = 'fleet-regrade';
-/** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */
-const SWAP_NODES = 'github-runner.exadev.com/swap-nodes';
-/** If this namespace exists, the collection's Lease is required even if it has not been created yet. */
-const COLLECTION_NAMESPACE = 'github-runner-platform';
-
-/** A Lease expires this long after its last update. */
-const LEASE_SECONDS = 60;
 const RENEW_SECONDS = 15;
 export const LOCK_POLL_SECONDS = 5;
 /** A run pauses during an API outage, and gives up after this long. */
 const LOST_SECONDS = 300;
-/** Shorter than the renewal interval, so that one hung server cannot make the lock expire. */
-const REQUEST_SECONDS = 12;
 /** Clock skew cannot explain a Lease that expired this long ago, so it is watched for `LEASE_SECONDS` at most. */
 const ABANDONED_SECONDS = 24 * 3600;
-
-const FIELDS = [
-  '.metadata.name',
-  '.metadata.resourceVersion',
-  '.spec.holderIdentity',
-  '.spec.leaseDurationSeconds',
-  '.spec.renewTime',
-] as const;
-
-interface Lease {
-  readonly name: string;
-  /** Empty if the Lease does not exist yet. */
-  readonly version: string;
-  /** Empty if the Lease is free. */
-  readonly holder: string;
-  readonly seconds: number;
-  /** Milliseconds since 1970 by the holder's clock; NaN if the Lease does not say. */
-  readonly renewTime: number;
-}
 
 /**
  * Acquires the cluster lock as soon as it is free or has gone unrenewed for a full Lease duration. Expiry is measured
@@ -89,38 +70,44 @@ interface Lease {
 export async function acquireLock(servers: Servers, options: LockOptions): Promise<AcquireResult> {
   const { clock, sleep, signal } = options;
   const holder = `${options.run} ${randomUUID()}`;
+  // By resourceVersion, which every renewal changes: how many seconds this run had waited when it first saw it.
   const firstSeen = new Map<string, number>();
+  const isHeldAndUnexpired = (lease: Lease, waited: number): boolean => {
+    const isAbandoned = (clock() - lease.renewTime) / 1000 > lease.seconds + ABANDONED_SECONDS;
+    const duration = isAbandoned ? Math.min(lease.seconds, LEASE_SECONDS) : lease.seconds;
+    const unchangedSeconds = waited - (firstSeen.get(lease.version) ?? waited);
+    return lease.holder !== '' && unchangedSeconds < duration;
+  };
   let lastReport = '';
+  // How many seconds this run had waited when the API began to fail. Null while it works.
   let failingSince: number | null = null;
+
+  // Null asks for another attempt.
   const tryToAcquire = async (attempt: number): Promise<AcquireResult | null> => {
     const waited = (attempt - 1) * LOCK_POLL_SECONDS;
     const leases = await readLeases(servers);
     if (signal.aborted) return { kind: 'cancelled' };
     let request = leases.kind === 'unknown' ? failed(leases.why) : OK;
     const current = valueOr(leases, []);
-    // Every renewal changes the resourceVersion.
     for (const { version } of current) firstSeen.set(version, firstSeen.get(version) ?? waited);
-    const other = current.find(({ holder: currentHolder, version, seconds, renewTime }) => {
-      const isAbandoned = (clock() - renewTime) / 1000 > seconds + ABANDONED_SECONDS;
-      const duration = isAbandoned ? Math.min(seconds, LEASE_SECONDS) : seconds;
-      return currentHolder !== '' && waited - (firstSeen.get(version) ?? waited) < duration;
-    });
+    const other = current.find((lease) => isHeldAndUnexpired(lease, waited));
     if (other !== undefined) {
-      const owner = `${runOf(other.holder)} (Lease kube-system/${other.name})`;
+      const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockTimeoutSeconds) {
-        const message = `The cluster is locked by ${owner}. This run waited ${minutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
+        const message = `The cluster is locked by ${owner}. This run waited ${formatMinutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
         return { kind: 'busy', message };
       }
       const report = `Waiting for ${owner} to release the lock.`;
       if (report !== lastReport) options.progress(report, options.lockTimeoutSeconds);
       lastReport = report;
     } else if (leases.kind === 'known') {
-      const takenAt = momentOf(clock);
-      const written = await write(servers, leases.value, heldBy(holder, takenAt.wall));
-      request = outcomeOf(written);
+      const takenAt = readClocks(clock);
+      const written = await writeLeases(servers, leases.value, specHeldBy(holder, takenAt.wall));
+      request = toStepResult(written);
       const ours = written.kind === 'known' ? written.value : await readIfHeldBy(servers, holder);
       if (ours !== null && !signal.aborted)
         return { kind: 'held', lock: hold(servers, holder, ours, takenAt, options) };
+      // The run was cancelled, or got only one of two Leases.
       await release(servers, holder);
     }
     failingSince = request.ok ? null : (failingSince ?? waited);
@@ -145,9 +132,12 @@ interface Moment {
   readonly monotonic: number;
 }
 
-const momentOf = (clock: LockOptions['clock']): Moment => ({ wall: clock(), monotonic: performance.now() });
+const readClocks = (clock: LockOptions['clock']): Moment => ({ wall: clock(), monotonic: performance.now() });
 
-/** The wall clock can be set back, and the monotonic one stands still while a laptop sleeps, so either makes a renewal due. */
+/**
+ * The wall clock can be set back, and the monotonic one stands still while a laptop sleeps, so a renewal is due as soon
+ * as either clock says so.
+ */
 function isRenewalDue(renewedAt: Moment, now: Moment): boolean {
   return Math.max(now.monotonic - renewedAt.monotonic, now.wall - renewedAt.wall) >= RENEW_SECONDS * 1000;
 }
@@ -160,18 +150,21 @@ function hold(
   renewedAt: Moment,
   { clock, sleep, signal, onLost }: LockOptions,
 ): ClusterLock {
+  /** The names of the Leases that this run has written. */
   const held = new Set(acquired.map(({ name }) => name));
+  /** Once this is set, the lock is lost for good. */
   let lostReason: string | null = null;
+  /** The nodes on which the run may stop k3s, as `verify` last got them and as the collection's Lease lists them. */
   let wantedNodes = '';
   let writtenNodes = '';
-  const isAnnotated = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
+  const areNodesWritten = (): boolean => wantedNodes === writtenNodes || !held.has(COLLECTION_LEASE);
   let pendingCheck: Promise<boolean> | null = null;
   /** The Leases as this run last wrote them. Null after a write whose outcome is unknown. */
   let written: readonly LeaseVersion[] | null = acquired;
 
   const renew = async (leases: readonly LeaseVersion[], now: Moment): Promise<boolean> => {
     const nodes = wantedNodes;
-    written = valueOr(await write(servers, leases, heldBy(holder, now.wall), nodes), null);
+    written = valueOr(await writeLeases(servers, leases, specHeldBy(holder, now.wall), nodes), null);
     if (written === null) return false;
     writtenNodes = nodes;
     renewedAt = now;
@@ -179,27 +172,32 @@ function hold(
     return true;
   };
   /** A write succeeds only if no other client has changed the Lease, so only a failure calls for a read. */
-  const renewOrCheck = async (): Promise<boolean> =>
-    (lostReason === null && written !== null && (await renew(written, momentOf(clock)))) || checkAndRenew();
+  const renewOrCheck = async (): Promise<boolean> => {
+    const isRenewed = lostReason === null && written !== null && (await renew(written, readClocks(clock)));
+    return isRenewed || checkAndRenew();
+  };
 
   /** Whether this run holds the Leases, which are renewed if due. False if their state is unknown. */
   const checkAndRenew = async (): Promise<boolean> => {
-    const now = momentOf(clock);
+    const now = readClocks(clock);
     const leases = await readLeases(servers);
     // If the collection is installed during the run, its Lease becomes part of the lock.
     const added = valueOr(leases, []).find((lease) => !held.has(lease.name) && lease.holder === '');
     const taken = valueOr(leases, []).find((lease) => lease !== added && lease.holder !== holder);
     if (taken !== undefined) {
-      const cause = taken.holder === '' ? 'another client released it' : `${runOf(taken.holder)} acquired it`;
+      const cause = taken.holder === '' ? 'another client released it' : `${withoutUuid(taken.holder)} acquired it`;
       lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
       onLost?.(lostReason);
     }
     if (lostReason !== null) return false;
-    if (leases.kind === 'known' && added === undefined && isAnnotated() && !isRenewalDue(renewedAt, now)) return true;
-    // An expired Lease is safe to renew as long as it still names this run.
-    if (leases.kind === 'known' && (await renew(leases.value, now))) return true;
+    if (leases.kind === 'known') {
+      const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue(renewedAt, now);
+      if (isUpToDate) return true;
+      // An expired Lease is safe to renew as long as it still names this run.
+      if (await renew(leases.value, now)) return true;
+    }
     if (now.monotonic - renewedAt.monotonic > LOST_SECONDS * 1000) {
-      lostReason = `The Kubernetes API has not responded for ${minutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
+      lostReason = `The Kubernetes API has not responded for ${formatMinutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
     }
     return false;
   };
@@ -212,17 +210,17 @@ function hold(
   };
   // Renewal continues after a cancellation, until the lock is released.
   const timer = setInterval(() => {
-    if (isRenewalDue(renewedAt, momentOf(clock))) void confirm(renewOrCheck);
+    if (isRenewalDue(renewedAt, readClocks(clock))) void confirm(renewOrCheck);
   }, LOCK_POLL_SECONDS * 1000).unref();
 
   return {
     async verify(nodes, { trustsRenewal } = { trustsRenewal: false }) {
       wantedNodes = nodes?.join() ?? wantedNodes;
-      const isCurrent = lostReason === null && isAnnotated() && !isRenewalDue(renewedAt, momentOf(clock));
+      const isCurrent = lostReason === null && areNodesWritten() && !isRenewalDue(renewedAt, readClocks(clock));
       if (trustsRenewal && isCurrent) return OK;
       const check = trustsRenewal ? renewOrCheck : checkAndRenew;
       // The API may be unavailable during a leader election or a restart.
-      const isHeld = await waitFor(async () => (await confirm(check)) && isAnnotated(), {
+      const isHeld = await waitFor(async () => (await confirm(check)) && areNodesWritten(), {
         sleep,
         signal,
         pauseSeconds: LOCK_POLL_SECONDS,
@@ -238,13 +236,15 @@ function hold(
   };
 }
 
+/** Frees those Leases that still name `holder`. */
 async function release(servers: Servers, holder: string): Promise<StepResult> {
   const leases = await readLeases(servers);
   if (leases.kind === 'unknown') return failed(leases.why);
   const ours = leases.value.filter((lease) => lease.holder === holder);
-  return ours.length === 0 ? OK : outcomeOf(await write(servers, ours, { holderIdentity: null }));
+  return ours.length === 0 ? OK : toStepResult(await writeLeases(servers, ours, { holderIdentity: null }));
 }
 
+/** The lock as a client sees it that does not try to acquire it. */
 export interface LockState {
   /** Changes whenever the lock is acquired, renewed or released. */
   readonly version: string;
@@ -263,81 +263,17 @@ export async function readLockState(servers: Servers): Promise<Known<LockState>>
   const held = leases.value.filter(({ holder }) => holder !== '');
   return known({
     version: leases.value.map(({ version }) => version).join(),
-    holder: held[0] === undefined ? null : runOf(held[0].holder),
+    holder: held[0] === undefined ? null : withoutUuid(held[0].holder),
     seconds: Math.max(0, ...held.map(({ seconds }) => seconds)),
     expiresAt: Math.max(0, ...held.map(({ renewTime, seconds }) => renewTime + seconds * 1000)),
   });
 }
 
-/** The Leases that make up the lock of this cluster. */
-async function readLeases(servers: Servers, seconds = REQUEST_SECONDS): Promise<Known<readonly Lease[]>> {
-  const names = [OWN_LEASE, COLLECTION_LEASE].map((name) => `leases.coordination.k8s.io/${name}`);
-  const namespaces = ['kube-system', COLLECTION_NAMESPACE].map((name) => `namespaces/${name}`);
-  const args = [...namespaces, ...names, '--namespace=kube-system', '--ignore-not-found'];
-  const rows = await list(servers, args, FIELDS, seconds);
-  if (rows.kind === 'unknown') return rows;
-  const find = (name: string): Row | undefined => rows.value.find((row) => row.get('.metadata.name') === name);
-  if (find('kube-system') === undefined) return unknown('the API did not return the kube-system namespace');
-  const usesCollection = find(COLLECTION_LEASE) !== undefined || find(COLLECTION_NAMESPACE) !== undefined;
-  return known(
-    (usesCollection ? [OWN_LEASE, COLLECTION_LEASE] : [OWN_LEASE]).map((name) => ({
-      name,
-      version: find(name)?.get('.metadata.resourceVersion') ?? '',
-      holder: find(name)?.get('.spec.holderIdentity') ?? '',
-      seconds: Number(find(name)?.get('.spec.leaseDurationSeconds')) || LEASE_SECONDS,
-      renewTime: Date.parse(find(name)?.get('.spec.renewTime') ?? ''),
-    })),
-  );
-}
-
-const PRINT_VERSION = '--output=jsonpath={.metadata.resourceVersion}';
-
-/** What a write needs to know of a Lease. */
-type LeaseVersion = Pick<Lease, 'name' | 'version'>;
-
-/**
- * Updates each Lease only if it still has this version, so only one of two competing runs succeeds. Returns the new
- * versions.
- */
-async function write(
-  servers: Servers,
-  leases: readonly LeaseVersion[],
-  spec: object,
-  nodes = '',
-): Promise<Known<readonly LeaseVersion[]>> {
-  const calls = leases.map((lease): KubectlCall => {
-    const annotated = lease.name === COLLECTION_LEASE && { annotations: { [SWAP_NODES]: nodes || null } };
-    const metadata = { name: lease.name, namespace: 'kube-system', ...(nodes !== '' && annotated) };
-    if (lease.version === '') return create({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
-    const patch = JSON.stringify({ metadata: { resourceVersion: lease.version, ...annotated }, spec });
-    const args = ['leases.coordination.k8s.io', lease.name, '--namespace=kube-system'];
-    return { args: ['patch', ...args, '--type=merge', `--patch=${patch}`] };
-  });
-  const results = await servers.run(
-    calls.map((call) => ({ ...call, args: [...call.args, PRINT_VERSION] })),
-    REQUEST_SECONDS,
-  );
-  const failure = results.find((result) => result.kind !== 'ok');
-  if (failure !== undefined) return unknown(failure.why);
-  const versions = results.map((result) => (result.kind === 'ok' ? result.text.trim() : ''));
-  return known(leases.map(({ name }, index) => ({ name, version: versions[index] ?? '' })));
-}
-
-function outcomeOf(result: Known<unknown>): StepResult {
+function toStepResult(result: Known<unknown>): StepResult {
   return result.kind === 'known' ? OK : failed(result.why);
 }
 
-function heldBy(holder: string, now: number): object {
-  // Kubernetes requires microsecond precision in this field.
-  const renewTime = new Date(now).toISOString().replace(/Z$/, '000Z');
-  return { holderIdentity: holder, leaseDurationSeconds: LEASE_SECONDS, renewTime };
-}
-
 /** Strips the UUID that fleet-role appends to its holder identity. */
-function runOf(holder: string): string {
+function withoutUuid(holder: string): string {
   return holder.replace(/ [0-9a-f-]{36}$/, '');
-}
-
-export function minutes(seconds: number): string {
-  return `${Math.floor(seconds / 60)} min`;
 }

@@ -2,9 +2,12 @@ import { type Flag, itemsIn, NODE_FLAGS } from '../fleet/node-flags.js';
 import { hasRoleKey } from '../state/taint.js';
 
 /** These differ from machine to machine. */
-const OF_MACHINE = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
+const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
 
-/** The node flags in the annotation `k3s.io/node-args` that a role could have. k3s lists a flag and its value apart. */
+/**
+ * Reads from the annotation `k3s.io/node-args` the node flags that all nodes of a role could share. k3s lists a flag
+ * and its value as separate words, as in `["agent", "--node-label", "disk=ssd"]`. Undefined if the text is malformed.
+ */
 export function parseNodeArgs(text: string | null): readonly Flag[] | undefined {
   let words: readonly string[];
   try {
@@ -13,12 +16,19 @@ export function parseNodeArgs(text: string | null): readonly Flag[] | undefined 
     return undefined;
   }
   return words.flatMap((word, index) => {
-    const [flag, next = '-'] = [word.slice(2), words[index + 1]];
-    if (!word.startsWith('--') || !NODE_FLAGS.has(flag) || OF_MACHINE.test(flag)) return [];
-    // k3s also splits the value in `--kubelet-arg --max-pods=250`.
-    const dashed = flag.endsWith('-arg') ? (next.includes('=') ? next : `${next}=${words[index + 2]}`) : 'true';
-    return itemsIn(flag, next.startsWith('-') ? dashed : next)
+    const flag = word.slice(2);
+    if (!word.startsWith('--') || !NODE_FLAGS.has(flag) || MACHINE_SPECIFIC_FLAG.test(flag)) return [];
+    return itemsIn(flag, readValue(flag, words[index + 1], words[index + 2]))
       .filter((value) => !hasRoleKey(value))
       .map((value) => ({ flag, value }));
   });
+}
+
+/** The value of a flag, given the two words after it. */
+function readValue(flag: string, next = '-', afterNext?: string): string {
+  if (!next.startsWith('-')) return next;
+  // Another flag follows, or nothing does, so this one is boolean.
+  if (!flag.endsWith('-arg')) return 'true';
+  // The value in `--kubelet-arg --max-pods=250` looks like a flag itself, so k3s may have split it at the "=" too.
+  return next.includes('=') ? next : `${next}=${afterNext}`;
 }

@@ -23,3 +23,8 @@ export async function poll(
   const reason = `${result.reason}. The step timed out after ${seconds} seconds (${bareOption('step-timeout')}).`;
   return { ok: false, reason, hasTimedOut: true };
 }
+
+/** The length of a wait, for a message. It is rounded down. */
+export function formatMinutes(seconds: number): string {
+  return `${Math.floor(seconds / 60)} min`;
+}

@@ -2,7 +2,7 @@ import { parseJoinUrl } from '../fleet/join-url.js';
 import { type Known, known, unknown } from '../state/observation.js';
 import type { ClusterEvidence, UpgradePlan } from '../state/preflight-evidence.js';
 import { type Kubectl, readApiUrl } from './kubectl.js';
-import { INTERNAL_IPS } from './observe.js';
+import { INTERNAL_IPS } from './node-table.js';
 import { list } from './table.js';
 
 const NAME = '.metadata.name';

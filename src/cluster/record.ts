@@ -1,3 +1,6 @@
+// The ConfigMap kube-system/fleet-role, in which runs leave three things for later runs: the last applied commit, the
+// work that is still pending, and the progress of a restart or an upgrade. See docs/stored-formats.md.
+
 import { MAINTENANCE_MODES, type MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
 import {
@@ -13,9 +16,14 @@ import { create } from './kubectl.js';
 import type { ClusterOptions } from './options.js';
 import { despiteOutage } from './outage.js';
 import type { Servers } from './servers.js';
-import { WITHOUT_FORMAT_1_KEYS } from './upgrade.js';
 
 const RECORD = ['configmap', 'fleet-role', '--namespace=kube-system'];
+
+/**
+ * Part of a merge patch for `data`. It deletes the keys of stored format 1, which would otherwise go stale. That
+ * format's Lease and cordon annotation need no conversion.
+ */
+const WITHOUT_FORMAT_1_KEYS = { started: null, begun: null, group: null, identity: null } as const;
 
 /** Writes the last-applied record, or deletes it if the cluster is no longer managed. */
 export function record(
@@ -26,15 +34,16 @@ export function record(
 ): Promise<StepResult> {
   const data = { ...WITHOUT_FORMAT_1_KEYS, ...options.record, run: options.run, pending: formatPending(pending) };
   return despiteOutage(options, () =>
-    isManaged ? write(servers, data) : servers.execute(['delete', ...RECORD, '--ignore-not-found']),
+    isManaged ? patchOrCreate(servers, data) : servers.execute(['delete', ...RECORD, '--ignore-not-found']),
   );
 }
 
 /** Replaces the pending work, and keeps the last applied commit. */
 export function recordPending(servers: Servers, pending: PendingWork, options: ClusterOptions): Promise<StepResult> {
-  return despiteOutage(options, () => write(servers, { pending: formatPending(pending) }));
+  return despiteOutage(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
 }
 
+/** Stores the progress of a restart or an upgrade. Null deletes it. */
 export function recordMaintenance(
   servers: Servers,
   maintenance: MaintenanceRecord | null,
@@ -43,7 +52,7 @@ export function recordMaintenance(
   return despiteOutage(options, () => patch(servers, { maintenance: maintenance && JSON.stringify(maintenance) }));
 }
 
-async function write(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
+async function patchOrCreate(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
   const patched = await patch(servers, data);
   if (patched.ok || !patched.reason.includes('(NotFound)')) return patched;
   const metadata = { name: 'fleet-role', namespace: 'kube-system' };
@@ -70,11 +79,15 @@ export function parseRecord(
   if (commit === '') return known(null);
   const pending = pendingText === '' ? undefined : parsePending(pendingText);
   const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
-  if (isCommit(commit) && repository !== '' && pending !== null && maintenance !== null)
-    return known({ commit, repository, ...(pending && { pending }), ...(maintenance && { maintenance }) });
-  return unknown(
-    'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
-  );
+  if (!isCommit(commit) || repository === '' || pending === null || maintenance === null) {
+    return unknown(
+      'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
+    );
+  }
+  let parsed: LastAppliedRecord = { commit, repository };
+  if (pending !== undefined) parsed = { ...parsed, pending };
+  if (maintenance !== undefined) parsed = { ...parsed, maintenance };
+  return known(parsed);
 }
 
 /** Null if the text is malformed. */
@@ -98,23 +111,31 @@ function parseMaintenance(text: string): MaintenanceRecord | null {
     const stored: MaintenanceRecord = JSON.parse(text);
     const { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active } = stored;
     const { allowsUnchanged, unchanged } = stored;
-    const optional = { ...(allowsUnchanged === true && { allowsUnchanged }), ...(unchanged && { unchanged }) };
-    const isText = (value: unknown): boolean => typeof value === 'string';
     const isValid =
       MAINTENANCE_MODES.includes(mode) &&
       typeof usesCommand === 'boolean' &&
       [clusters, pending, finished, unchanged ?? []].every((names) => names.every(isText)) &&
       [host, target, snapshot].every((each) => each === null || isText(each)) &&
-      (active === null ||
-        (pending.includes(active.host) &&
-          isText(active.instance) &&
-          (active.deadline === null || new Date(active.deadline).getTime() === active.deadline)));
-    return isValid
-      ? { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active, ...optional }
-      : null;
+      hasValidActiveHost(stored);
+    if (!isValid) return null;
+    let parsed: MaintenanceRecord = { mode, host, target, usesCommand, snapshot, clusters, pending, finished, active };
+    if (allowsUnchanged === true) parsed = { ...parsed, allowsUnchanged };
+    if (unchanged) parsed = { ...parsed, unchanged };
+    return parsed;
   } catch {
     return null;
   }
+}
+
+/** The host in progress, if there is one, must be a pending host, and its deadline a valid time. */
+function hasValidActiveHost({ active, pending }: MaintenanceRecord): boolean {
+  if (active === null) return true;
+  const hasValidDeadline = active.deadline === null || new Date(active.deadline).getTime() === active.deadline;
+  return pending.includes(active.host) && isText(active.instance) && hasValidDeadline;
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === 'string';
 }
 
 function isCommit(value: unknown): boolean {

@@ -25,13 +25,13 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
   };
   const before = await run('list');
   if (before.kind !== 'ok') return failure(before.why);
-  const earlier = ownSnapshots(before.text, node);
+  const earlier = parseOwnSnapshots(before.text, node);
   const saved = await run('save', `--name=${NAME}`);
   if (saved.kind !== 'ok') return failure(saved.why);
   const listed = await run('list');
   if (listed.kind !== 'ok') return failure(`it could not be verified: ${listed.why}`);
   // k3s exits 0 when it cannot write the file.
-  const created = ownSnapshots(listed.text, node).find(({ name }) => !earlier.some((each) => each.name === name));
+  const created = parseOwnSnapshots(listed.text, node).find(({ name }) => !earlier.some((each) => each.name === name));
   if (created === undefined) return failure('k3s wrote no new file');
   const expired = earlier.slice(RETENTION - 1).map(({ name }) => name);
   // `etcd-snapshot prune` matches by prefix, and would also delete an operator's "fleet-role-before-upgrade".
@@ -41,9 +41,12 @@ export async function saveSnapshot(server: Kubectl, node: string, seconds: numbe
 }
 
 /** fleet-role's local snapshots from `etcd-snapshot list`, newest first. k3s names them NAME-NODE-UNIXTIME. */
-function ownSnapshots(table: string, node: string): readonly { readonly name: string; readonly path: string }[] {
-  return [...table.matchAll(/^((\S+)-(\d+)(?:\.zip)?)\s+file:\/\/(.*\/\1)\s/gm)]
-    .filter(([, , prefix]) => prefix === `${NAME}-${node}`)
-    .toSorted((a, b) => Number(b[3]) - Number(a[3]))
-    .map(([, name = '', , , path = '']) => ({ name, path }));
+function parseOwnSnapshots(table: string, node: string): readonly { readonly name: string; readonly path: string }[] {
+  // A row starts with the snapshot's name and its location, which ends with the same name.
+  const row = /^(?<name>(?<prefix>\S+)-(?<time>\d+)(?:\.zip)?)\s+file:\/\/(?<path>.*\/\k<name>)\s/gm;
+  return [...table.matchAll(row)]
+    .map(({ groups = {} }) => groups)
+    .filter(({ prefix }) => prefix === `${NAME}-${node}`)
+    .toSorted((a, b) => Number(b.time) - Number(a.time))
+    .map(({ name = '', path = '' }) => ({ name, path }));
 }

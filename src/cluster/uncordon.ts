@@ -1,6 +1,6 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { uncordon } from './cordon.js';
-import { admitPods, findCordonedOut } from './cordoned-out.js';
+import { admitPods, findPodsBlockedByCordon } from './cordoned-out.js';
 import type { ClusterOptions } from './options.js';
 import { poll } from './poll.js';
 import type { Servers } from './servers.js';
@@ -27,7 +27,7 @@ export async function returnToService(
     result = await attempt();
     if (result.ok || !WEBHOOK_DOWN.test(result.reason)) return OK;
     options.progress(`Waiting for an admission webhook that must approve the uncordon of ${node}.`);
-    await admitPods(servers, node, await findCordonedOut(servers));
+    await admitPods(servers, node, await findPodsBlockedByCordon(servers));
     return failed(result.reason);
   });
   return result;

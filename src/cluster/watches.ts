@@ -1,14 +1,20 @@
+// Lets the waits after a restart overlap, so that each node takes less time.
+//
+// After a server's restart, the run observes the cluster, waits for the Node's heartbeat (the step `await-ready`), and
+// waits until all voters have stayed healthy (the step `settle`). Both waits only need time to pass, so their evidence
+// is gathered from the end of the restart on. For example, if the observation and the heartbeat take four seconds, a
+// `settle` of five seconds waits for only one more.
+
 import { valueOr } from '../state/observation.js';
 import { HealthWatch } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
 import type { ClusterStep } from './options.js';
 import { list } from './table.js';
 
-// After a server's restart, the run observes the cluster, waits for the Node's heartbeat (`await-ready`), and waits
-// until all voters have stayed healthy (`settle`). Both waits only need time to pass, so their evidence is gathered from
-// the end of the restart on. If the observation and the heartbeat take four seconds, a five-second settle has one left.
-
-/** A Node's Ready condition may be left over from the previous k3s process. A renewal of its Lease is not. */
+/**
+ * Shows that a kubelet is running. A Node's Ready condition may be left over from the previous k3s process, but a
+ * renewal of its Lease can only come from the new one.
+ */
 export class Heartbeat {
   readonly #renewals = new Set<string>();
 
@@ -28,6 +34,7 @@ export class Heartbeat {
   }
 }
 
+/** What has been seen of a node, and of the voters, since the node's restart. */
 export interface Watch {
   readonly heartbeat: Heartbeat;
   readonly health: HealthWatch;
@@ -42,13 +49,14 @@ export class Watches {
     this.#clock = clock;
   }
 
-  /** The previous k3s process must have ended. */
+  /** Takes the first readings. The previous k3s process must have ended, or its last heartbeat could count. */
   async begin(host: string, kubectl: Kubectl, node: string, voters: readonly Kubectl[]): Promise<void> {
     const watch = this.#create();
     await Promise.all([watch.heartbeat.read(kubectl, node), watch.health.check(voters)]);
     this.#waiting.set(host, { next: 'await-ready', watch });
   }
 
+  /** The watch that the host's previous step has left for this step, or else a new one. */
   takeFor({ action, host }: ClusterStep): Watch {
     const waiting = this.#waiting.get(host);
     const watch = waiting?.next === action ? waiting.watch : this.#create();

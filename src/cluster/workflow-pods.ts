@@ -3,9 +3,9 @@ import { bareOption } from '../options.js';
 import { type Known, known } from '../state/observation.js';
 import { abbreviate, isFinished, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
 import { waitFor } from '../wait.js';
-import { minutes } from './lock.js';
 import type { ClusterOptions } from './options.js';
 import { DRAIN_OUTAGE_SECONDS } from './outage.js';
+import { formatMinutes } from './poll.js';
 import { query, runQuery } from './query.js';
 import type { Servers } from './servers.js';
 import { NAME_FIELDS, podQuery, READY_FIELD } from './workloads.js';
@@ -16,14 +16,19 @@ const RUNNING = query(['pods', '--all-namespaces', '--field-selector=status.phas
 const NODES = query(['nodes'], { name: '.metadata.name', ready: READY_FIELD }, (cells) => cells);
 
 /**
- * In ARC's Kubernetes mode, a job's steps run through a connection to any one of the API servers. This waits for a
- * moment without such jobs. A busy cluster may have none, so at the timeout it is enough that the first ones have ended.
+ * Waits for the jobs on any node that could fail when this node's API server stops.
+ *
+ * In the Kubernetes mode of Actions Runner Controller, a job's steps run in a workflow pod, through a connection to any
+ * one of the API servers. This waits for a moment without such pods. A busy cluster may have no such moment, so at the
+ * timeout it is enough that the pods of the first check have ended.
  */
 export async function awaitWorkflowPods(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
   const { clock, sleep, signal, progress, drainTimeoutSeconds } = options;
   const startedAt = clock();
   let lastResponse = startedAt;
+  // Those pods of the first check that are still running.
   let first: readonly string[] | undefined;
+  // Null continues the wait.
   const check = async (): Promise<StepResult | null> => {
     if (signal.aborted) return null;
     const pods = await listWorkflowPods(servers, options.runner);
@@ -37,10 +42,10 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
     const waited = (clock() - startedAt) / 1000;
     const jobs = `jobs that may use the API server on ${node}`;
     if (waited < drainTimeoutSeconds) {
-      progress(`Waiting for ${jobs} (${minutes(waited)}): ${abbreviate(pods.value)}.`);
+      progress(`Waiting for ${jobs} (${formatMinutes(waited)}): ${abbreviate(pods.value)}.`);
     } else if (first.length > 0) {
       return failed(
-        `After ${minutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, cancel them, or increase ${bareOption('drain-timeout')}.`,
+        `After ${formatMinutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, cancel them, or increase ${bareOption('drain-timeout')}.`,
       );
     } else {
       progress(

@@ -1,6 +1,8 @@
+// The kubectl queries for pods, Nodes, PodDisruptionBudgets and volumes, which drains and preflight checks share. Each
+// query names the fields that it needs as JSONPaths, and converts their text to an object (see query.ts).
+
 import { DNS_SELECTOR, isDnsPod } from '../state/dns.js';
 import { type Known, known, valueOr } from '../state/observation.js';
-import type { Workloads } from '../state/workloads.js';
 import {
   type Controller,
   type DisruptionBudget,
@@ -13,6 +15,7 @@ import {
   SYSTEM_NAMESPACE,
   type Volume,
   WORKFLOW_LABEL,
+  type Workloads,
 } from '../state/workloads.js';
 import { type Kubectl, type KubectlResult, UNKNOWN_TYPE } from './kubectl.js';
 import { combine, json, type Query, query, runQuery } from './query.js';
@@ -21,6 +24,7 @@ export const NAME_FIELDS = { namespace: '.metadata.namespace', name: '.metadata.
 export const READY_FIELD = '.status.conditions[?(@.type=="Ready")].status';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 
+/** The fields of a pod spec that decide on which nodes the pod can run. */
 const SPEC_FIELDS = {
   volumes: '.volumes',
   nodeSelector: '.nodeSelector',
@@ -40,7 +44,7 @@ function placeableFields(spec: string): PlaceableCells {
   return { ...NAME_FIELDS, ...Object.fromEntries(fields) };
 }
 
-function placeableOf(cells: PlaceableCells): Placeable {
+function parsePlaceable(cells: PlaceableCells): Placeable {
   return {
     namespace: cells.namespace,
     name: cells.name,
@@ -51,7 +55,7 @@ function placeableOf(cells: PlaceableCells): Placeable {
     nodeAffinity: json(cells.nodeAffinity, null),
     antiAffinity: json(cells.antiAffinity, []),
     tolerations: json(cells.tolerations, []),
-    requests: resourcesOf(cells.cpu, cells.memory),
+    requests: sumResources(cells.cpu, cells.memory),
     isCritical: cells.priorityClass.startsWith('system-'),
   };
 }
@@ -71,7 +75,7 @@ const POD_FIELDS = {
 };
 
 /** `owners` is the cell of `.metadata.ownerReferences`. */
-export function controllerOf(owners: string): Controller | null {
+export function parseController(owners: string): Controller | null {
   const references = json<readonly (Controller & { readonly controller?: boolean })[]>(owners, []);
   return references.find(({ controller }) => controller) ?? null;
 }
@@ -89,14 +93,14 @@ export function podQuery(...filters: readonly string[]): Query<Pod> {
     const { uid, node, phase, deletionTimestamp } = cells;
     const mounted = json<readonly PodVolume[]>(cells.volumes, []);
     return {
-      ...placeableOf(cells),
+      ...parsePlaceable(cells),
       uid,
       node,
       phase,
       deletionTimestamp,
       ready: cells.ready === 'True',
       labels: json(cells.labels, {}),
-      controller: controllerOf(cells.owners),
+      controller: parseController(cells.owners),
       finalizers: json(cells.finalizers, []),
       ephemeralClaims: mounted.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${cells.name}-${name}`),
       hostPaths: mounted.flatMap(({ hostPath }) => hostPath?.path ?? []),
@@ -154,7 +158,7 @@ export const NODES: Query<SchedulingNode> = query(
     taints: json(cells.taints, []),
     unschedulable: cells.unschedulable === 'true',
     ready: cells.ready === 'True',
-    allocatable: resourcesOf(cells.cpu, cells.memory),
+    allocatable: sumResources(cells.cpu, cells.memory),
   }),
 );
 
@@ -178,7 +182,7 @@ const VOLUMES: Query<Volume> = query(
 );
 
 /** Each argument is a space-separated list of quantities to add up. */
-function resourcesOf(cpu: string, memory: string): Resources {
+function sumResources(cpu: string, memory: string): Resources {
   const sum = (quantities: string): number =>
     quantities.split(' ').reduce((total, each) => total + parseQuantity(each), 0);
   return { cpu: sum(cpu), memory: sum(memory) };
@@ -188,6 +192,7 @@ function resourcesOf(cpu: string, memory: string): Resources {
 const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
+/** Converts a Kubernetes quantity, such as `500m` or `2Gi`, to a number. */
 function parseQuantity(quantity: string): number {
   const [, number = '', suffix = ''] = /^(.*?)([a-z]*)$/i.exec(quantity) ?? [];
   const factor = suffix.endsWith('i')
@@ -196,10 +201,11 @@ function parseQuantity(quantity: string): number {
   return Number(number) * factor;
 }
 
+/** The pod templates of Actions Runner Controller's scale sets. */
 const SCALE_SETS = query(
   ['autoscalingrunnersets.actions.github.com', '--all-namespaces'],
   placeableFields('.spec.template.spec'),
-  placeableOf,
+  parsePlaceable,
 );
 
 const DNS_DEPLOYMENTS = query(

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { parseTakenOut } from '../../src/cluster/taken-out.js';
+import { parseTakenOut } from '../../src/cluster/annotations.js';
 import { OK } from '../../src/operations/step-result.js';
 import { FakeCluster, N1, until } from './fake-cluster.js';
 import { putPod, READY } from './objects.js';

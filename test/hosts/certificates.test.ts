@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Role } from '../../src/fleet/fleet.js';
 import { parseProbe } from '../../src/hosts/compose/probe.js';
-import { observationOf } from '../../src/hosts/systemd/observe.js';
+import { buildObservation } from '../../src/hosts/systemd/observe.js';
 import { issue } from '../helpers/certificates.js';
 import { factsFor } from '../helpers/node-facts.js';
 import { shells } from '../node/shells.js';
@@ -37,7 +37,7 @@ async function underSystemd({ role, facts, ageSeconds = 500, isRunning = true }:
     [`runs ${name}`]: isRunning ? `k3s ${role}` : '',
     facts: `${facts}uptime ${100 + ageSeconds}.00 1.00\n`,
   };
-  return observationOf(await machineOf(1, role, { files }));
+  return buildObservation(await machineOf(1, role, { files }));
 }
 
 async function underCompose({ role, facts, ageSeconds = 500, isRunning = true }: Node) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { datastoreResult, parseInspection } from '../../src/hosts/recovery/datastore.js';
 import { parseRecoveryFiles, recoveryFileOf } from '../../src/hosts/recovery/files.js';
-import { serviceIn } from '../../src/hosts/systemd/inspect.js';
+import { parseService } from '../../src/hosts/systemd/inspect.js';
 import { resetUnit } from '../../src/hosts/systemd/recovery.js';
 import { known, unknown } from '../../src/state/observation.js';
 
@@ -45,7 +45,7 @@ test("the reset unit has the server's command and environment, but neither its j
       '[Service]\nExecStart=\nExecStart=-/opt/k3s \\\n  server \\\n  --node-name %H $MORE \\\n\n',
   };
   const files = new Map(Object.entries(texts).map(([path, text]) => [path, { path, mode: '644', text }]));
-  const service = serviceIn(files, 'k3s.service', [...files.keys()], ['/k3s.env', '/etc/github-runner/join.env']);
+  const service = parseService(files, 'k3s.service', [...files.keys()], ['/k3s.env', '/etc/github-runner/join.env']);
   expect(resetUnit(service, '/my data', { id: 7, timeoutSeconds: 300 })).toBe(`[Service]
 Type=oneshot
 TimeoutStartSec=300

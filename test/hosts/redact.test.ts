@@ -11,7 +11,7 @@ import { describeFailure } from '../../src/hosts/remote-command.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { run } from '../../src/hosts/systemd/commands.js';
-import { observationOf } from '../../src/hosts/systemd/observe.js';
+import { buildObservation } from '../../src/hosts/systemd/observe.js';
 import { CONFIG, machineOf } from './systemd/machine.js';
 
 /** Every way in which a host's error text becomes a message. */
@@ -67,7 +67,7 @@ describe('on a systemd host', () => {
     'data-dir: "/srv/k3s\n  token: zebra"',
   ])('the configuration %j does not publish the token', async (text) => {
     using warn = vi.spyOn(process, 'emitWarning');
-    const outcome = await machineOf(4, 'agent', { files: { [CONFIG]: text } }).then(observationOf, messageOf);
+    const outcome = await machineOf(4, 'agent', { files: { [CONFIG]: text } }).then(buildObservation, messageOf);
     expect(JSON.stringify([outcome, warn.mock.calls])).not.toContain('zebra');
   });
 
@@ -75,7 +75,7 @@ describe('on a systemd host', () => {
     'a path of a server with %j does not publish the token',
     async (env) => {
       const files = { [CONFIG]: 'etcd-snapshot-dir: "/srv/snapshots\n  token: zebra"' };
-      const outcome = await machineOf(1, 'server', { env, files }).then(observationOf, messageOf);
+      const outcome = await machineOf(1, 'server', { env, files }).then(buildObservation, messageOf);
       expect(outcome).toMatch(/has swallowed/);
       expect(outcome).not.toContain('zebra');
     },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readableSecrets } from '../../src/hosts/format-migration/readable-secrets.js';
 import { inspectMachine } from '../../src/hosts/systemd/inspect.js';
-import { observationOf } from '../../src/hosts/systemd/observe.js';
+import { buildObservation } from '../../src/hosts/systemd/observe.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { findingsOf } from '../../src/report/selection.js';
@@ -45,7 +45,7 @@ test('an agent whose token 550d7f7 has moved to a private file has a token, and 
     },
     modes: Object.fromEntries(left.map(([path, { mode }]) => [path, mode.toString(8)])),
   });
-  expect(observationOf(machine).token).toEqual({ kind: 'known', value: true });
+  expect(buildObservation(machine).token).toEqual({ kind: 'known', value: true });
   expect(await readableSecrets(machine)).toEqual([]);
 });
 

@@ -5,12 +5,11 @@
 // examined, and only once: k3s-ansible may make config.yaml readable again without causing drift.
 
 import { AGENT_PODS, DEMOTED_DATASTORE } from '../paths.js';
-import { filesOf, valueOfFlag } from '../systemd/derive-config.js';
 import { ensureFiles, makePrivate } from '../systemd/files.js';
-import { type Machine, SECRETS_CHECKED_FILE, type Unit } from '../systemd/machine.js';
-import { namedFiles } from '../systemd/named-files.js';
-import { persistentUnits } from '../systemd/prepare.js';
+import { type Machine, persistentUnits, SECRETS_CHECKED_FILE, type Unit } from '../systemd/machine.js';
+import { planNamedFiles } from '../systemd/named-files.js';
 import { holdsSecret, isPrivate } from '../systemd/secrets.js';
+import { filesOf, valueOfFlag } from '../systemd/service-settings.js';
 import type { TextFile } from '../systemd/settings.js';
 
 const CHECKED: TextFile = { path: SECRETS_CHECKED_FILE, mode: '644', text: '' };
@@ -22,7 +21,7 @@ export async function readableSecrets(machine: Machine): Promise<readonly string
   if (user !== 'root' || files.has(CHECKED.path) || !files.has(roleFile) || !hasChangedRole) return [];
   const found = await Promise.all(
     persistentUnits(machine).map(async (unit) => {
-      const { existing, secrets } = await namedFiles(unit, machine, null, false);
+      const { existing, secrets } = await planNamedFiles(unit, machine, null, false);
       return [
         ...settingsFilesOf(unit).filter(({ text }) => holdsSecret(text ?? '')),
         ...existing.filter(({ path }) => secrets.includes(path)),
@@ -34,8 +33,8 @@ export async function readableSecrets(machine: Machine): Promise<readonly string
 
 /** Excludes the unit and its drop-ins, which systemd shows to every user whatever their mode. */
 function settingsFilesOf(unit: Unit): readonly TextFile[] {
-  // This token file belongs to PyratLabs/ansible-role-k3s. The role then also renders config.yaml, and would restart k3s
-  // to restore its mode. The agent that those releases derived without a peer has no token file.
+  // This token file belongs to PyratLabs/ansible-role-k3s. The role then also renders config.yaml, and would restart
+  // k3s to restore its mode. The agent that those releases derived without a peer has no token file.
   const isRendered = valueOfFlag(unit, 'token-file')?.endsWith('/cluster-token') === true;
   const files = unit.files.filter(({ kind }) => kind === 'environment' || (kind === 'config' && !isRendered));
   return filesOf({ ...unit, files, others: [] });

@@ -1,10 +1,10 @@
 // Upgrades a systemd host from stored format 1. See docs/upgrading.md.
 
 import { run } from '../systemd/commands.js';
-import { filesOf, valueOfFlag, withJoinUrl } from '../systemd/derive-config.js';
 import { ensureFiles } from '../systemd/files.js';
-import { JOIN_FILE, type Machine, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
-import { joinFile, joinFileOf, persistentUnits } from '../systemd/prepare.js';
+import { buildJoinFile, parseJoinFile, withJoinUrl } from '../systemd/join-settings.js';
+import { JOIN_FILE, type Machine, persistentUnits, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
+import { filesOf, valueOfFlag } from '../systemd/service-settings.js';
 import type { TextFile } from '../systemd/settings.js';
 
 const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
@@ -16,13 +16,13 @@ const OBSOLETE = [POLICY_FILE, `${ROLE_DIRECTORY}/join-url`, ENVIRONMENT_FILE, `
 
 /** Whether the host is in format 1 or partly upgraded. */
 export function needsUpgrade(machine: Machine): boolean {
-  return oldDropIns(machine).length > 0 || removable(machine, OBSOLETE).length > 0;
+  return findOldDropIns(machine).length > 0 || filterRemovable(machine, OBSOLETE).length > 0;
 }
 
 /** The units have both the collection's condition and fleet-role's, and no role passes both. */
 export function hasConflictingRoleFiles(machine: Machine): boolean {
   const [own, theirs] = [ROLE_FILE, machine.roleFile].map((path) => machine.files.get(path)?.text?.trim());
-  return own !== undefined && own !== theirs && oldDropIns(machine).length > 0;
+  return own !== undefined && own !== theirs && findOldDropIns(machine).length > 0;
 }
 
 /**
@@ -33,11 +33,11 @@ export function hasConflictingRoleFiles(machine: Machine): boolean {
  * after systemd has reloaded. Until then `needsUpgrade` stays true, so the next run finishes an interrupted upgrade.
  */
 export async function upgrade(machine: Machine, guards: readonly TextFile[]): Promise<void> {
-  const { files, hasOwnGuards, roleFile, units } = machine;
-  const dropIns = oldDropIns(machine);
+  const { files, hasCollectionGuards, roleFile, units } = machine;
+  const dropIns = findOldDropIns(machine);
   // Units with their own condition get no drop-in, so a restriction in the old role file has to move to theirs.
   const fence = hasConflictingRoleFiles(machine) ? [{ path: roleFile, mode: '644', text: 'nobody' }] : [];
-  const replacements = hasOwnGuards ? fence : guards;
+  const replacements = hasCollectionGuards ? fence : guards;
   const replaced = new Set(replacements.map(({ path }) => path));
   const removed = dropIns.filter((path) => !replaced.has(path));
   await ensureFiles(machine, [...joinSettings(machine), ...replacements, ...removed.map(deletion)]);
@@ -48,8 +48,8 @@ export async function upgrade(machine: Machine, guards: readonly TextFile[]): Pr
   if (server !== undefined && files.get(POLICY_FILE)?.text?.trim() === 'enabled') {
     await systemctl(machine, 'enable', server.unit);
   }
-  const unused = hasOwnGuards ? [ROLE_FILE, `${ROLE_DIRECTORY}/fleet-role-is.sh`] : [];
-  await ensureFiles(machine, removable(machine, [...unused, ...OBSOLETE]).map(deletion));
+  const unused = hasCollectionGuards ? [ROLE_FILE, `${ROLE_DIRECTORY}/fleet-role-is.sh`] : [];
+  await ensureFiles(machine, filterRemovable(machine, [...unused, ...OBSOLETE]).map(deletion));
 }
 
 /** The files that give each unit the join URL it has now, once k3s.env no longer overrides its own settings. */
@@ -59,22 +59,23 @@ function joinSettings(machine: Machine): readonly TextFile[] {
     const url = valueOfFlag(unit, 'server');
     if (url === null || own.files.length === unit.files.length) return [];
     const updated = valueOfFlag(own, 'server') === url ? null : withJoinUrl(own, url, false);
-    const usesJoinFile = unit.role === 'server' && !machine.hasOwnGuards;
-    return [
-      ...(updated === null ? [] : filesOf(updated)),
-      ...(usesJoinFile ? [joinFile(url, joinFileOf(machine).token)] : []),
-    ];
+    const usesJoinFile = unit.role === 'server' && !machine.hasCollectionGuards;
+    const files = updated === null ? [] : filesOf(updated);
+    return usesJoinFile ? [...files, buildJoinFile(url, parseJoinFile(machine).token)] : files;
   });
 }
 
-/** Includes the drop-ins that fenced a host before the collection installed its units, which have their own condition. */
-function oldDropIns({ files, hasOwnGuards }: Machine): readonly string[] {
-  const signs = hasOwnGuards ? [ENVIRONMENT_FILE, JOIN_FILE] : [ENVIRONMENT_FILE];
-  return DROP_INS.filter((path) => signs.some((sign) => files.get(path)?.text?.includes(sign)));
+/**
+ * The drop-ins of format 1, which load k3s.env. On the collection's units, which have their own condition, a current
+ * drop-in is obsolete too: it fenced the host before the collection installed them.
+ */
+function findOldDropIns({ files, hasCollectionGuards }: Machine): readonly string[] {
+  const telltaleFiles = hasCollectionGuards ? [ENVIRONMENT_FILE, JOIN_FILE] : [ENVIRONMENT_FILE];
+  return DROP_INS.filter((path) => telltaleFiles.some((file) => files.get(path)?.text?.includes(file)));
 }
 
 /** The paths that exist and that no unit file or drop-in of the operator refers to. */
-function removable({ files, units }: Machine, paths: readonly string[]): readonly string[] {
+function filterRemovable({ files, units }: Machine, paths: readonly string[]): readonly string[] {
   const texts = units.flatMap(filesOf).flatMap(({ path, text }) => (path.includes('/systemd/') ? (text ?? []) : []));
   return paths.filter((path) => files.has(path) && !texts.some((text) => text.includes(path)));
 }

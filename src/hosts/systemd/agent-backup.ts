@@ -1,3 +1,5 @@
+// Saves an agent's files before a promotion overwrites them, so that a rollback restores exactly that agent.
+
 import { HostError, run } from './commands.js';
 import { ensureFiles, readFiles } from './files.js';
 import { type Machine, ROLE_DIRECTORY, systemctl } from './machine.js';
@@ -5,6 +7,7 @@ import type { TextFile } from './settings.js';
 
 /** The previous contents of every file that an unfinished promotion changed. It can hold the agent's token. */
 export const AGENT_BACKUP = `${ROLE_DIRECTORY}/agent-backup.json`;
+/** The change that deletes the backup. */
 export const NO_AGENT_BACKUP: TextFile = { path: AGENT_BACKUP, mode: '600', text: null };
 
 /** Saves the files that `changes` is about to replace or delete. A resumed promotion keeps the first saved version. */
@@ -24,7 +27,8 @@ export async function saveAgentBackup(machine: Machine, changes: readonly TextFi
 
 /** Puts the saved files back, and discards the backup last. */
 export async function restoreAgentBackup(machine: Machine): Promise<void> {
-  // Restore before deleting, so that the host has a k3s unit at every moment.
+  // A null text stands for a file that the promotion created. Those are deleted only after the others have been
+  // restored, so that the host has a k3s unit at every moment.
   const saved = readBackup(machine).toSorted((a, b) => Number(a.text === null) - Number(b.text === null));
   const added = machine.units.filter((unit) => saved.some(({ path, text }) => path === unit.path && text === null));
   for (const { unit } of added) await systemctl(machine, 'disable', unit);

@@ -8,10 +8,10 @@ import { posix } from 'node:path';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { maskTrailingText } from '../redact.js';
 import { sha256 } from '../sha256.js';
-import { ConfigError } from './config-error.js';
-import { filesOf } from './derive-config.js';
+import { ConfigError } from './commands.js';
 import { digestOfFile } from './files.js';
 import { CONFIG_DIRECTORY, type Machine } from './machine.js';
+import { filesOf } from './service-settings.js';
 import type { K3sService, SettingsFile, TextFile } from './settings.js';
 
 type Kind = SettingsFile['kind'];
@@ -24,6 +24,7 @@ const USUAL_PATHS: Readonly<Record<Kind, string>> = {
       .source,
   config: /\/etc\/rancher\/k3s\/(?:config|agent)\.yaml(?:\.d\/[^/]+\.ya?ml)?/.source,
 };
+/** How a message refers to the setting that names each kind of file. */
 const SOURCES: Readonly<Record<Kind, string>> = {
   command: 'The unit',
   environment: 'EnvironmentFile',
@@ -47,12 +48,13 @@ export async function admitAgentFile(
   texts: readonly string[],
 ): Promise<Admission> {
   const digest = await digestOfFile(connection, path);
-  const subject = `${source} on ${agent.host.name} names ${maskTrailingText(path)}`;
+  const naming = `${source} on ${agent.host.name} names ${maskTrailingText(path)}`;
   if (digest === null) {
-    // k3s reads some YAML files in its directory without a flag.
-    const isInert = posix.dirname(path) === CONFIG_DIRECTORY && !path.trim().endsWith('.yaml');
-    if (texts.length === 0 || isInert) return { state: 'free', warnings: [] };
-    const evidence = `${subject}, so that file would be copied to ${host.name}.`;
+    // A new file in k3s's own directory affects no other program. YAML is the exception, because k3s reads some of
+    // those files without a flag.
+    const isHarmless = posix.dirname(path) === CONFIG_DIRECTORY && !path.trim().endsWith('.yaml');
+    if (texts.length === 0 || isHarmless) return { state: 'free', warnings: [] };
+    const evidence = `${naming}, so that file would be copied to ${host.name}.`;
     const fix = `Check that your provisioning put it on ${agent.host.name}.`;
     return { state: 'free', warnings: [{ reason: 'agent-path', severity: 'warning', evidence, fix }] };
   }
@@ -61,7 +63,7 @@ export async function admitAgentFile(
   throw new ConfigError(
     configFailure(
       'agent-path',
-      `${subject}. ${host.name} has a different file there, which an agent's configuration may neither use nor replace.`,
+      `${naming}. ${host.name} has a different file there, which an agent's configuration may neither use nor replace.`,
       `Remove the setting from ${agent.host.name}. If it is intended, make the file the same on both hosts.`,
     ),
   );
@@ -73,15 +75,16 @@ export async function admitServiceFiles(
   machine: Machine,
   agent: Machine,
 ): Promise<{ readonly files: readonly TextFile[]; readonly problems: readonly ConfigProblem[] }> {
-  const own = machine.units.flatMap(placesOf);
+  const own = machine.units.flatMap(listServicePaths);
   const name = /^(k3s[\w-]*)\.service$/.exec(service.unit)?.[1] ?? 'k3s';
   const problems: ConfigProblem[] = [];
   let files = filesOf(service);
-  for (const { kind, path } of placesOf(service)) {
+  for (const { kind, path } of listServicePaths(service)) {
     const isUsual = new RegExp(`^(?:${USUAL_PATHS[kind].replaceAll('UNIT', name)})$`).test(path);
     if (isUsual || own.some((each) => each.kind === kind && each.path === path)) continue;
-    // An interrupted run has left the derived version, and a provisioning tool the agent's.
-    const texts = [...files, agent.files.get(path)].flatMap((file) => (file?.path === path ? (file.text ?? []) : []));
+    // The host may have the derived version from an interrupted run, or the agent's version from a provisioning tool.
+    const versions = [...files, agent.files.get(path)].filter((file) => file?.path === path);
+    const texts = versions.flatMap((file) => file?.text ?? []);
     const { state, warnings } = await admitAgentFile(machine, agent, { source: SOURCES[kind], path }, texts);
     problems.push(...warnings);
     if (state !== 'free') files = files.filter((file) => file.path !== path);
@@ -89,6 +92,6 @@ export async function admitServiceFiles(
   return { files, problems };
 }
 
-function placesOf({ files, others }: K3sService): readonly Pick<SettingsFile, 'kind' | 'path'>[] {
+function listServicePaths({ files, others }: K3sService): readonly Pick<SettingsFile, 'kind' | 'path'>[] {
   return [...files, ...others.map(({ path }) => ({ kind: 'command', path }) as const)];
 }

@@ -1,14 +1,15 @@
 // Keeps the server token out of a new agent's configuration where the cluster has a separate agent token.
 //
-// The template does not guarantee that. PyratLabs/ansible-role-k3s, for example, has one token file for both roles. If
-// the only agent is promoted first, its file holds the server token by the time that the demoted server copies it.
+// Copying another agent does not ensure that. PyratLabs/ansible-role-k3s, for example, has one token file for both
+// roles. If the only agent is promoted first, its file holds the server token by the time that the demoted server
+// copies it.
 
 import { rememberSecret } from '../redact.js';
 import { parseToken } from '../token-digest.js';
-import { valueOfFlag } from './derive-config.js';
 import { readFiles } from './files.js';
 import type { Machine } from './machine.js';
 import type { NamedFiles } from './named-files.js';
+import { valueOfFlag } from './service-settings.js';
 import { type K3sService, newSetting, type Setting } from './settings.js';
 import { assignment, editUnitVariables } from './unit-variables.js';
 
@@ -29,15 +30,19 @@ export async function withAgentToken(
   peer: Machine | null,
 ): Promise<Configuration> {
   // The collection's controller promotes an eligible host with the token file that its agent uses.
-  if (config.service.role === 'server' || (machine.hasOwnGuards && machine.host.eligible === true)) return config;
+  if (config.service.role === 'server' || (machine.hasCollectionGuards && machine.host.eligible === true))
+    return config;
   const isDemoted = machine.units.some(({ role }) => role === 'server');
-  const tokens = (await tokensOf(machine, isDemoted)) ?? (peer && (await tokensOf(peer, false)));
+  const tokens = (await readTokens(machine, isDemoted)) ?? (peer && (await readTokens(peer, false)));
   if (tokens === null || isSameToken(tokens.agent, tokens.server)) return config;
   return { service: replaceInSettings(config.service, tokens), referenced: replaceInFile(config, tokens, machine) };
 }
 
-/** Null unless the host is a server or is being demoted. A former server keeps both files, which may be outdated. */
-async function tokensOf({ connection, dataDir }: Machine, isDemoted: boolean): Promise<Tokens | null> {
+/**
+ * Reads both tokens from a host that is a server, or that `isDemoted` in this step. Null for any other host: a former
+ * server keeps both files, which may be outdated. It is recognised by its CA, which its demotion has set aside.
+ */
+async function readTokens({ connection, dataDir }: Machine, isDemoted: boolean): Promise<Tokens | null> {
   const paths = ['token', 'agent-token', 'tls/server-ca.crt'].map((name) => `${dataDir}/server/${name}`);
   const files = await readFiles(connection, paths);
   const [server, agent, authority] = paths.map((path) => files.get(path)?.text.trim());
@@ -68,7 +73,8 @@ function replaceInFile({ service, referenced }: Configuration, tokens: Tokens, {
   if (file === undefined || !isSameToken(file.text ?? '', tokens.server)) return referenced;
   // A file that belongs to k3s or to another program stays, and the preflight check of the token warns.
   const isReplaceable = secrets.includes(file.path) && !file.path.startsWith(`${dataDir}/server/`);
-  if (!files.includes(file) && !isReplaceable) return referenced;
+  const isWrittenAnyway = files.includes(file);
+  if (!isWrittenAnyway && !isReplaceable) return referenced;
   const replaced = { path: file.path, mode: '600', text: `${tokens.agent}\n` };
   return { ...referenced, files: [...files.filter(({ path }) => path !== file.path), replaced] };
 }

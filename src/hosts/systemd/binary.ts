@@ -1,3 +1,8 @@
+// Upgrades the k3s binary of a systemd host, through the functions of binary.sh.
+//
+// An upgrade has two halves. Before the first drain, the new binary is staged beside the old one on every host, where
+// k3s does not see it. Each node's restart then only has to rename it.
+
 import { randomUUID } from 'node:crypto';
 import type { ChecksumPin } from '../../fleet/fleet.js';
 import { releaseOf } from '../../fleet/k3s-version.js';
@@ -13,15 +18,14 @@ import type { StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { CommandError, HostError, run } from './commands.js';
 
-// An upgrade has two halves. Before the first drain, the new binary is staged beside the old one on every host, where k3s
-// does not see it. Each node's restart then only has to rename it.
-
 /** The k3s binary that a unit starts. */
 export interface Installation {
+  /** The host's inventory name. */
   readonly name: string;
   readonly connection: Connection;
   readonly program: string;
   readonly dataDir: string;
+  /** The checksum that the inventory requires of the binary, if it declares one. */
   readonly pin: ChecksumPin | undefined;
 }
 
@@ -32,16 +36,24 @@ const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
 const UPLOAD_SECONDS = 1800;
 
-function call({ connection, program }: Installation, version: string, ...words: readonly string[]): Promise<string> {
+/** Runs one function of binary.sh. `words` are its name and its arguments. */
+function callFunction(
+  { connection, program }: Installation,
+  version: string,
+  ...words: readonly string[]
+): Promise<string> {
   const functions = remoteScript('hosts/systemd/binary.sh', { EXEC_START: program, VERSION: version, UPLOADS });
   return run(connection, `${functions}${words.map(quote).join(' ')}`, [], HASH_SECONDS);
 }
 
-/** Reads the installed version and, for an upgrade, prepares its binary. Only `builds` allows writing to the host. */
+/**
+ * Reads the installed version and, for an upgrade, checks and stages the new binary. The cheap checks come first, so
+ * that nothing is downloaded for a host that cannot be upgraded. Only `request.builds` allows writing to the host.
+ */
 export async function inspectBinary(installation: Installation, request: StartRequest): Promise<BinaryEvidence> {
   const target = request.step.action === 'restart-service' ? request.step.version : undefined;
   const version = target === undefined ? '' : releaseOf(target);
-  const output = await call(installation, version, 'inspect', installation.dataDir);
+  const output = await callFunction(installation, version, 'inspect', installation.dataDir);
   const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(output)?.[1] ?? '';
   const installed = installedVersion(field('installed'));
   const isInstalled = valueOr(installed, null) === version;
@@ -76,10 +88,11 @@ export async function inspectBinary(installation: Installation, request: StartRe
   if (pin !== undefined && pin.sha256 !== checksums.value.binary)
     return blocked('pin', `its published checksum for ${architecture} differs from ${K3S_SHA256}`);
   const isStaged = field('staged') === checksums.value.binary;
-  const shortage = shortageIn(output, Number(field('size')), isStaged);
+  const shortage = describeLackOfSpace(output, Number(field('size')), isStaged);
   if (shortage !== null) return blocked('space', shortage);
 
-  const listing = await call(installation, version, 'list_archives', installation.dataDir);
+  // An air-gapped host imports k3s's images from archives, which must be those of the new release.
+  const listing = await callFunction(installation, version, 'list_archives', installation.dataDir);
   const archives = [...listing.matchAll(/^archive (\w+) (.+)$/gm)];
   const isCurrent = archives.some(([, digest = '']) => checksums.value.imageArchives.includes(digest));
   const staleArchives = isCurrent ? [] : archives.map(([, , path = '']) => path);
@@ -94,12 +107,13 @@ export async function inspectBinary(installation: Installation, request: StartRe
 
 async function violatesPin(installation: Installation, version: string): Promise<boolean> {
   const { pin } = installation;
-  return pin !== undefined && (await call(installation, version, 'next_digest')).trim() !== pin.sha256;
+  return pin !== undefined && (await callFunction(installation, version, 'next_digest')).trim() !== pin.sha256;
 }
 
 /** The new binary is taken to be as large as the old one. The three directories often share a file system. */
-function shortageIn(output: string, size: number, isStaged: boolean): string | null {
+function describeLackOfSpace(output: string, size: number, isStaged: boolean): string | null {
   const copy = isStaged ? 0 : size;
+  // binary.sh prints the directory of the binary, the data directory and `UPLOADS`, in this order.
   const needs = [copy, UNPACKED_RATIO * size, copy];
   const directories = [...output.matchAll(/^free (\d+) (\d+) (.+)$/gm)].map(([, device, free, path], index) => ({
     device,
@@ -126,7 +140,7 @@ async function stage(
   const sent = await installation.connection.send(upload, binary, UPLOAD_SECONDS);
   if (sent.kind !== 'done') return describeFailure(sent);
   try {
-    await call(installation, version, 'stage', upload, digest);
+    await callFunction(installation, version, 'stage', upload, digest);
     return null;
   } catch (error) {
     if (!(error instanceof HostError)) throw error;
@@ -140,5 +154,5 @@ export async function installBinary(installation: Installation, version: string)
     throw new HostError(
       `The binary of k3s ${version} is missing or does not match ${K3S_SHA256}. Run the upgrade again.`,
     );
-  await call(installation, releaseOf(version), 'install_staged');
+  await callFunction(installation, releaseOf(version), 'install_staged');
 }

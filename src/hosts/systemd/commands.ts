@@ -1,3 +1,4 @@
+import type { ConfigProblem } from '../../state/config-problem.js';
 import type { Unreachable } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import type { Connection } from '../ssh/connection.js';
@@ -36,4 +37,14 @@ export async function run(
   if (result.kind === 'unreachable') throw new HostError(result.message, result);
   if (result.kind === 'exited') throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
   throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
+}
+
+/** A problem that leaves no configuration to write. */
+export class ConfigError extends HostError {
+  readonly problem: ConfigProblem;
+
+  constructor(problem: ConfigProblem) {
+    super(`${problem.evidence} ${problem.fix}`);
+    this.problem = problem;
+  }
 }

@@ -1,36 +1,38 @@
+// Reads and writes text files on a systemd host.
+
 import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { run } from './commands.js';
-import type { Machine } from './machine.js';
-import { ROLE_DIRECTORY } from './machine.js';
+import { type Machine, ROLE_DIRECTORY } from './machine.js';
 import { asPrivate, holdsSecret } from './secrets.js';
 import type { TextFile } from './settings.js';
 
 const PRINT_FUNCTIONS = remoteScript('hosts/systemd/print-files.sh');
 export const DIGEST_SCRIPT = remoteScript('hosts/systemd/digest-file.sh');
 
-type Entry = TextFile & { readonly text: string };
-type FilesByPath = Map<string, Entry>;
+export type ExistingFile = TextFile & { readonly text: string };
+type FilesByPath = Map<string, ExistingFile>;
 
 /** Runs a script that uses the functions of print-files.sh, and returns its entries in order. */
 export async function collectEntries(
   connection: Connection,
   script: string,
   input?: readonly string[],
-): Promise<readonly Entry[]> {
+): Promise<readonly ExistingFile[]> {
   const output = await run(connection, PRINT_FUNCTIONS + script, input);
-  return [...output.matchAll(LINE)].map(([, mode = '', data = '', path = '']) => ({
+  return [...output.matchAll(ENTRY_LINE)].map(([, mode = '', data = '', path = '']) => ({
     path,
     mode,
     text: Buffer.from(data, 'base64').toString('utf8'),
   }));
 }
 
-export function byPath(entries: readonly Entry[]): FilesByPath {
+export function byPath(entries: readonly ExistingFile[]): FilesByPath {
   return new Map(entries.map((entry) => [entry.path, entry]));
 }
 
-const LINE = /^(\d+) =(\S*) (.+)$/gm;
+/** One line of print-files.sh: `MODE =BASE64 PATH`. */
+const ENTRY_LINE = /^(\d+) =(\S*) (.+)$/gm;
 
 /** The SHA-256 of a file, made on its host. Null if the path is free, and empty if it is not a regular file. */
 export async function digestOfFile(connection: Connection, path: string): Promise<string | null> {
@@ -41,19 +43,20 @@ export async function digestOfFile(connection: Connection, path: string): Promis
 /** Missing files are omitted from the result. */
 export async function readFiles(connection: Connection, paths: readonly string[]): Promise<FilesByPath> {
   if (paths.length === 0) return new Map();
-  // A host cannot add files to its answer.
+  // A compromised host could answer with files that were not requested, so those are dropped.
   return byPath((await collectEntries(connection, 'texts', paths)).filter(({ path }) => paths.includes(path)));
 }
 
 /**
- * Replaces each file atomically. An existing file keeps its owner, and its mode unless the new one is private or holds a
- * secret. Contents are sent over standard input to keep secrets off the command line.
+ * Replaces each file atomically. An existing file keeps its owner, and its mode unless the new one is private or holds
+ * a secret. Contents are sent over standard input to keep secrets off the command line.
  */
 async function writeFiles(connection: Connection, files: readonly TextFile[]): Promise<void> {
   const script = remoteScript('hosts/systemd/write-files.sh', { ROLE_DIRECTORY });
   const lines = files.map((file) => {
     const { path, mode, text } = holdsSecret(file.text ?? '') ? asPrivate(file) : file;
-    return `${mode} ${text === null ? '-' : `=${Buffer.from(text).toString('base64')}`} ${path}`;
+    const content = text === null ? '-' : `=${Buffer.from(text).toString('base64')}`;
+    return `${mode} ${content} ${path}`;
   });
   await run(connection, script, lines);
 }

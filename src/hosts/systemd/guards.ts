@@ -1,3 +1,9 @@
+// Installs, checks and removes the guards of a systemd host.
+//
+// The guards are one script and a drop-in for each k3s unit, whose ExecCondition runs that script. If the role file
+// does not allow the unit's role, systemd skips the start. The collection's units have such a condition of their own,
+// so fleet-role installs nothing there.
+
 import { asset } from '../../assets.js';
 import { quoteWords } from '../../text/quoting.js';
 import { isReleased } from '../format-migration/released.js';
@@ -7,53 +13,68 @@ import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
 import { ensureFiles } from './files.js';
 import { inspectMachine } from './inspect.js';
-import { JOIN_FILE, type Machine, ROLE_DIRECTORY, SECRETS_CHECKED_FILE, systemctl, type Unit } from './machine.js';
-import { persistentUnits } from './prepare.js';
+import {
+  JOIN_FILE,
+  type Machine,
+  persistentUnits,
+  ROLE_DIRECTORY,
+  SECRETS_CHECKED_FILE,
+  systemctl,
+  type Unit,
+} from './machine.js';
 import type { TextFile } from './settings.js';
 
+/** Holds the identity of the host's cluster, which is the UID of kube-system. */
 export const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
+/** On an eligible host, the role that fleet-role last wrote. The collection's controller changes only the role file. */
 export const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 const GUARD_SCRIPT = `${ROLE_DIRECTORY}/fleet-role-is.sh`;
 
+/** Whether systemd has loaded a guard for this unit, of any release. */
 export function isGuarded({ properties }: Unit): boolean {
   return properties.get('ExecCondition')?.includes('fleet-role-is') === true;
 }
 
+/** Whether the host has the guard files of this release, or the collection's guards. */
 export function hasGuards(machine: Machine): boolean {
   if (needsUpgrade(machine)) return false;
-  return machine.hasOwnGuards || guardsOf(machine).every(({ path, text }) => machine.files.get(path)?.text === text);
+  return (
+    machine.hasCollectionGuards ||
+    buildGuardFiles(machine).every(({ path, text }) => machine.files.get(path)?.text === text)
+  );
 }
 
 /** Where the host's guards are neither this release's nor an earlier one's. */
-export function guardDifferences(machine: Machine): readonly string[] {
-  const { files, units, dataDir, hasOwnGuards } = machine;
-  if (hasOwnGuards) return [];
-  const current = guardsOf(machine);
+export function listGuardDifferences(machine: Machine): readonly string[] {
+  const { files, units, dataDir, hasCollectionGuards } = machine;
+  if (hasCollectionGuards) return [];
+  const current = buildGuardFiles(machine);
   // Format 1 had a drop-in for each existing unit, and none for future units.
   const paths = needsUpgrade(machine)
-    ? [GUARD_SCRIPT, ...units.map(({ unit }) => dropInOf(unit))]
+    ? [GUARD_SCRIPT, ...units.map(({ unit }) => dropInPath(unit))]
     : current.map(({ path }) => path);
   return paths.flatMap((path) => {
     const text = files.get(path)?.text;
     if (text == null) return `${path} is missing`;
     const isCurrent = current.some((file) => file.path === path && file.text === text);
-    const templates = [text, text.replaceAll(escaped(dataDir), '@DATA_DIR@')];
+    // A released drop-in is known by the hash of its template, which has a placeholder for the data directory.
+    const templates = [text, text.replaceAll(escapeForUnit(dataDir), '@DATA_DIR@')];
     return isCurrent || templates.some((each) => isReleased(path, each)) ? [] : `${path} was modified`;
   });
 }
 
-function dropInOf(unit: string): string {
+function dropInPath(unit: string): string {
   return `/etc/systemd/system/${unit}.d/fleet-role.conf`;
 }
 
 /** In a quoted word, systemd needs `\` and `"` escaped, and `%` and `$` doubled. */
-function escaped(text: string): string {
+function escapeForUnit(text: string): string {
   return text.replace(/[\\"]/g, '\\$&').replace(/[%$]/g, '$&$&');
 }
 
 /** The guard script and drop-ins for current and future k3s units. `k3s-.service.d` applies to every `k3s-*` unit. */
-function guardsOf({ units, dataDir }: Machine): readonly TextFile[] {
-  const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => escaped(dataDir));
+function buildGuardFiles({ units, dataDir }: Machine): readonly TextFile[] {
+  const text = asset('node/systemd/fleet-role.conf').replace('@DATA_DIR@', () => escapeForUnit(dataDir));
   const names = [
     'k3s.service',
     'k3s-.service',
@@ -61,21 +82,21 @@ function guardsOf({ units, dataDir }: Machine): readonly TextFile[] {
   ];
   return [
     { path: GUARD_SCRIPT, mode: '755', text: asset('node/fleet-role-is.sh') },
-    ...names.map((name) => ({ path: dropInOf(name), mode: '644', text })),
+    ...names.map((name) => ({ path: dropInPath(name), mode: '644', text })),
   ];
 }
 
 /** Upgrades a host that is in an earlier stored format, and returns its state afterwards. */
-export async function upgraded(machine: Machine): Promise<Machine> {
+export async function upgradeIfNeeded(machine: Machine): Promise<Machine> {
   if (!needsUpgrade(machine)) return machine;
-  await upgrade(machine, guardsOf(machine));
+  await upgrade(machine, buildGuardFiles(machine));
   return inspectMachine(machine.connection, machine.host);
 }
 
 export async function installGuards(found: Machine): Promise<void> {
-  const machine = await upgraded(found);
-  if (machine.hasOwnGuards) return;
-  await ensureFiles(machine, guardsOf(machine));
+  const machine = await upgradeIfNeeded(found);
+  if (machine.hasCollectionGuards) return;
+  await ensureFiles(machine, buildGuardFiles(machine));
   // Always reload, because an earlier run may have been interrupted after writing the files.
   await run(machine.connection, 'systemctl daemon-reload');
   const { units } = await inspectMachine(machine.connection, machine.host);
@@ -88,7 +109,9 @@ export async function installGuards(found: Machine): Promise<void> {
 
 /** The files to remove when a host is no longer managed. Excludes the collection's guards and role file. */
 export function managedPaths(machine: Machine): readonly string[] {
-  const guards = machine.hasOwnGuards ? [] : [...guardsOf(machine).map(({ path }) => path), machine.roleFile];
+  const guards = machine.hasCollectionGuards
+    ? []
+    : [...buildGuardFiles(machine).map(({ path }) => path), machine.roleFile];
   const recovery = RECOVERY_FILES.map((name) => `${ROLE_DIRECTORY}/${name}`);
   return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, SECRETS_CHECKED_FILE, IDENTITY_FILE];
 }

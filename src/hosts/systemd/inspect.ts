@@ -1,3 +1,9 @@
+// Reads a systemd host into a `Machine`.
+//
+// inspect.sh prints the units and the configuration, and inspect-data.sh what is in the data directory. Only the units
+// say where that directory is, but it is nearly always where the inventory expects it. Both scripts therefore run in
+// one command, and the second is repeated if the guess was wrong.
+
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
@@ -10,9 +16,9 @@ import { confirmingTimeouts } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
-import { containerdOf, DEFAULT_CONFIG, settingsOf, valueOfFlag } from './derive-config.js';
-import { byPath, collectEntries } from './files.js';
+import { byPath, collectEntries, type ExistingFile } from './files.js';
 import { CONFIG_DIRECTORY, JOIN_FILE, type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
+import { DEFAULT_CONFIG, findContainerdSocket, settingsOf, valueOfFlag } from './service-settings.js';
 import {
   type K3sService,
   parseConfig,
@@ -40,19 +46,23 @@ const COLLECTION_GUARD = /^ExecCondition=\S*fleet-role-is\S* \w+ (\/\S+)/m;
 interface Locations {
   readonly dataDir: string;
   readonly containerd: string;
-  readonly ownRoleFile: string | undefined;
+  /** The role file that the collection's guards read, if the units have those. */
+  readonly collectionRoleFile: string | undefined;
 }
 
 /** Marks the entry after which the output of `inspect-data.sh` begins. */
 const DATA_FOLLOWS = 'data follows';
 
-function dataQuery({ dataDir, containerd, ownRoleFile }: Locations): { script: string; input: readonly string[] } {
+function buildDataQuery({ dataDir, containerd, collectionRoleFile }: Locations): {
+  script: string;
+  input: readonly string[];
+} {
   const inServer = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite, DATASTORE_PATHS.tombstone, 'token'];
   const markers = [...inServer.map((name) => `server/${name}`), DEMOTED_DATASTORE, AGENT_PODS];
   const inspectData = remoteScript('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
   return {
     script: podFunctions(containerd) + nodeFactsFunction() + inspectData,
-    input: [ownRoleFile ?? '-', dataDir, ...markers.map((name) => `${dataDir}/${name}`)],
+    input: [collectionRoleFile ?? '-', dataDir, ...markers.map((name) => `${dataDir}/${name}`)],
   };
 }
 
@@ -64,33 +74,24 @@ const withoutFinalSlash = (path: string): string => path.replace(/\/+$/, '');
  */
 export async function inspectMachine(connection: Connection, host: Host): Promise<Machine> {
   const confirming = confirmingTimeouts(connection);
-  const expected = { dataDir: withoutFinalSlash(host.dataDir), containerd: K3S_CONTAINERD, ownRoleFile: undefined };
-  const guess = dataQuery(expected);
+  const expected: Locations = {
+    dataDir: withoutFinalSlash(host.dataDir),
+    containerd: K3S_CONTAINERD,
+    collectionRoleFile: undefined,
+  };
+  const guess = buildDataQuery(expected);
   const script = `{ ${INSPECT_SCRIPT}\n} </dev/null 2>/dev/null\nprint_flag '${DATA_FOLLOWS}'\n${guess.script}`;
   const entries = await collectEntries(confirming, script, guess.input);
   const boundary = entries.findIndex(({ path }) => path === DATA_FOLLOWS);
   const files = byPath(boundary < 0 ? entries : entries.slice(0, boundary));
-  const contentOf = (name: string): string => files.get(name)?.text.trim() ?? '';
-  const units = [...files.keys()].flatMap((key): Unit | [] => {
-    const unit = /^unit (.*)$/.exec(key)?.[1];
-    if (unit === undefined) return [];
-    const lines = [...contentOf(key).matchAll(/^(\w+)=(.+)$/gm)].map(
-      ([, name = '', value = '']) => [name, value] as const,
-    );
-    const all = (wanted: string) => lines.flatMap(([name, value]) => (name === wanted ? value.split(' ') : []));
-    const environment = all('EnvironmentFiles').filter((path) => path.startsWith('/'));
-    const service = serviceIn(files, unit, [...all('FragmentPath'), ...all('DropInPaths')], environment);
-    if (service === null) return [];
-    for (const { flag, values } of settingsOf(service)) for (const value of values) rememberSecret(flag, value);
-    checkPaths(service);
-    // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
-    const title = / (server|agent|init) /.exec(`${contentOf(`runs ${unit}`)} `)?.[1] ?? null;
-    return { ...service, properties: new Map(lines), runs: title === 'init' ? service.role : (title as Role | null) };
-  });
-  const ownRoleFile = units.flatMap(({ path }) => COLLECTION_GUARD.exec(contentOf(path))?.[1] ?? [])[0];
-  const dataDir = withoutFinalSlash(units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? [])[0] ?? host.dataDir);
-  const actual = { dataDir, containerd: containerdOf(units), ownRoleFile };
-  const query = dataQuery(actual);
+  const unitNames = [...files.keys()].flatMap((key) => /^unit (.*)$/.exec(key)?.[1] ?? []);
+  const units = unitNames.flatMap((name) => readUnit(files, name) ?? []);
+
+  const [collectionRoleFile] = units.flatMap(({ path }) => COLLECTION_GUARD.exec(contentOf(files, path))?.[1] ?? []);
+  const [configuredDataDir] = units.flatMap((unit) => valueOfFlag(unit, 'data-dir') ?? []);
+  const dataDir = withoutFinalSlash(configuredDataDir ?? host.dataDir);
+  const actual: Locations = { dataDir, containerd: findContainerdSocket(units), collectionRoleFile };
+  const query = buildDataQuery(actual);
   const data = isDeepStrictEqual(actual, expected)
     ? entries.slice(boundary + 1)
     : await collectEntries(confirming, query.script, query.input);
@@ -101,16 +102,46 @@ export async function inspectMachine(connection: Connection, host: Host): Promis
     files,
     units,
     dataDir,
-    user: contentOf('user'),
-    hostname: contentOf('hostname'),
-    systemd: Number.parseInt(contentOf('systemd'), 10) || null,
+    user: contentOf(files, 'user'),
+    hostname: contentOf(files, 'hostname'),
+    systemd: Number.parseInt(contentOf(files, 'systemd'), 10) || null,
     isWritable: files.has('writable'),
-    roleFile: ownRoleFile ?? `${ROLE_DIRECTORY}/role`,
-    hasOwnGuards: ownRoleFile !== undefined,
+    roleFile: collectionRoleFile ?? `${ROLE_DIRECTORY}/role`,
+    hasCollectionGuards: collectionRoleFile !== undefined,
   };
 }
 
-/** These paths appear in messages and printed commands, where a swallowed token could not be masked. */
+function contentOf(files: ReadonlyMap<string, ExistingFile>, name: string): string {
+  return files.get(name)?.text.trim() ?? '';
+}
+
+/**
+ * Builds a unit from two entries of inspect.sh: `unit NAME` has the output of `systemctl show`, and `runs NAME` the
+ * command line of its main process. Null if the unit starts no k3s node. Its secrets are masked from here on.
+ */
+function readUnit(files: ReadonlyMap<string, ExistingFile>, name: string): Unit | null {
+  const shown = contentOf(files, `unit ${name}`).matchAll(/^(\w+)=(.+)$/gm);
+  const properties = [...shown].map(([, key = '', value = '']) => [key, value] as const);
+  // systemd repeats a property such as EnvironmentFiles for each of its values.
+  const listWords = (property: string): readonly string[] =>
+    properties.flatMap(([key, value]) => (key === property ? value.split(' ') : []));
+  const environment = listWords('EnvironmentFiles').filter((path) => path.startsWith('/'));
+  const service = parseService(files, name, [...listWords('FragmentPath'), ...listWords('DropInPaths')], environment);
+  if (service === null) return null;
+  for (const { flag, values } of settingsOf(service)) {
+    for (const value of values) rememberSecret(flag, value);
+  }
+  checkPaths(service);
+  // With `log` set, the main process is a supervisor titled "k3s init", and the node is its child.
+  const title = / (server|agent|init) /.exec(`${contentOf(files, `runs ${name}`)} `)?.[1] ?? null;
+  const runs = title === 'init' ? service.role : (title as Role | null);
+  return { ...service, properties: new Map(properties), runs };
+}
+
+/**
+ * If a file has lost a quote or a line break, a path can contain the next setting, which may be the token. These paths
+ * appear in messages and printed commands, where that could not be masked, so the inspection fails instead.
+ */
 function checkPaths(service: K3sService): void {
   const flag = ['data-dir', 'etcd-snapshot-dir'].find((each) => /token[=:]/i.test(valueOfFlag(service, each) ?? ''));
   if (flag !== undefined)
@@ -123,13 +154,14 @@ function checkPaths(service: K3sService): void {
  * Parses a unit's service from `files`, or returns null if it starts no k3s node. `paths` lists the unit file and its
  * drop-ins in increasing precedence, and `environment` its environment files. Invalid YAML throws a HostError.
  */
-export function serviceIn(
+export function parseService(
   files: ReadonlyMap<string, TextFile>,
   unit: string,
   paths: readonly string[],
   environment: readonly string[],
 ): K3sService | null {
   const texts = paths.flatMap((path) => files.get(path) ?? []);
+  // A drop-in can override the unit's ExecStart, so the last one counts.
   const found = texts.flatMap(({ path, mode, text }) => parseUnit(path, mode, text ?? '') ?? []).at(-1);
   const [first] = texts;
   if (found === undefined || first === undefined) return null;

@@ -1,12 +1,14 @@
+// Lists and deletes the cluster keys that a former server has left on a systemd agent. ../leftover-keys.sh does both.
+
 import type { LeftoverKeys } from '../../state/leftover-keys.js';
 import { type Known, unknown } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
 import type { Peer } from '../runtime.js';
 import { HostError, run } from './commands.js';
-import { valueOfFlag } from './derive-config.js';
 import { inspectMachine } from './inspect.js';
 import { CONFIG_DIRECTORY, type Machine } from './machine.js';
+import { valueOfFlag } from './service-settings.js';
 
 export async function listKeys({ connection, host }: Peer): Promise<Known<LeftoverKeys>> {
   const list = async (script: string): Promise<Known<LeftoverKeys>> =>
@@ -28,7 +30,10 @@ export async function purgeKeys(machine: Machine, confirmed: readonly string[]):
   await run(machine.connection, scriptFor(machine, confirmed), [], PURGE_SECONDS);
 }
 
-/** In the script, `$1` is the home directory of the SSH user, to which playbooks copy the admin kubeconfig. */
+/**
+ * Lists the keys, or deletes the `confirmed` paths. Each argument has a prefix that leftover-keys.sh explains. In the
+ * script, `$1` is the home directory of the SSH user, to which playbooks copy the admin kubeconfig.
+ */
 function scriptFor({ units, files, dataDir }: Machine, confirmed: readonly string[] | null): string {
   const paths = [
     `admin:${ADMIN_KUBECONFIG}`,

@@ -1,8 +1,7 @@
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { Connection } from '../ssh/connection.js';
 import { run } from './commands.js';
-import type { K3sService } from './derive-config.js';
-import type { TextFile } from './settings.js';
+import type { K3sService, TextFile } from './settings.js';
 
 export const ROLE_DIRECTORY = '/etc/github-runner';
 export const CONFIG_DIRECTORY = '/etc/rancher/k3s';
@@ -30,11 +29,15 @@ export interface Machine {
   /** Whether unit files can be written. False on immutable systems such as NixOS. */
   readonly isWritable: boolean;
   readonly units: readonly Unit[];
-  /** The role file of the provisioning tool's guards if it has any, and otherwise that of fleet-role's guards. */
+  /** The path of the role file that the host's guards read. */
   readonly roleFile: string;
-  readonly hasOwnGuards: boolean;
+  /** The collection exadev.github_runner wrote the units. They have its guards, so fleet-role installs none. */
+  readonly hasCollectionGuards: boolean;
   readonly dataDir: string;
-  /** All inspected files by path. Entries in the data directory only record existence. */
+  /**
+   * All inspected files by path. Most entries in the data directory only record existence. The inspection scripts also
+   * add entries whose key is not a path, such as `addresses` and `full disk`.
+   */
   readonly files: ReadonlyMap<string, TextFile>;
 }
 
@@ -45,4 +48,9 @@ export async function systemctl(
   seconds?: number,
 ): Promise<string> {
   return run(connection, `read -r unit && systemctl ${command} "$unit"`, [unit], seconds);
+}
+
+/** Excludes transient units, which some tools use to bootstrap a cluster. */
+export function persistentUnits({ units }: Machine): Machine['units'] {
+  return units.filter(({ path }) => !path.startsWith('/run/'));
 }

@@ -1,7 +1,13 @@
+// Replaces the peer's own addresses and names in a configuration that was copied from it.
+//
+// For example, the server n2 has `etcd-arg: listen-metrics-urls=http://10.0.0.2:2381`. The promoted n4 cannot listen
+// there, so it gets its own address in the same subnet, 10.0.0.4. That address is the counterpart of 10.0.0.2.
+
 import { BlockList, isIP } from 'node:net';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
-import { type K3sService, mapValues, valueOfFlag, valuesOfFlag } from './derive-config.js';
 import type { Machine } from './machine.js';
+import { mapValues, valueOfFlag, valuesOfFlag } from './service-settings.js';
+import type { K3sService } from './settings.js';
 
 /** Maps each address and name of the peer to this host's equivalent, or to null if it has none. */
 export type Counterparts = ReadonlyMap<string, string | null>;
@@ -13,11 +19,14 @@ interface InterfaceAddress {
 }
 
 /** Parses `ip -o addr`. Virtual addresses move between hosts, so secondary and single-host addresses are omitted. */
-function interfacesOf({ files }: Machine): readonly InterfaceAddress[] {
+function parseInterfaces({ files }: Machine): readonly InterfaceAddress[] {
   const lines = (files.get('addresses')?.text ?? '').matchAll(/^\d+: (\S+)\s+inet(6?) ([\da-f.:]+)\/(\d+) (.*)$/gm);
-  return [...lines].flatMap(([, device = '', six, address = '', prefix, flags = '']) => {
-    const isSingle = prefix === (six ? '128' : '32') && !/^(tailscale|wg)/.test(device) && !flags.includes('dynamic');
-    return isSingle || flags.includes('secondary') ? [] : { device, address, prefix: Number(prefix) };
+  return [...lines].flatMap(([, device = '', ipv6Suffix, address = '', prefix, flags = '']) => {
+    const isSingleHost = prefix === (ipv6Suffix ? '128' : '32');
+    // A VPN device or DHCP can give a host a single-host address of its own.
+    const mayBeOwn = /^(tailscale|wg)/.test(device) || flags.includes('dynamic');
+    const isVirtual = flags.includes('secondary') || (isSingleHost && !mayBeOwn);
+    return isVirtual ? [] : { device, address, prefix: Number(prefix) };
   });
 }
 
@@ -28,7 +37,14 @@ function isInSubnet(candidate: string, { address, prefix }: InterfaceAddress): b
   return subnet.check(candidate, family);
 }
 
-export function counterpartsOf(
+/** Matches an empty value, and the wildcard and loopback addresses, which mean the same on every host. */
+const NOT_HOST_SPECIFIC = /^(|0\.0\.0\.0|::1?|127\..*|localhost)$/;
+
+/**
+ * `template` is the peer's service, and `own` this host's. The first match for an address wins, so the sources go from
+ * the most reliable to the least: the same flag on both hosts, the same subnet or device, and then the hosts' names.
+ */
+export function findCounterparts(
   peer: Machine,
   template: K3sService,
   machine: Machine,
@@ -36,24 +52,23 @@ export function counterpartsOf(
 ): Counterparts {
   const pairs = new Map<string, string | null>();
   const add = (from: string, candidates: readonly string[]): void => {
-    if (/^(|0\.0\.0\.0|::1?|127\..*|localhost)$/.test(from)) return;
-    pairs.set(from, pairs.get(from) ?? candidates.find((each) => each !== '' && isIP(each) === isIP(from)) ?? null);
+    if (NOT_HOST_SPECIFIC.test(from)) return;
+    // `isIP` tells IPv4 addresses, IPv6 addresses and names apart.
+    const ofSameKind = candidates.find((each) => each !== '' && isIP(each) === isIP(from));
+    pairs.set(from, pairs.get(from) ?? ofSameKind ?? null);
   };
   for (const flag of ['node-ip', 'node-external-ip', 'bind-address', 'node-internal-dns', 'node-external-dns']) {
     for (const value of valuesOfFlag(template, flag)) add(value, own === null ? [] : valuesOfFlag(own, flag));
   }
-  const local = interfacesOf(machine);
-  for (const remote of interfacesOf(peer)) {
+  const local = parseInterfaces(machine);
+  for (const remote of parseInterfaces(peer)) {
     const inSubnet = local.filter(({ address }) => isInSubnet(address, remote));
     const onDevice = local.filter(({ device }) => device === remote.device);
-    add(
-      remote.address,
-      [...inSubnet, ...onDevice].map(({ address }) => address),
-    );
+    const candidates = [...inSubnet, ...onDevice].map(({ address }) => address);
+    add(remote.address, candidates);
   }
-  add(valueOfFlag(template, 'node-name') ?? peer.hostname, [
-    (own && valueOfFlag(own, 'node-name')) ?? machine.hostname,
-  ]);
+  const ownNodeName = (own && valueOfFlag(own, 'node-name')) ?? machine.hostname;
+  add(valueOfFlag(template, 'node-name') ?? peer.hostname, [ownNodeName]);
   add(peer.hostname, [machine.hostname]);
   add(peer.host.address, [machine.host.address]);
   return pairs;
@@ -63,13 +78,20 @@ export function counterpartsOf(
 const SELF_ARGUMENT = /^-*(?:[\w-]*(?:address|listen|advertise|hostname)[\w-]*|name)=/;
 const COMPONENT_FLAG = /^(?:etcd|kube-(?!proxy)[\w-]+)-arg$/;
 
+function describesNodeItself(flag: string, value: string): boolean {
+  if (COMPONENT_FLAG.test(flag)) return SELF_ARGUMENT.test(value);
+  return flag === 'tls-san' || flag === 'etcd-s3-folder';
+}
+
 /** Matches a whole address or name, so that 10.0.0.2 does not match in 10.0.0.20. */
-function patternOf(name: string): string {
+function wholeNamePattern(name: string): string {
   const boundary = isIP(name) === 6 ? '[\\w:]' : '[\\w.-]';
   return `(?<!${boundary})${name.replace(/[^\w]/g, '\\$&')}(?!${boundary}|=)`;
 }
 
-/** Replaces the peer's addresses and names where they stand for the node itself. `joinUrl` may rightly name the peer. */
+/**
+ * Replaces the peer's addresses and names where they stand for the node itself. `joinUrl` may rightly name the peer.
+ */
 export function withOwnIdentity(
   service: K3sService,
   counterparts: Counterparts,
@@ -77,28 +99,26 @@ export function withOwnIdentity(
 ): { readonly service: K3sService; readonly problems: readonly ConfigProblem[] } {
   if (counterparts.size === 0) return { service, problems: [] };
   const problems: ConfigProblem[] = [];
-  const pattern = new RegExp([...counterparts.keys()].map(patternOf).join('|'), 'g');
+  const pattern = new RegExp([...counterparts.keys()].map(wholeNamePattern).join('|'), 'g');
   const joinHosts = [joinUrl, valueOfFlag(service, 'server') ?? ''].flatMap((url) =>
     URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, '') : [],
   );
   const sans = valuesOfFlag(service, 'tls-san');
   const translate = (flag: string, name: string): string => {
     const own = counterparts.get(name) ?? null;
-    // An extra name in a certificate does no harm.
-    if (flag === 'tls-san') return own === null || sans.includes(own) || joinHosts.includes(name) ? name : own;
+    if (flag === 'tls-san') {
+      // An extra name in a certificate does no harm, so the peer's name stays unless it clearly stands for the node.
+      const keepsPeerName = own === null || sans.includes(own) || joinHosts.includes(name);
+      return keepsPeerName ? name : own;
+    }
     if (own === null) problems.push(missingCounterpart(flag, name));
     return own ?? name;
   };
-  const translated = mapValues(service, (setting) => {
-    const { flag } = setting;
-    const values = setting.values.map((value) => {
-      const isSelf = COMPONENT_FLAG.test(flag)
-        ? SELF_ARGUMENT.test(value)
-        : ['tls-san', 'etcd-s3-folder'].includes(flag);
-      return isSelf ? value.replace(pattern, (name) => translate(flag, name)) : value;
-    });
-    return values;
-  });
+  const translated = mapValues(service, ({ flag, values }) =>
+    values.map((value) =>
+      describesNodeItself(flag, value) ? value.replace(pattern, (name) => translate(flag, name)) : value,
+    ),
+  );
   return { service: translated, problems };
 }
 

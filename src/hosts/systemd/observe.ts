@@ -1,7 +1,11 @@
+// Converts an inspected systemd host (inspect.ts) into the observation that the planner reads. No host is contacted.
+
 import type { Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import {
   type Certificate,
+  type DatastoreObservation,
+  type Known,
   known,
   type ReachedHost,
   regradeLevelOf,
@@ -19,29 +23,39 @@ import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../paths.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { maskTrailingText } from '../redact.js';
 import { AGENT_BACKUP } from './agent-backup.js';
-import { isFlagOn, valueOfFlag, valuesOfFlag } from './derive-config.js';
-import { APPLIED_ROLE_FILE, guardDifferences, hasGuards, IDENTITY_FILE, isGuarded, managedPaths } from './guards.js';
-import { type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
-import { isComplete, joinFileOf, listedSans, persistentUnits } from './prepare.js';
+import {
+  APPLIED_ROLE_FILE,
+  hasGuards,
+  IDENTITY_FILE,
+  isGuarded,
+  listGuardDifferences,
+  managedPaths,
+} from './guards.js';
+import { parseJoinFile } from './join-settings.js';
+import { type Machine, persistentUnits, ROLE_DIRECTORY, type Unit } from './machine.js';
 import { serverLeftovers } from './server-leftovers.js';
-import { programOf } from './settings.js';
+import { hasConfigFile, isFlagOn, valueOfFlag, valuesOfFlag } from './service-settings.js';
+import { findProgram } from './settings.js';
+import { listedSans } from './tls-sans.js';
 import { serverFormOf } from './tool-layout.js';
 
-export function observationOf(machine: Machine): ReachedHost {
+export function buildObservation(machine: Machine): ReachedHost {
   const { files, dataDir, units, user, hostname } = machine;
   const exists = (name: string): boolean => files.has(`${dataDir}/server/${name}`);
-  const knownIfRoot = <T>(value: T) =>
+  const knownIfRoot = <T>(value: T): Known<T> =>
     user === 'root' ? known(value) : unknown(`the user ${user} cannot read ${dataDir}`);
-  const roleFile = roleFileOf(machine);
+  const roleFile = readRoleFile(machine);
+  // The unit whose settings describe the node: the running one, or else the one that the role file allows.
   const unit = units.find(({ runs }) => runs !== null) ?? units.find(({ role }) => role === roleFile) ?? units[0];
   const flag = (name: string): string | null => (unit === undefined ? null : valueOfFlag(unit, name));
+  // With with-node-id, k3s appends a random ID to the node name, so the configuration does not show the name.
   const hasNodeIdSuffix = unit?.files.some(({ settings }) =>
     settings.some((setting) => setting.flag === 'with-node-id'),
   );
-  const join = joinFileOf(machine);
+  const join = parseJoinFile(machine);
   const hasToken = [join.token, flag('token'), flag('token-file')].some((each) => each !== null) || exists('token');
-  const services = { server: serviceOf(machine, 'server'), agent: serviceOf(machine, 'agent') };
-  const differences = guardDifferences(machine);
+  const services = { server: observeService(machine, 'server'), agent: observeService(machine, 'agent') };
+  const differences = listGuardDifferences(machine);
   const { trustedCa, serverCa, time } = factsOf(machine);
   return {
     kind: 'reached',
@@ -56,34 +70,46 @@ export function observationOf(machine: Machine): ReachedHost {
     serverCa,
     time,
     ...bundlesIn(factsTextOf(machine)),
-    firstExpiry: firstExpiryOf(machine),
-    apiPort: apiPortOf(machine),
+    firstExpiry: findFirstExpiry(machine),
+    apiPort: findApiPort(machine),
     managedFiles: needsUpgrade(machine) || managedPaths(machine).some((path) => files.has(path)) ? 'own' : 'none',
-    keepsRoleFile: machine.hasOwnGuards,
+    keepsRoleFile: machine.hasCollectionGuards,
     hasAgentBackup: files.has(AGENT_BACKUP),
-    needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && isComplete(each)),
+    needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && hasConfigFile(each)),
     joinUrl: maskTrailingText(flag('server') ?? join.url),
     serverForm: serverFormOf(
       machine,
       persistentUnits(machine).find((each) => each === unit),
     ),
-    tlsSans: machine.hasOwnGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
+    tlsSans: machine.hasCollectionGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
     clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
     nodeName: hasNodeIdSuffix ? null : maskTrailingText(flag('node-name') ?? hostname).toLowerCase(),
     isNamedByHostname: flag('node-name') === null,
     dataDir,
-    datastore: knownIfRoot(exists(DATASTORE_PATHS.etcd) ? 'etcd' : exists(DATASTORE_PATHS.sqlite) ? 'sqlite' : 'none'),
+    datastore: knownIfRoot(findDatastore(exists)),
     tombstone: knownIfRoot(exists(DATASTORE_PATHS.tombstone)),
     token: knownIfRoot(hasToken),
-    nodePasswords: user === 'root' ? [files.get(NODE_PASSWORD)?.text?.trim() ?? []].flat() : undefined,
+    nodePasswords: user === 'root' ? listNodePasswords(machine) : undefined,
     hasPods: files.has('pods'),
-    obstacle: obstacleOf(machine) ?? fullDiskOf(machine, services.server),
+    obstacle: explainUnchangeable(machine) ?? describeFullDisk(machine, services.server),
   };
 }
 
-/** root can still write to the reserved blocks of a full disk, so it is an obstacle only once the server has failed. */
-function fullDiskOf({ files, dataDir }: Machine, server: ServiceObservation): string | null {
+/** `exists` tests a path in the server directory. */
+function findDatastore(exists: (path: string) => boolean): DatastoreObservation {
+  if (exists(DATASTORE_PATHS.etcd)) return 'etcd';
+  return exists(DATASTORE_PATHS.sqlite) ? 'sqlite' : 'none';
+}
+
+/** A systemd host has at most one, because both roles share the file. */
+function listNodePasswords({ files }: Machine): readonly string[] {
+  const password = files.get(NODE_PASSWORD)?.text?.trim();
+  return password === undefined ? [] : [password];
+}
+
+/** root can still write to the reserved blocks of a full disk, so that is reported only once the server has failed. */
+function describeFullDisk({ files, dataDir }: Machine, server: ServiceObservation): string | null {
   const hasFailed = server.state !== 'absent' && (server.state !== 'running' || server.isCrashLooping === true);
   if (!files.has('full disk') || !files.has(IDENTITY_FILE) || !hasFailed) return null;
   return `The disk of ${dataDir} is full. Free some space on it.`;
@@ -103,15 +129,15 @@ function ageSecondsOf(machine: Machine, { properties }: Unit): number {
 }
 
 /** An agent that is still starting has yet to fetch its certificates, and does so without another restart. */
-function firstExpiryOf(machine: Machine): Certificate | undefined {
-  const unit = machine.units.find((each) => each.runs !== null && stateOf(each, each.runs) === 'running');
+function findFirstExpiry(machine: Machine): Certificate | undefined {
+  const unit = machine.units.find((each) => each.runs !== null && classifyUnit(each, each.runs) === 'running');
   if (!unit?.runs) return undefined;
   const node = { role: unit.runs, dataDir: machine.dataDir, ageSeconds: ageSecondsOf(machine, unit) };
   return firstExpiryIn(factsTextOf(machine), node);
 }
 
 /** The configuration may have changed since the server started, so its kubeconfig takes precedence. */
-function apiPortOf(machine: Machine): number | undefined {
+function findApiPort(machine: Machine): number | undefined {
   const unit =
     machine.units.find(({ runs }) => runs === 'server') ?? machine.units.find(({ role }) => role === 'server');
   if (unit === undefined) return undefined;
@@ -119,6 +145,7 @@ function apiPortOf(machine: Machine): number | undefined {
   return port('supervisor-port') ?? factsOf(machine).apiPort ?? port('https-listen-port');
 }
 
+/** For a host that answers SSH, but could not be inspected. */
 export function unknownObservation(why: string, dataDir: string): ReachedHost {
   return {
     kind: 'reached',
@@ -137,14 +164,15 @@ export function unknownObservation(why: string, dataDir: string): ReachedHost {
   };
 }
 
-export function obstacleOf({ user, systemd, isWritable, units, files, dataDir }: Machine): string | null {
+/** Why no step can change this host, and the fix. Null if steps can. */
+export function explainUnchangeable({ user, systemd, isWritable, units, files, dataDir }: Machine): string | null {
   if (user !== 'root') return `The user ${user} cannot change systemd units. Set ansible_become: true.`;
   if (systemd !== null && systemd < 243)
     return `systemd ${systemd} does not support ExecCondition, which the guards need. Upgrade to systemd 243 or later.`;
   // A host that has fleet-role's identity file was writable once.
-  const hasTurned = !isWritable && files.has(IDENTITY_FILE);
-  if (hasTurned || files.has('read-only data'))
-    return `${hasTurned ? '/etc' : dataDir} has turned read-only, which usually follows a disk error. Repair the disk, and reboot.`;
+  const hasEtcTurnedReadOnly = !isWritable && files.has(IDENTITY_FILE);
+  if (hasEtcTurnedReadOnly || files.has('read-only data'))
+    return `${hasEtcTurnedReadOnly ? '/etc' : dataDir} has turned read-only, which usually follows a disk error. Repair the disk, and reboot.`;
   if (!isWritable)
     return '/etc/systemd/system is read-only. Change the role in the configuration that the system is built from.';
   if (units.some((unit) => valueOfFlag(unit, 'datastore-endpoint') !== null)) {
@@ -153,21 +181,21 @@ export function obstacleOf({ user, systemd, isWritable, units, files, dataDir }:
   return null;
 }
 
-function roleFileOf(machine: Machine): RoleFile {
-  const { files, roleFile, hasOwnGuards } = machine;
+function readRoleFile(machine: Machine): RoleFile {
+  const { files, roleFile, hasCollectionGuards } = machine;
   if (hasConflictingRoleFiles(machine)) return 'nobody';
   const role = files.get(roleFile)?.text?.trim();
   // Without a role file, the collection's guards block both roles, whereas fleet-role's allow both.
-  if (role === undefined) return hasOwnGuards ? 'nobody' : null;
+  if (role === undefined) return hasCollectionGuards ? 'nobody' : null;
   return role === 'server' || role === 'agent' ? role : 'nobody';
 }
 
-export function serviceOf(machine: Machine, role: Role): ServiceObservation {
+export function observeService(machine: Machine, role: Role): ServiceObservation {
   const unit = machine.units.find(({ runs }) => runs === role) ?? machine.units.findLast((each) => each.role === role);
   if (unit === undefined) return { state: 'absent', name: '', guarded: hasGuards(machine), restarts: 0, instance: '' };
   const { properties } = unit;
   const restarts = Number(properties.get('NRestarts')) || 0;
-  const state = stateOf(unit, role);
+  const state = classifyUnit(unit, role);
   const ageSeconds = ageSecondsOf(machine, unit);
   const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
   return {
@@ -177,7 +205,7 @@ export function serviceOf(machine: Machine, role: Role): ServiceObservation {
     guarded: isGuarded(unit),
     restarts,
     instance: properties.get('InvocationID') ?? '',
-    program: unit.files.filter(({ kind }) => kind === 'command').map(programOf)[0],
+    program: unit.files.filter(({ kind }) => kind === 'command').map(findProgram)[0],
     snapshotDir: valueOfFlag(unit, 'etcd-snapshot-dir') ?? undefined,
     taints: valuesOfFlag(unit, 'node-taint').filter(hasRoleKey),
     regradeLevel:
@@ -188,7 +216,7 @@ export function serviceOf(machine: Machine, role: Role): ServiceObservation {
   };
 }
 
-function stateOf({ runs, properties }: Unit, role: Role): ServiceState {
+function classifyUnit({ runs, properties }: Unit, role: Role): ServiceState {
   const state = properties.get('ActiveState');
   if (runs === role) return state === 'activating' ? 'starting' : 'running';
   // Some tools use one unit for both roles, and that unit is running the other role.

@@ -1,3 +1,6 @@
+// The datastore steps of `recover` on a systemd host. The cluster reset runs in a unit of its own, so that it outlives
+// the SSH connection.
+
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import type { Known } from '../../state/observation.js';
@@ -15,11 +18,10 @@ import {
 } from '../recovery/datastore.js';
 import { remoteScript } from '../remote-script.js';
 import { HostError } from './commands.js';
-import { valueOfFlag } from './derive-config.js';
 import { ensureFiles } from './files.js';
-import type { Machine } from './machine.js';
-import { persistentUnits } from './prepare.js';
-import { type K3sService, unitWord } from './settings.js';
+import { type Machine, persistentUnits } from './machine.js';
+import { valueOfFlag } from './service-settings.js';
+import { type K3sService, quoteUnitWord } from './settings.js';
 import { unitVariables } from './unit-variables.js';
 
 const UNIT_FILE = `/run/systemd/system/${RESET_JOB}.service`;
@@ -27,14 +29,14 @@ const SCRIPT_FILE = `/run/${RESET_JOB}.sh`;
 
 const RESET_FUNCTIONS = remoteScript('hosts/systemd/reset.sh', { UNIT_FILE, SCRIPT_FILE, RESET_JOB });
 
-function serverOf(machine: Machine): K3sService {
+function findServerService(machine: Machine): K3sService {
   const service = persistentUnits(machine).findLast(({ role }) => role === 'server');
   if (service === undefined) throw new HostError(`${machine.host.name} has no unit that starts k3s server.`);
   return service;
 }
 
 export async function inspectDatastore(machine: Machine, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
-  const service = serverOf(machine);
+  const service = findServerService(machine);
   // Only systemd can expand a variable. The script then uses the token that k3s stored.
   const setting = (flag: string): string =>
     quote((valueOfFlag(service, flag) ?? '').replace(/^\$(?:\w+|\{\w+\})$/, ''));
@@ -50,7 +52,7 @@ export async function changeDatastore(machine: Machine, step: DatastoreAction): 
   if (step.action === 'reset-cluster') {
     await ensureFiles(machine, [
       { path: SCRIPT_FILE, mode: '600', text: asset(`node/${DATASTORE_SCRIPT}`) },
-      { path: UNIT_FILE, mode: '600', text: resetUnit(serverOf(machine), machine.dataDir, step) },
+      { path: UNIT_FILE, mode: '600', text: resetUnit(findServerService(machine), machine.dataDir, step) },
     ]);
     script = `${RESET_FUNCTIONS}run_reset`;
   }
@@ -60,9 +62,11 @@ export async function changeDatastore(machine: Machine, step: DatastoreAction): 
 
 /** A unit with the server's command line and environment, so that systemd expands both as it does for the server. */
 export function resetUnit(service: K3sService, dataDir: string, { id, timeoutSeconds }: DatastoreAction): string {
-  const wrapper = ['/bin/sh', SCRIPT_FILE, 'reset', `${dataDir}/server`, backupName(id)].map(unitWord).join(' ');
+  const wrapper = ['/bin/sh', SCRIPT_FILE, 'reset', `${dataDir}/server`, backupName(id)].map(quoteUnitWord).join(' ');
   const lines = service.files.flatMap(({ kind, path, head, settings }) => {
-    if (kind !== 'command') return kind === 'environment' ? `EnvironmentFile=-${path.replaceAll('%', '%%')}` : [];
+    // k3s reads config.yaml by itself.
+    if (kind === 'config') return [];
+    if (kind === 'environment') return `EnvironmentFile=-${path.replaceAll('%', '%%')}`;
     const program = head.slice(head.lastIndexOf('ExecStart=')).replace(/^ExecStart=\s*[-+!]*/, '');
     return `ExecStart=${wrapper} ${program}${settings.map(({ text }) => text).join('')}`;
   });

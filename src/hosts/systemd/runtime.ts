@@ -1,5 +1,6 @@
 import { assertNever } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
+import type { RoleFile } from '../../operations/host-files.js';
 import type { HostAction, Step } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { ConfigProblem } from '../../state/config-problem.js';
@@ -16,19 +17,21 @@ import type { Connection } from '../ssh/connection.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { type Installation, inspectBinary, installBinary } from './binary.js';
 import { HostError } from './commands.js';
-import { filesOf } from './derive-config.js';
 import { ensureFiles } from './files.js';
-import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgraded } from './guards.js';
+import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgradeIfNeeded } from './guards.js';
 import { inspectMachine } from './inspect.js';
+import { buildJoinFile, parseJoinFile } from './join-settings.js';
 import { writeJoinUrl } from './join-url.js';
 import { listKeys, purgeKeys } from './leftover-keys.js';
-import { type Machine, ROLE_DIRECTORY } from './machine.js';
-import { observationOf, obstacleOf, serviceOf, unknownObservation } from './observe.js';
-import { checkPreparation, joinFile, joinFileOf, persistentUnits, prepare, withSans } from './prepare.js';
+import { type Machine, persistentUnits, ROLE_DIRECTORY } from './machine.js';
+import { buildObservation, explainUnchangeable, observeService, unknownObservation } from './observe.js';
+import { checkPreparation, prepare } from './prepare.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { cleanAgent } from './server-leftovers.js';
 import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
+import { filesOf } from './service-settings.js';
 import { newRoleToken, restartToken } from './start-token.js';
+import { withSans } from './tls-sans.js';
 import { agentCommands } from './unit-commands.js';
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
@@ -43,7 +46,7 @@ export const systemd = {
     peer: Peer | null,
   ): Promise<StepResult> {
     try {
-      const templateFor = (role: Role): Promise<Machine | null> => templateOf(peer, role);
+      const templateFor = (role: Role): Promise<Machine | null> => inspectTemplate(peer, role);
       await executeAction(await inspectMachine(connection, host), step, observed, templateFor);
       return OK;
     } catch (error) {
@@ -60,7 +63,7 @@ export const systemd = {
         const binary = await inspectBinary(installationOf(machine, step.role), request);
         return known({ image: null, ...(await restartToken(machine, step.role)), binary });
       }
-      const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
+      const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
       return known({ image: null, ...(await newRoleToken(machine, step, template)) });
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
@@ -70,7 +73,7 @@ export const systemd = {
 
   async checkConfig(own: Peer, step: PrepareStep, peer: Peer | null): Promise<Known<readonly ConfigProblem[]>> {
     try {
-      const [machine, template] = await Promise.all([inspectForChecks(own), templateOf(peer, step.role)]);
+      const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
       return known(await checkPreparation(machine, step, template));
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
@@ -101,7 +104,7 @@ async function observe(connection: Connection, host: Host, inspections?: Inspect
     const machine = await inspectMachine(connection, host);
     inspections?.recordMachine(machine);
     return {
-      ...observationOf(machine),
+      ...buildObservation(machine),
       agentCommands: agentCommands(machine),
       readableSecrets: await readableSecrets(machine),
     };
@@ -119,10 +122,11 @@ function inspectForChecks({ connection, host, inspections }: Peer): Promise<Mach
 function installationOf(machine: Machine, role: Role): Installation {
   const { host, connection, dataDir } = machine;
   const pin = host.k3sVersion?.pin;
-  return { name: host.name, connection, dataDir, pin, program: serviceOf(machine, role).program ?? 'k3s' };
+  return { name: host.name, connection, dataDir, pin, program: observeService(machine, role).program ?? 'k3s' };
 }
 
-async function templateOf(peer: Peer | null, role: Role): Promise<Machine | null> {
+/** The peer from which a host copies its configuration for `role`. Null unless that peer runs under systemd too. */
+async function inspectTemplate(peer: Peer | null, role: Role): Promise<Machine | null> {
   if (peer?.host.runtime !== 'native') return null;
   return peer.inspections?.template(role) ?? inspectMachine(peer.connection, peer.host);
 }
@@ -133,7 +137,7 @@ async function executeAction(
   observed: ReachedHost,
   templateFor: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {
-  const obstacle = obstacleOf(machine);
+  const obstacle = explainUnchangeable(machine);
   if (obstacle !== null) throw new HostError(`${machine.host.name} cannot be changed. ${obstacle}`);
   switch (step.action) {
     case 'install-guards':
@@ -147,22 +151,10 @@ async function executeAction(
       return purgeKeys(machine, step.paths);
     case 'protect-secrets':
       return protectSecrets(machine);
-    case 'write-role': {
-      // The collection's guards would block both roles if the file were removed.
-      if (step.role === null && machine.hasOwnGuards) return;
-      return ensureFiles(machine.hasOwnGuards ? await upgraded(machine) : machine, [
-        ...(step.role === null ? [] : await secretsCheckedFile(machine)),
-        { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? step.role : null },
-        { path: machine.roleFile, mode: '644', text: step.role },
-      ]);
-    }
-    case 'write-identity': {
-      // The server has joined, so k3s now stores the token itself.
-      const joins = joinFile(joinFileOf(machine).url, null);
-      // A promotion that is being undone still needs its backup.
-      const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
-      return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${step.identity}\n` }, joins, ...backup]);
-    }
+    case 'write-role':
+      return writeRole(machine, step.role);
+    case 'write-identity':
+      return writeIdentity(machine, step.identity);
     case 'write-join-url':
       return writeJoinUrl(machine, step.url, await templateFor('server'), step.position);
     case 'write-tls-sans': {
@@ -180,6 +172,7 @@ async function executeAction(
       await stopService(machine, step.role, observed);
       return step.stopsPods ? stopPods(machine) : undefined;
     case 'carry-volumes':
+      // Both roles use the same data directory, so there is nothing to copy.
       return;
     case 'set-datastore-aside':
       return setDatastoreAside(machine);
@@ -194,8 +187,30 @@ async function executeAction(
     case 'undo-reset':
       return changeDatastore(machine, step);
     case 'remove-guards':
-      return removeGuards(await upgraded(machine));
+      return removeGuards(await upgradeIfNeeded(machine));
     default:
       return assertNever(step);
   }
+}
+
+/** Null removes the role file. */
+async function writeRole(machine: Machine, role: RoleFile): Promise<void> {
+  // The collection's guards would block both roles if the file were removed.
+  if (role === null && machine.hasCollectionGuards) return;
+  const current = machine.hasCollectionGuards ? await upgradeIfNeeded(machine) : machine;
+  const secretsChecked = role === null ? [] : await secretsCheckedFile(machine);
+  return ensureFiles(current, [
+    ...secretsChecked,
+    { path: APPLIED_ROLE_FILE, mode: '644', text: machine.host.eligible === true ? role : null },
+    { path: machine.roleFile, mode: '644', text: role },
+  ]);
+}
+
+/** Records the host's cluster, and discards what only an unfinished promotion needs. */
+function writeIdentity(machine: Machine, identity: string): Promise<void> {
+  // The server has joined, so k3s stores the token itself.
+  const joinFile = buildJoinFile(parseJoinFile(machine).url, null);
+  // A promotion that is being undone still needs its backup.
+  const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
+  return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${identity}\n` }, joinFile, ...backup]);
 }

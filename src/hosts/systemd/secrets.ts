@@ -4,8 +4,8 @@
 // prints its command line and `Environment=` lines to every user. In a unit that fleet-role derives, `--token X`
 // therefore becomes `K3S_TOKEN=X` in a private environment file.
 
-import { settingsOf } from './derive-config.js';
-import { flagOfVariable, type K3sService, parseEnvironment, quoted, type TextFile } from './settings.js';
+import { settingsOf } from './service-settings.js';
+import { flagOfVariable, type K3sService, parseEnvironment, quoteEnvironmentValue, type TextFile } from './settings.js';
 import { addUnitLines, editUnitVariables, unitVariables } from './unit-variables.js';
 
 /** `etcd-s3-config-secret` only names a Kubernetes Secret. */
@@ -16,6 +16,7 @@ const SECRET = new RegExp(
     `${SECRET_NAME}["']?(?:=|[ \\t]*:\\s*)["']?[^\\s"']`,
     // `--token X` or `-t X`
     `(?:--[\\w-]*${SECRET_NAME}|[\\s"']-t)["']?[\\s=]`,
+    // A password in a URL, a PEM key, or a full k3s token
     /:\/\/[^\s/@:]*:[^\s/@]+@|PRIVATE KEY-----|K10\w+::/.source,
   ].join('|'),
   'i',
@@ -24,8 +25,8 @@ const SECRET = new RegExp(
 export function holdsSecret(text: string): boolean {
   // Scripts mention these names without containing a value.
   if (text.startsWith('#!')) return false;
-  // PyratLabs/ansible-role-k3s puts the user's variables into the unit, and restarts k3s if the unit's mode has changed.
-  // A private unit would not hide them.
+  // PyratLabs/ansible-role-k3s puts the user's variables into the unit, and restarts k3s if the unit's mode has
+  // changed. A private unit would not hide them.
   const withoutVariables = text.replace(/^Environment=(?!.*K3S_).*/gm, '');
   // A unit's other commands, such as `mount -t`, do not pass a token with that option.
   return SECRET.test(withoutVariables.replace(/^Exec(?!Start=).*/gm, (line) => line.replaceAll(' -t ', ' ')));
@@ -50,8 +51,8 @@ const SECRET_VARIABLES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Moves the secrets in a unit to the environment file `UNIT.secrets`. The provisioning tool's next run replaces the unit,
- * and nothing reads that file afterwards.
+ * Moves the secrets in a unit to the environment file `UNIT.secrets`. The provisioning tool's next run replaces the
+ * unit, and nothing reads that file afterwards.
  */
 export function withoutSecretsInUnit(service: K3sService): K3sService {
   return Object.entries(SECRET_VARIABLES).reduce(
@@ -60,6 +61,7 @@ export function withoutSecretsInUnit(service: K3sService): K3sService {
   );
 }
 
+/** Moves one secret flag, or its variable, if the unit itself has it. `variable` is the name that it gets. */
 function moveSecret(service: K3sService, flag: string, variable: string): K3sService {
   const names = [flagOfVariable(variable), flag];
   const isSecret = (setting: { readonly flag: string }): boolean => names.includes(setting.flag);
@@ -69,18 +71,23 @@ function moveSecret(service: K3sService, flag: string, variable: string): K3sSer
     ...unitVariables(service).flatMap((each) => (isSecret(each) ? each.text : [])),
   ];
   // Only systemd knows the value of a word with a variable, a specifier or an escape sequence.
-  if (texts.length === 0 || texts.some((text) => /[$%]|\\[^\\"]/.test(text.replaceAll('%%', '')))) return service;
+  const needsExpansion = texts.some((text) => /[$%]|\\[^\\"]/.test(text.replaceAll('%%', '')));
+  if (texts.length === 0 || needsExpansion) return service;
   const value = settingsOf(service).findLast(isSecret)?.values[0];
   if (value === undefined) return service;
 
   const path = `${service.path}.secrets`;
-  const { settings: added, ...created } = parseEnvironment(path, '600', `${variable}=${quoted(value)}\n`);
-  const loading = service.files.some((file) => file.path === path)
-    ? service
-    : addUnitLines({ ...service, files: [{ ...created, settings: [] }, ...service.files] }, [
-        `EnvironmentFile=-${path}`,
-      ]);
-  // A value that the unit used to override would now override the moved one, so every other one is removed.
+  const { settings: added, ...created } = parseEnvironment(
+    path,
+    '600',
+    `${variable}=${quoteEnvironmentValue(value)}\n`,
+  );
+  let loading = service;
+  if (!service.files.some((file) => file.path === path)) {
+    const withEmptyFile = { ...service, files: [{ ...created, settings: [] }, ...service.files] };
+    loading = addUnitLines(withEmptyFile, [`EnvironmentFile=-${path}`]);
+  }
+  // The new file has the lowest precedence, so any other value of the setting would override it and is removed.
   const files = loading.files.map((file) => ({
     ...file,
     settings: [...file.settings.filter((each) => !isSecret(each)), ...(file.path === path ? added : [])],

@@ -1,11 +1,13 @@
-import type { FlagChange } from '../../fleet/node-flags.js';
-import { filesOf, valueOfFlag, withoutServerFlags } from './derive-config.js';
-import { ensureFiles } from './files.js';
-import { type Machine, systemctl, type Unit } from './machine.js';
-import { deletionsFor, persistentUnits, planPreparation } from './prepare.js';
-import { withRoleFlags } from './role-flags.js';
+// Finds and removes the server settings and units on a host that is an agent. A playbook leaves those if it runs after
+// the inventory has promoted the host, but before fleet-role has. The agent could then fail at its next start.
 
-// What a playbook leaves on an agent when it runs before the promotion is applied.
+import type { FlagChange } from '../../fleet/node-flags.js';
+import { withoutServerFlags } from './derive-config.js';
+import { ensureFiles } from './files.js';
+import { type Machine, persistentUnits, systemctl, type Unit } from './machine.js';
+import { planPreparation } from './plan-preparation.js';
+import { withRoleFlags } from './role-flags.js';
+import { deletionsFor, filesOf, valueOfFlag } from './service-settings.js';
 
 /** The flags that only `k3s server` has (pkg/cli/cmds/server.go). An unknown flag may be a newer agent's. */
 const SERVER_FLAG = new RegExp(
@@ -19,6 +21,7 @@ const SERVER_FLAG = new RegExp(
   ].join('|'),
 );
 
+/** Describes each server setting or unit, such as "cluster-init in PATH". Empty on a host that runs a server. */
 export function serverLeftovers(machine: Machine): readonly string[] {
   const units = persistentUnits(machine);
   if (machine.units.some(({ runs }) => runs === 'server')) return [];
@@ -26,19 +29,22 @@ export function serverLeftovers(machine: Machine): readonly string[] {
   // Some tools use one unit for both roles.
   if (agent === undefined)
     return units.flatMap(({ runs, unit }) => (runs === 'agent' ? `the server command in ${unit}` : []));
-  return [...serverSettings(agent), ...strayUnits(machine).map(({ unit }) => `the enabled unit ${unit}`)];
+  return [
+    ...describeServerSettings(agent),
+    ...findEnabledServerUnits(machine).map(({ unit }) => `the enabled unit ${unit}`),
+  ];
 }
 
-function serverSettings({ files }: Unit): readonly string[] {
+function describeServerSettings({ files }: Unit): readonly string[] {
   return files.flatMap(({ kind, path, settings }) => {
     const flags = new Set(settings.map(({ flag }) => flag).filter((flag) => SERVER_FLAG.test(flag)));
     return kind === 'config' && flags.size > 0 ? `${[...flags].join(', ')} in ${path}` : [];
   });
 }
 
-/** The collection installs both units on every host, and a standby has its server unit on purpose. */
-function strayUnits(machine: Machine): readonly Unit[] {
-  if (machine.hasOwnGuards || machine.host.eligible === true) return [];
+/** Finds none where a server unit is intended: the collection installs both units, and an eligible host needs both. */
+function findEnabledServerUnits(machine: Machine): readonly Unit[] {
+  if (machine.hasCollectionGuards || machine.host.eligible === true) return [];
   return persistentUnits(machine).filter(
     ({ role, properties }) => role === 'server' && properties.get('UnitFileState') === 'enabled',
   );
@@ -53,14 +59,16 @@ export async function cleanAgent(machine: Machine, peer: Machine | null, flags?:
       (unit) => valueOfFlag(unit, 'server') ?? [],
     );
     const step = { action: 'prepare-service', role: 'agent', like: null, joinUrl, tlsSans: [] } as const;
-    const prepared = await planPreparation(machine, { ...step, ...(flags && { flags }) }, peer, false);
+    const prepared = await planPreparation(machine, flags ? { ...step, flags } : step, peer, false);
     return ensureFiles(prepared.machine, prepared.files);
   }
-  const kept = filesOf(serverSettings(agent).length > 0 ? withRoleFlags(withoutServerFlags(agent), flags) : agent);
-  const stray = strayUnits(machine);
-  const obsolete = stray
+  const kept = filesOf(
+    describeServerSettings(agent).length > 0 ? withRoleFlags(withoutServerFlags(agent), flags) : agent,
+  );
+  const serverUnits = findEnabledServerUnits(machine);
+  const obsolete = serverUnits
     .flatMap(deletionsFor)
     .filter(({ path }) => !path.startsWith('/usr/') && !kept.some((file) => file.path === path));
-  for (const { unit } of stray) await systemctl(machine, 'disable --now', unit);
+  for (const { unit } of serverUnits) await systemctl(machine, 'disable --now', unit);
   await ensureFiles(machine, [...kept, ...obsolete]);
 }

@@ -1,3 +1,5 @@
+// Starts, restarts and stops k3s under systemd. Failures throw a HostError.
+
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import type { ReachedHost } from '../../state/observation.js';
@@ -7,14 +9,14 @@ import { firstLine } from '../output.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
 import { SET_DATASTORE_ASIDE } from '../set-aside.js';
 import { HostError, run } from './commands.js';
-import { containerdOf } from './derive-config.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
 import { inspectMachine } from './inspect.js';
-import { type Machine, systemctl, type Unit } from './machine.js';
-import { persistentUnits } from './prepare.js';
+import { type Machine, persistentUnits, systemctl, type Unit } from './machine.js';
+import { findContainerdSocket } from './service-settings.js';
 
 /** How long to watch a new process for an early exit. One that is still joining after that counts as started. */
 const START_SECONDS = 20;
+/** A unit that has been active for this long has started. */
 const STEADY_SECONDS = 4;
 const STOP_SECONDS = 120;
 
@@ -37,9 +39,9 @@ export async function startService(machine: Machine, role: Role): Promise<void> 
   await launch(machine, unit);
 }
 
-/** A fenced service stays down. */
+/** If the role file does not allow the role, as on a fenced host, the service is stopped and stays down. */
 export async function restartService(machine: Machine, role: Role, { roleFile }: ReachedHost): Promise<void> {
-  const units = unitsOf(machine, role);
+  const units = findUnitsInRole(machine, role);
   if (!units.every(isGuarded)) {
     await installGuards(machine);
     // A drop-in takes effect on daemon-reload, so an etcd member is not interrupted for it.
@@ -48,10 +50,11 @@ export async function restartService(machine: Machine, role: Role, { roleFile }:
   const active = persistentUnits(machine).find(
     (each) => each.runs === role && each.properties.get('ActiveState') === 'active',
   );
-  if (role === 'server' && roleFile === role && active !== undefined && units.length === 1)
-    return restartUnit(machine, active);
+  const isOnlyServerUnit = role === 'server' && roleFile === role && units.length === 1;
+  if (isOnlyServerUnit && active !== undefined) return restartUnit(machine, active);
   for (const { unit } of units) await systemctl(machine, 'stop', unit, 120);
-  if ((roleFile ?? role) === role) await startService(await inspectMachine(machine.connection, machine.host), role);
+  const mayStart = (roleFile ?? role) === role;
+  if (mayStart) await startService(await inspectMachine(machine.connection, machine.host), role);
 }
 
 /** systemd finishes this job even if the run is killed, so a server is not left stopped. */
@@ -66,13 +69,15 @@ async function restartUnit(machine: Machine, { unit, properties }: Unit): Promis
   throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
 
-function unitsOf({ units }: Machine, role: Role): readonly Unit[] {
+/** The units that run k3s in `role`, and the stopped ones that would. */
+function findUnitsInRole({ units }: Machine, role: Role): readonly Unit[] {
   return units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
 }
 
 async function launch(machine: Machine, unit: string): Promise<void> {
-  // A start would wait for a pending automatic restart. An earlier crash loop's count and start limit survive a stop
-  // while another unit refers to this one. Otherwise the unit is unloaded, and reset-failed has nothing to reset.
+  // The unit is stopped first, because a start would wait for a pending automatic restart. If another unit refers to
+  // this one, the restart count and start limit of an earlier crash loop survive the stop, so they are reset. Otherwise
+  // systemd has unloaded the unit, and reset-failed fails harmlessly.
   const reset = 'read -r unit && systemctl stop "$unit" && { systemctl reset-failed "$unit" || true; }';
   await run(machine.connection, reset, [unit], 120);
   // A server that cannot join never signals readiness, so a blocking start would hang.
@@ -114,7 +119,7 @@ async function startError({ connection }: Machine, unit: string, problem: string
 }
 
 export async function stopService(machine: Machine, role: Role, observed: ReachedHost): Promise<void> {
-  const units = unitsOf(machine, role);
+  const units = findUnitsInRole(machine, role);
   const before = observed.services.kind === 'known' ? observed.services.value[role].instance : '';
   // NRestarts counts automatic restarts, and a manual start resets it.
   const wasStartedExternally = ({ runs, properties }: Unit): boolean =>
@@ -128,7 +133,7 @@ export async function stopService(machine: Machine, role: Role, observed: Reache
     // Disable the unit first, so that a reboot cannot start it again.
     if (!path.startsWith('/run/')) await systemctl(machine, 'disable', unit);
     await systemctl(machine, 'stop', unit, 120).catch(async (error: unknown) => {
-      // The service may keep its role now, so it must start at boot again. The role file still fences it.
+      // After a failed stop the host may keep its role, so the unit is enabled again. The role file still fences it.
       if (!path.startsWith('/run/')) await systemctl(machine, 'enable', unit);
       throw error;
     });
@@ -137,11 +142,11 @@ export async function stopService(machine: Machine, role: Role, observed: Reache
 
 export async function stopPods(machine: Machine): Promise<void> {
   await releaseVirtualAddress(machine);
-  await run(machine.connection, stopPodsScript(containerdOf(machine.units)), [], 90);
+  await run(machine.connection, stopPodsScript(findContainerdSocket(machine.units)), [], 90);
 }
 
 async function releaseVirtualAddress({ connection, dataDir, units }: Machine): Promise<void> {
-  const script = releaseVirtualAddressScript(containerdOf(units));
+  const script = releaseVirtualAddressScript(findContainerdSocket(units));
   await run(connection, `read -r data && set -- "$data"\n${script}`, [dataDir], 90);
 }
 

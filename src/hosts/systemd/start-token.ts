@@ -1,3 +1,6 @@
+// Finds the token with which a unit will start, so that a preflight check can compare it with the cluster's before k3s
+// is stopped. Only a digest is returned, with the file in which a wrong token has to be corrected.
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Role } from '../../fleet/fleet.js';
 import { unknown } from '../../state/observation.js';
@@ -6,10 +9,11 @@ import { rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';
 import { digestOfToken } from '../token-digest.js';
 import { isInRuntimeDirectory, isNamedBeforeStart } from './created-at-start.js';
-import { settingsOf, valueOfFlag } from './derive-config.js';
 import { readFiles } from './files.js';
-import { JOIN_FILE, type Machine } from './machine.js';
-import { joinFileOf, persistentUnits, preparedToken } from './prepare.js';
+import { parseJoinFile } from './join-settings.js';
+import { JOIN_FILE, type Machine, persistentUnits } from './machine.js';
+import { preparedToken } from './prepare.js';
+import { settingsOf, valueOfFlag } from './service-settings.js';
 
 type TokenEvidence = Pick<StartEvidence, 'token' | 'tokenSource'>;
 
@@ -24,6 +28,8 @@ export async function restartToken(machine: Machine, role: Role): Promise<TokenE
   });
   const isWrittenAtStart = (path: string): boolean =>
     isInRuntimeDirectory(unit, path) || isNamedBeforeStart(unit, path);
+
+  // A token file takes precedence over a token.
   const path = valueOfFlag(unit, 'token-file');
   if (path) {
     if (isWrittenAtStart(path)) return { token: unknown('the unit writes it when it starts') };
@@ -31,20 +37,24 @@ export async function restartToken(machine: Machine, role: Role): Promise<TokenE
     rememberSecret('token', text?.trim() ?? '');
     return text === undefined ? { token: unknown('its token file could not be read') } : foundIn(path, text);
   }
+
   const setting = settingsOf(unit).findLast(({ flag }) => flag === 'token');
+  // Undefined if the token is in an `Environment=` line of the unit, or nowhere.
   const source = unit.files.find(({ settings }) => settings.some((each) => each === setting));
   // The join file overrides the unit's environment.
-  const joinToken = (source?.kind ?? 'environment') === 'environment' ? joinFileOf(machine).token : null;
+  const joinToken = (source?.kind ?? 'environment') === 'environment' ? parseJoinFile(machine).token : null;
   if (joinToken !== null) return foundIn(JOIN_FILE, joinToken);
   const token = setting?.values.at(-1);
   if (setting === undefined || !token) return { token: null };
   if (source !== undefined && isWrittenAtStart(source.path))
     return { token: unknown('the unit writes it when it starts') };
+  // systemd expands variables in the unit, and one on the command line could even add another --token.
   const hasVariables = unit.files.at(-1)?.settings.some(({ text }) => /\s\$\w/.test(text));
-  const isExpanded = source?.kind !== 'config' && source?.kind !== 'environment' && /[$%]/.test(token);
-  return hasVariables || isExpanded || !setting.text.includes(token)
-    ? { token: unknown('it depends on variables or escape sequences') }
-    : foundIn(source?.path ?? unit.path, token);
+  const isInUnit = source?.kind !== 'config' && source?.kind !== 'environment';
+  const isExpanded = isInUnit && /[$%]/.test(token);
+  const isEscaped = !setting.text.includes(token);
+  if (hasVariables || isExpanded || isEscaped) return { token: unknown('it depends on variables or escape sequences') };
+  return foundIn(source?.path ?? unit.path, token);
 }
 
 /** The token with which a new role will start. A wrong one has to be corrected on the peer if it comes from there. */

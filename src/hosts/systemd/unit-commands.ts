@@ -7,7 +7,10 @@ import { sha256 } from '../sha256.js';
 import type { Machine } from './machine.js';
 import { type K3sService, textOf } from './settings.js';
 
-/** What the k3s installer and the provisioning tools write. Hosts that were installed at different times differ in these. */
+/**
+ * What the k3s installer and the provisioning tools write. Hosts that were installed at different times differ in
+ * these.
+ */
 const STOCK_COMMANDS: readonly RegExp[] = [
   /^ExecStart=\/usr\/(?:local\/)?bin\/k3s(?: --debug)?$/,
   /^ExecStartPre=-?(?:\/usr)?\/sbin\/modprobe (?:br_netfilter|overlay)$/,
@@ -23,7 +26,7 @@ interface Command {
 }
 
 /** As systemd does, drops comments before it joins continued lines. */
-function linesOf(text: string): readonly string[] {
+function splitUnitLines(text: string): readonly string[] {
   const lines = text.split(/\r\n|[\r\n\0]/).filter((line) => !/^[ \t]*[#;]/.test(line));
   return lines
     .join('\n')
@@ -31,35 +34,40 @@ function linesOf(text: string): readonly string[] {
     .split('\n');
 }
 
-function commandIn(text: string): string | null {
+/** The line in the form of `Command.line`. Null if it runs and opens nothing, or is one of `STOCK_COMMANDS`. */
+function parseCommand(text: string): string | null {
   const [, directive, value = ''] = /^(\w+) ?= ?(.+)$/.exec(text.replace(/\s+/g, ' ').trim()) ?? [];
   if (directive === undefined || OTHER_DIRECTIVE.test(text)) return null;
   if (!directive.startsWith('Exec') && !value.includes('/')) return null;
   // A semicolon starts another command.
   const isSingleStart = directive === 'ExecStart' && !value.includes(' ; ');
-  const line = `${directive}=${isSingleStart ? value.replace(/ (["']?)(?:server|agent)\1(?: .*)?$/, '') : value}`;
+  const roleAndFlags = / (["']?)(?:server|agent)\1(?: .*)?$/;
+  const line = `${directive}=${isSingleStart ? value.replace(roleAndFlags, '') : value}`;
   return STOCK_COMMANDS.some((stock) => stock.test(line)) ? null : line;
 }
 
-function commandsOf({ files, others }: K3sService): readonly Command[] {
+function listCommands({ files, others }: K3sService): readonly Command[] {
   const units = files.flatMap((file) => (file.kind === 'command' ? { path: file.path, text: textOf(file) } : []));
   return [...units, ...others].flatMap(({ path, text }) =>
-    linesOf(text ?? '')
-      .flatMap((each) => commandIn(each) ?? [])
+    splitUnitLines(text ?? '')
+      .flatMap((each) => parseCommand(each) ?? [])
       .map((line) => ({ path, line })),
   );
 }
 
-/** See `ReachedHost.agentCommands`. */
+/**
+ * The digests of the commands in the host's agent units, for comparison with other agents. Undefined without such a
+ * unit.
+ */
 export function agentCommands({ units }: Machine): readonly string[] | undefined {
   const agents = units.filter(({ role }) => role === 'agent');
-  return agents.length === 0 ? undefined : [...new Set(agents.flatMap(commandsOf).map(({ line }) => sha256(line)))];
+  return agents.length === 0 ? undefined : [...new Set(agents.flatMap(listCommands).map(({ line }) => sha256(line)))];
 }
 
 /** Warns of each command that is new to the host in a service that was derived from `agent`. */
 export function checkCommands(service: K3sService, { units, host }: Machine, agent: Machine): readonly ConfigProblem[] {
-  const own = new Set(units.flatMap(commandsOf).map(({ line }) => line));
-  return commandsOf(service)
+  const own = new Set(units.flatMap(listCommands).map(({ line }) => line));
+  return listCommands(service)
     .filter(({ line }) => !own.has(line))
     .map(({ path, line }) => ({
       reason: 'agent-command',

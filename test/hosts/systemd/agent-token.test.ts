@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { planPreparation, preparedToken } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
+import { preparedToken } from '../../../src/hosts/systemd/prepare.js';
 import { CONFIG, DATA, machineOf, type Setup, stepTo } from './machine.js';
 
 const AGENT_TOKEN = 'K10ab::node:limited';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkPreparation, planPreparation } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
+import { checkPreparation } from '../../../src/hosts/systemd/prepare.js';
 import { machineOf } from './machine.js';
 
 const FILE = '/run/node-server/resolv.conf';

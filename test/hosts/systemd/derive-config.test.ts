@@ -1,18 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { Role } from '../../../src/fleet/fleet.js';
 import {
+  buildFirstAgent,
   deriveConfig,
-  filesOf,
-  firstAgent,
   hasSameSettings,
-  type K3sService,
-  replaceTlsSan,
-  valueOfFlag,
-  withJoinUrl,
   withoutServerFlags,
 } from '../../../src/hosts/systemd/derive-config.js';
-import { serviceIn } from '../../../src/hosts/systemd/inspect.js';
-import type { TextFile } from '../../../src/hosts/systemd/settings.js';
+import { parseService } from '../../../src/hosts/systemd/inspect.js';
+import { withJoinUrl } from '../../../src/hosts/systemd/join-settings.js';
+import { filesOf, valueOfFlag } from '../../../src/hosts/systemd/service-settings.js';
+import type { K3sService, TextFile } from '../../../src/hosts/systemd/settings.js';
+import { replaceTlsSan } from '../../../src/hosts/systemd/tls-sans.js';
 import { installScript } from '../../test-fleet/tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from '../../test-fleet/tools/k3s-ansible.js';
 import { pyratLabs } from '../../test-fleet/tools/pyratlabs.js';
@@ -33,7 +31,7 @@ function serviceOf(texts: Texts, role: Role): K3sService {
     const environment = [...text.matchAll(/^EnvironmentFile=-(.*)$/gm)].map(
       (match) => match[1]?.replace('%N', unit) ?? '',
     );
-    return serviceIn(files, `${unit}.service`, [path], environment) ?? [];
+    return parseService(files, `${unit}.service`, [path], environment) ?? [];
   });
   const found = services.find((service) => service.role === role);
   if (found === undefined) throw new Error(`No unit starts k3s ${role}.`);
@@ -119,7 +117,7 @@ describe.each(TOOLS)('%s', (_, tool) => {
 
   test('the first agent gets the same settings without a peer', () => {
     const own = serviceOf(provisioned('mini-2'), 'server');
-    const derived = deriveConfig(firstAgent(own, joinUrl, 'its token'), own);
+    const derived = deriveConfig(buildFirstAgent(own, joinUrl, 'its token'), own);
     const wanted = serviceOf(provisioned('mini-2', { 'mini-2': 'agent' }), 'agent');
     expect({ unit: derived.unit, settings: settingsOf(derived) }).toEqual({
       unit: wanted.unit,
@@ -237,7 +235,7 @@ test('global systemd drop-ins do not count as files of the unit', () => {
   const files = new Map(
     paths.map((path): [string, TextFile] => [path, { path, mode: '644', text: path === unit ? text : '' }]),
   );
-  expect(serviceIn(files, 'k3s.service', paths, [])?.others.map(({ path }) => path)).toEqual([
+  expect(parseService(files, 'k3s.service', paths, [])?.others.map(({ path }) => path)).toEqual([
     `${unit}.d/http_proxy.conf`,
   ]);
 });

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { planPreparation } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
 import { machineOf, stepTo } from './machine.js';
 
 test.each([

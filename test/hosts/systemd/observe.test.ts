@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { isReleased } from '../../../src/hosts/format-migration/released.js';
 import { createHosts } from '../../../src/hosts/hosts.js';
 import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspect.js';
-import { observationOf } from '../../../src/hosts/systemd/observe.js';
+import { buildObservation } from '../../../src/hosts/systemd/observe.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
 import { cleanAgent } from '../../../src/hosts/systemd/server-leftovers.js';
 import { valueOr } from '../../../src/state/observation.js';
@@ -28,7 +28,7 @@ test.each([
     'ExecMainStartTimestampMonotonic=500000000',
   );
   const files = { ...properties, ...RUNS_AGENT, facts: `uptime ${500 + age}.00 1.00` };
-  const { services } = observationOf(await machineOf(4, 'agent', { files }));
+  const { services } = buildObservation(await machineOf(4, 'agent', { files }));
   expect(valueOr(services, null)?.agent.isCrashLooping).toBe(loops);
 });
 
@@ -37,7 +37,7 @@ test.each([
   { flags: '--https-listen-port=7443', facts: 'api-port 6443', port: 6443 },
   { flags: '--supervisor-port=9345', facts: 'api-port 6443', port: 9345 },
 ])('a server with $flags and $facts accepts nodes on $port', async ({ flags, facts, port }) => {
-  expect(observationOf(await machineOf(1, 'server', { flags, files: { facts } })).apiPort).toBe(port);
+  expect(buildObservation(await machineOf(1, 'server', { flags, files: { facts } })).apiPort).toBe(port);
 });
 
 describe('guards', () => {
@@ -55,7 +55,7 @@ describe('guards', () => {
     { name: 'a deleted drop-in', files: PARTIAL, differences: [`${FUTURE} is missing`] },
   ])('$name', async ({ files, differences }) => {
     const machine = await machineOf(1, 'server', { files: { ...files, ...unit('server', `ExecCondition=${SCRIPT}`) } });
-    expect(observationOf(machine)).toMatchObject({
+    expect(buildObservation(machine)).toMatchObject({
       hasGuards: false,
       hasEarlierGuards: differences.length === 0,
       guardDifferences: differences,
@@ -69,7 +69,7 @@ describe('guards', () => {
   test("a fence from before the collection's units were installed still counts", async () => {
     const files = { ...FORMAT_2, '/etc/github-runner/role': 'nobody', [`${DATA}/fleet-role`]: 'server' };
     const lines = `ExecCondition=/lib/fleet-role-is server ${DATA}/fleet-role\n`;
-    expect(observationOf(await machineOf(1, 'server', { lines, files }))).toMatchObject({
+    expect(buildObservation(await machineOf(1, 'server', { lines, files }))).toMatchObject({
       roleFile: 'nobody',
       hasGuards: false,
     });
@@ -88,7 +88,7 @@ describe("a server's leftovers on an agent", () => {
       [CONFIG]: 'cluster-init: true\nnode-ip: 10.0.0.4\ntoken: a\ntls-san: b\n',
     };
     const machine = await machineOf(4, 'agent', { env: 'K3S_TOKEN=own\n', files });
-    expect(observationOf(machine).serverLeftovers).toEqual([
+    expect(buildObservation(machine).serverLeftovers).toEqual([
       `cluster-init, tls-san in ${CONFIG}`,
       'the enabled unit k3s.service',
     ]);
@@ -101,14 +101,14 @@ describe("a server's leftovers on an agent", () => {
   test('exclude a disabled unit, variables that an agent ignores and flags of a newer agent', async () => {
     const files = { ...serverUnit('disabled'), [CONFIG]: 'disable-apiserver-lb: true\nnew-flag: 1\n' };
     const machine = await machineOf(4, 'agent', { env: 'K3S_KUBECONFIG_MODE=644\n', files });
-    expect(observationOf(machine).serverLeftovers).toEqual([]);
+    expect(buildObservation(machine).serverLeftovers).toEqual([]);
   });
 
   test("include a server command in the running agent's unit, which is restored from a peer", async () => {
     const flags = '--server=https://10.0.0.1:6443';
     const files = { ...RUNS_AGENT, [UNITS.agent]: '[Service]\nExecStart=/usr/local/bin/k3s server --cluster-init\n' };
     const machine = await machineOf(4, 'agent', { files });
-    expect(observationOf(machine).serverLeftovers).toEqual(['the server command in k3s-agent.service']);
+    expect(buildObservation(machine).serverLeftovers).toEqual(['the server command in k3s-agent.service']);
     await cleanAgent(machine, await machineOf(5, 'agent', { flags }));
     const after = await inspectMachine(machine.connection, machine.host);
     expect(after.files.get(UNITS.agent)?.text).toContain(`k3s agent ${flags}\n`);
@@ -144,7 +144,7 @@ test.each([
   ['a data directory', { 'read-only data': '' }, /^\/var\/lib\/rancher\/k3s has turned read-only/],
 ])('a read-only file system is explained for %s', async (_, { writable, ...files }, obstacle) => {
   const machine = await machineOf(1, 'server', { files });
-  expect(observationOf({ ...machine, isWritable: writable !== null }).obstacle).toMatch(obstacle);
+  expect(buildObservation({ ...machine, isWritable: writable !== null }).obstacle).toMatch(obstacle);
 });
 
 test.each([
@@ -158,5 +158,5 @@ test.each([
   const machine = await machineOf(1, 'server', {
     files: { writable: '', 'full disk': '', '/etc/github-runner/cluster': 'id', ...state },
   });
-  expect(observationOf(machine).obstacle).toEqual(obstacle);
+  expect(buildObservation(machine).obstacle).toEqual(obstacle);
 });

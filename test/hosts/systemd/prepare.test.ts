@@ -1,10 +1,12 @@
 import { describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import type { Role } from '../../../src/fleet/fleet.js';
-import { filesOf, valueOfFlag, valuesOfFlag, withJoinUrl } from '../../../src/hosts/systemd/derive-config.js';
+import { withJoinUrl } from '../../../src/hosts/systemd/join-settings.js';
 import type { Unit } from '../../../src/hosts/systemd/machine.js';
-import { observationOf } from '../../../src/hosts/systemd/observe.js';
-import { checkPreparation, planPreparation, preparedToken } from '../../../src/hosts/systemd/prepare.js';
+import { buildObservation } from '../../../src/hosts/systemd/observe.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
+import { checkPreparation, preparedToken } from '../../../src/hosts/systemd/prepare.js';
+import { filesOf, valueOfFlag, valuesOfFlag } from '../../../src/hosts/systemd/service-settings.js';
 import { parseConfig } from '../../../src/hosts/systemd/settings.js';
 import { CONFIG, DATA, JOIN_URL, machineOf, type Setup, stepTo, UNITS } from './machine.js';
 
@@ -182,7 +184,7 @@ describe('an existing unit', () => {
       env: `K3S_CONFIG_FILE=${other}\n`,
       files: { [other]: 'node-name: other\n' },
     };
-    expect(observationOf(await machineOf(4, 'agent', setup)).nodeName).toBe('other');
+    expect(buildObservation(await machineOf(4, 'agent', setup)).nodeName).toBe('other');
   });
 
   test('is running if its main process is the log supervisor', async () => {
@@ -190,6 +192,6 @@ describe('an existing unit', () => {
       flags: '--log /k3s.log',
       files: { 'runs k3s.service': '/usr/local/bin/k3s init' },
     });
-    expect(observationOf(machine).services).toMatchObject({ value: { server: { state: 'running' } } });
+    expect(buildObservation(machine).services).toMatchObject({ value: { server: { state: 'running' } } });
   });
 });

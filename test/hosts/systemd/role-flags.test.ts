@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { filesOf } from '../../../src/hosts/systemd/derive-config.js';
-import { planPreparation } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
 import { withRoleFlags } from '../../../src/hosts/systemd/role-flags.js';
+import { filesOf } from '../../../src/hosts/systemd/service-settings.js';
 import { roleFlags } from '../../../src/plan/role-flags.js';
 import { offlinePlan, toolEdit } from '../../helpers/tool-edit.js';
 import { CONFIG, machineOf, UNITS } from './machine.js';

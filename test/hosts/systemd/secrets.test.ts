@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { asset } from '../../../src/assets.js';
 import type { Role } from '../../../src/fleet/fleet.js';
-import { planPreparation } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
 import { holdsSecret } from '../../../src/hosts/systemd/secrets.js';
 import type { TextFile } from '../../../src/hosts/systemd/settings.js';
 import { CONFIG, machineOf, type Setup, UNITS } from './machine.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { valuesOfFlag } from '../../../src/hosts/systemd/derive-config.js';
-import { listedSans, withSans } from '../../../src/hosts/systemd/prepare.js';
+import { valuesOfFlag } from '../../../src/hosts/systemd/service-settings.js';
 import { parseConfig } from '../../../src/hosts/systemd/settings.js';
+import { listedSans, withSans } from '../../../src/hosts/systemd/tls-sans.js';
 
 test('the names that a drop-in adds with tls-san+ are neither replaced nor compared', () => {
   const files = [

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { inspectMachine } from '../../../src/hosts/systemd/inspect.js';
 import { writeJoinUrl } from '../../../src/hosts/systemd/join-url.js';
 import { JOIN_FILE } from '../../../src/hosts/systemd/machine.js';
-import { planPreparation } from '../../../src/hosts/systemd/prepare.js';
+import { planPreparation } from '../../../src/hosts/systemd/plan-preparation.js';
 import { installed } from '../../test-fleet/tools/install-script.js';
 import { CONFIG, JOIN_URL, machineOf, stepTo, UNITS } from './machine.js';
 

@@ -38,6 +38,9 @@ export interface RunningNode {
   readonly ageSeconds: number;
 }
 
+/**
+ * Of the certificates that a restart would renew, the one that expires first. `facts` is the output of node-facts.sh.
+ */
 export function firstExpiryIn(facts: string, { role, dataDir, ageSeconds }: RunningNode): Certificate | undefined {
   if (Math.abs(ageSeconds) < RENEWAL_SECONDS) return undefined;
   return RENEWED_CERTIFICATES[role]

@@ -16,11 +16,16 @@ export interface RestartHistory {
   readonly ageSeconds: number;
 }
 
-/** The restart count alone proves nothing, because it outlives the fault. */
-export function stabilityOf({ state, awaitsRestart, restarts, ageSeconds }: RestartHistory): Stability {
+/**
+ * Decides whether k3s is in a crash loop. The restart count alone proves nothing, because it outlives the fault, so the
+ * age of the process counts too. After five restarts, for example, a running k3s is in a crash loop if it is 3 seconds
+ * old, on probation at 30 seconds, and stable at 90.
+ */
+export function assessStability({ state, awaitsRestart, restarts, ageSeconds }: RestartHistory): Stability {
   if (state !== 'running' && state !== 'starting') return { isCrashLooping: false };
-  const isYoungerThan = (seconds: number): boolean => restarts > 1 && Math.abs(ageSeconds) < seconds;
-  if (awaitsRestart || isYoungerThan(state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS))
-    return { isCrashLooping: true };
-  return { isCrashLooping: false, ...(isYoungerThan(STABLE_SECONDS) && { isOnProbation: true }) };
+  const hasCrashedWithin = (seconds: number): boolean => restarts > 1 && Math.abs(ageSeconds) < seconds;
+  const loopSeconds = state === 'running' ? JUST_STARTED_SECONDS : STABLE_SECONDS;
+  if (awaitsRestart || hasCrashedWithin(loopSeconds)) return { isCrashLooping: true };
+  if (hasCrashedWithin(STABLE_SECONDS)) return { isCrashLooping: false, isOnProbation: true };
+  return { isCrashLooping: false };
 }

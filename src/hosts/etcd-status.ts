@@ -40,13 +40,13 @@ export async function readEtcdStatus({
             commitIndex: value('etcd_server_proposals_committed_total'),
             // A negative quota disables the limit.
             quotaBytes: quota !== null && quota > 0 ? quota : null,
-            receivedBytes: receivedBytesIn(result.stdout),
+            receivedBytes: parseReceivedBytes(result.stdout),
           }),
   };
 }
 
-/** The keepalives of all peers are counted under the ID 0. */
-function receivedBytesIn(metrics: string): ReadonlyMap<number, number> | undefined {
+/** The bytes received from each peer, by member ID. The ID 0 is left out, because it counts all peers' keepalives. */
+function parseReceivedBytes(metrics: string): ReadonlyMap<number, number> | undefined {
   const series = [...metrics.matchAll(/^etcd_network_peer_received_bytes_total\{From="(?!0")([0-9a-f]+)"\} (\S+)$/gm)];
   return series.length === 0
     ? undefined

@@ -1,3 +1,6 @@
+// The entry point for everything that fleet-role does on a host. It keeps one connection per host, detects whether k3s
+// runs under systemd or Docker Compose, and passes each operation to that runtime (systemd/ or compose/).
+
 import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
@@ -25,7 +28,7 @@ import { type ProbeRequest, probeHost } from './preflight.js';
 import { reachUrl } from './reach.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
 import { openReleases, type Releases } from './releases.js';
-import type { HostStep, Peer, PrepareStep, Runtime, StartRequest } from './runtime.js';
+import type { ConnectedHost, HostStep, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
@@ -81,14 +84,17 @@ export interface K3sCommands {
 }
 
 export interface HostsOptions {
+  /** For `install-guards: always`: a Compose service whose entrypoint has no guards gets fleet-role's entrypoint. */
   readonly replaceEntrypoint?: boolean;
+  /** The run changes nothing, so its checks may reuse what it has observed. See `Inspections`. */
   readonly isStatus?: boolean;
+  /** Where an upgrade gets its binaries. The default is GitHub. */
   readonly releases?: Releases;
   /** Each observation says whether fleet-role itself runs on the host. */
   readonly findsOwnMachine?: boolean;
 }
 
-type Contact = Required<Omit<Peer, 'host'>>;
+type Contact = Required<Omit<ConnectedHost, 'host'>>;
 
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
@@ -129,7 +135,7 @@ export function createHosts(
   };
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
-  const peerOf = (host: Host): Peer => ({ host: withDetected(host), ...contactOf(host) });
+  const peerOf = (host: Host): ConnectedHost => ({ host: withDetected(host), ...contactOf(host) });
   const ownMachines = new Map<string, Known<boolean>>();
   const locate = async (host: Host): Promise<Pick<ReachedHost, 'isOwnMachine'>> => {
     if (!findsOwnMachine) return {};
@@ -147,6 +153,7 @@ export function createHosts(
       const sent = Date.now();
       let { runtime } = withDetected(host);
       let observed = await runtimes[runtime].observe(connection(host), withDetected(host), inspections);
+      // A host without a k3s unit may run k3s in Docker, although the inventory does not say so.
       if (runtime === 'native' && runsK3s(observed) === false) {
         const other = await runtimes.compose.observe(connection(host), host, inspections);
         // A project with fleet-role's files has had a node, even if Docker shows none now.
@@ -156,8 +163,10 @@ export function createHosts(
       if (runsK3s(observed) !== null) detected.set(keyOf(host), { runtime, observed });
       if (observed.kind !== 'reached') return observed;
       const { time } = observed;
-      const clock = time !== undefined && { clockOffset: { min: time - Date.now(), max: time + 1000 - sent } };
-      return { ...observed, ...clock, ...(await locate(host)) };
+      if (time === undefined) return { ...observed, ...(await locate(host)) };
+      // The host read its clock at some moment since `sent`, and rounded it down to a second.
+      const clockOffset = { min: time - Date.now(), max: time + 1000 - sent };
+      return { ...observed, clockOffset, ...(await locate(host)) };
     },
     executeStep(host, step, observed, template) {
       return runtimeOf(host).executeStep(
@@ -174,6 +183,7 @@ export function createHosts(
     inspectStart: (host, request, template) =>
       runtimeOf(host).inspectStart(peerOf(host), { ...request, releases }, template && peerOf(template)),
     probe(host, request) {
+      // The probe runs in the role whose service is most likely to be up.
       const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
         ROLES.filter((each) => serviceOf(host, each)?.state === state),
       );

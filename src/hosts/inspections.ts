@@ -5,15 +5,17 @@ import type { Project } from './compose/project.js';
 import type { Machine } from './systemd/machine.js';
 
 /**
- * What a run has read from one host, and when that may be used again. A status changes nothing and describes one moment,
- * so its checks use what it has observed. The checks of any other run inspect the host anew.
+ * What a run has read from one host, and when that may be used again. A status changes nothing and describes one
+ * moment, so its checks use what it has observed. The checks of any other run inspect the host anew.
  */
 export class Inspections {
   readonly memory = new ProjectMemory();
   readonly #isStatus: boolean;
   readonly #templates = new Map<Role, Machine>();
+  /** The last observed systemd host or Compose project. Only a status keeps them. */
   #machine: Machine | undefined;
   #project: Project | undefined;
+  /** The inspection that `machineForChecks` has in progress. */
   #running: Promise<Machine> | undefined;
 
   constructor({ isStatus = false } = {}) {
@@ -40,9 +42,9 @@ export class Inspections {
 
   /** Preflight checks that run at the same time share one result. */
   machineForChecks(host: Host, inspect: () => Promise<Machine>): Promise<Machine> {
-    // A status asks about another role than the one with which the host was observed.
+    // A status asks what a role change would need, so `host` may have another role than when it was observed.
     const observed = this.#machine && { ...this.#machine, host };
-    // setImmediate gives the other checks their turn, as a remote command would.
+    // setImmediate delays the result as a remote command would, so that the other checks can ask in time to share it.
     this.#running ??= (observed ? setImmediate(observed) : inspect()).finally(() => {
       this.#running = undefined;
     });

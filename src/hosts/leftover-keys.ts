@@ -1,3 +1,6 @@
+// Calls leftover-keys.sh and reads its output, for both runtimes. That script finds the cluster's keys and data that a
+// former server has left on an agent, and deletes them for the command `purge-keys`.
+
 import type { LeftoverKeys } from '../state/leftover-keys.js';
 import { type Known, known, unknown } from '../state/observation.js';
 import { quote } from '../text/quoting.js';

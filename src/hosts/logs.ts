@@ -9,7 +9,8 @@ const GUARD_MESSAGE = /fleet-role: /;
 const ERROR_LEVEL = /level"?[=:]"?(?:fatal|error)/;
 const ERROR_PREFIX = /^(?:Error|FATA|ERRO|panic|flag|Incorrect|[EF]\d{4} )/;
 
-const isError = (line: string): boolean => [GUARD_MESSAGE, ERROR_LEVEL, ERROR_PREFIX].some((sign) => sign.test(line));
+const isError = (line: string): boolean =>
+  [GUARD_MESSAGE, ERROR_LEVEL, ERROR_PREFIX].some((pattern) => pattern.test(line));
 const withoutTimestamp = (line: string): string => line.replace(/^time="[^"]*" /, '');
 
 /** The latest distinct errors in a log, or its last lines if it has none. Secrets are masked. */

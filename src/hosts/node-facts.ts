@@ -1,8 +1,11 @@
+// Builds and parses node-facts.sh, which reads what k3s recorded at its last start. Both runtimes use it.
+
 import { asset } from '../assets.js';
 import { quote } from '../text/quoting.js';
 import { RENEWED_CERTIFICATES, SERVER_CA, TRUSTED_CA } from './certificates.js';
 
 export interface NodeFacts {
+  /** The SHA-256 of the CA that the node trusts, and of the one that it serves with as a server. */
   readonly trustedCa: string | undefined;
   readonly serverCa: string | undefined;
   /** The port in the admin kubeconfig, which a server writes at each start. */

@@ -1,3 +1,6 @@
+// Measures a host for the preflight checks: which ports of other hosts it reaches, its free disk space, its clock, its
+// k3s version, the digests of its tokens and the health of its etcd member. The script prints one `KEY VALUE` per line.
+
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { notRunning } from '../state/not-running.js';
 import { type Known, known, unknown, valueOr } from '../state/observation.js';
@@ -44,29 +47,28 @@ const INSPECT_INSTALLATION = remoteScript('hosts/preflight.sh');
 /** Includes `REQUEST_FUNCTIONS`. `$1` is the data directory. */
 export const ETCD_FUNCTIONS = REQUEST_FUNCTIONS + remoteScript('hosts/etcd.sh');
 
-function scriptFor({ endpoints, etcd }: ProbeRequest): string {
+function buildProbeScript({ endpoints, etcd }: ProbeRequest): string {
   const targets = endpoints.map(({ host, port }, index) => `${index} ${quote(host)} ${port}`);
-  return [
+  const lines = [
     'echo "started $(date +%s)"',
     etcd ? ETCD_FUNCTIONS : REQUEST_FUNCTIONS,
     targets.length > 0 ? 'errors_before=$(icmp_errors)' : '',
     `ports=$(${targets.map((target) => `port ${target} & `).join('')}wait)`,
     `printf '%s\\n' "$ports"`,
-    // If the counter has not moved, no connection was rejected. Otherwise they are tried one at a time, because all
-    // attempts share it.
-    ...(targets.length > 0 ? ['[ "$errors_before" != "$(icmp_errors)" ] || ports='] : []),
-    ...targets.map((target) => `recheck ${target}`),
-    TOKEN_DIGEST,
-    INSPECT_INSTALLATION,
-    etcd ? 'etcd_health' : '',
-    'echo "finished $(date +%s)"',
-  ].join('\n');
+  ];
+  if (targets.length > 0) {
+    // A firewall's rejection looks like a closed port, but raises the kernel's counter of ICMP errors. If that has not
+    // moved, no connection was rejected. Otherwise they are tried again one at a time, because they share the counter.
+    lines.push('[ "$errors_before" != "$(icmp_errors)" ] || ports=', ...targets.map((target) => `recheck ${target}`));
+  }
+  lines.push(TOKEN_DIGEST, INSPECT_INSTALLATION, etcd ? 'etcd_health' : '', 'echo "finished $(date +%s)"');
+  return lines.join('\n');
 }
 
 /** Gathers a host's evidence for the preflight checks in one remote command, which writes nothing. */
 export async function probeHost(target: ProbeTarget, request: ProbeRequest): Promise<Known<HostEvidence>> {
   const program = request.skipsVersion ? '' : target.program;
-  const command = [...target.execPrefix, 'sh', '-c', scriptFor(request), 'sh', target.dataDir, program];
+  const command = [...target.execPrefix, 'sh', '-c', buildProbeScript(request), 'sh', target.dataDir, program];
   const sent = request.clock();
   const result = await target.connection.run(command.map(quote).join(' '), '', PREFLIGHT_SECONDS);
   const received = request.clock();
@@ -78,8 +80,9 @@ export async function probeHost(target: ProbeTarget, request: ProbeRequest): Pro
     formatEndpoint(endpoint),
     fields.has(`rejected-${index}`) ? known('rejected') : portState(field(`port-${index}`)),
   ]);
+  // In the output of `df -Pk`, the free space precedes the percentage.
   const free = / (-?\d+) +\d+% /.exec(field('disk'))?.[1];
-  // `date` rounds down to whole seconds.
+  // The bounds of the clock offset. The script ran between `sent` and `received`, and `date` rounds down to a second.
   const min = Number.parseInt(field('finished'), 10) * 1000 - received;
   const max = (Number.parseInt(field('started'), 10) + 1) * 1000 - sent;
   const etcd = etcdHealth(field);
@@ -106,6 +109,7 @@ export function installedVersion(line: string): Known<string> {
   return version === undefined || parseK3sVersion(version) === null ? unexpected(line) : known(version);
 }
 
+/** An unknown value whose reason is the probe's own output. */
 function unexpected(output: string): Known<never> {
   return unknown(firstLine(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
 }
@@ -124,6 +128,10 @@ export function portState(output: string): Known<PortState> {
   return state === undefined ? unexpected(output) : known(state);
 }
 
+/**
+ * Reads the lines of `etcd_health`, which asks /health first plainly and then without each alarm. The first healthy
+ * answer therefore names the alarm, if there is one.
+ */
 export function etcdHealth(field: (key: string) => string): Known<EtcdHealth> {
   const health = (['healthy', 'NOSPACE', 'CORRUPT'] as const).find((each) =>
     field(`etcd-${each}`).includes('"health":"true"'),

@@ -20,6 +20,7 @@ export function remoteScript(path: string, constants: Readonly<Record<string, st
   const code = asset(path).replace(/^ *#.*\n/gm, '');
   const values: Readonly<Record<string, string>> = { ...PATHS, ...constants };
   const names = new Set(code.match(/(?<=\$\{?)[A-Z]\w*/g));
+  // The shell sets this one itself.
   names.delete('PWD');
   const assignments = [...names].map((name) => {
     const value = values[name];

@@ -25,7 +25,8 @@ export interface StartRequest {
   readonly progress: (text: string) => void;
 }
 
-export interface Peer {
+/** A host and the means to work on it: either the host of a step, or the peer that serves as its template. */
+export interface ConnectedHost {
   readonly host: Host;
   readonly connection: Connection;
   /** Without them, every operation inspects the host. */
@@ -41,21 +42,29 @@ export interface Runtime {
     host: Host,
     step: HostStep,
     observed: ReachedHost,
-    template: Peer | null,
+    template: ConnectedHost | null,
     inspections?: Inspections,
   ): Promise<StepResult>;
   /** Finds what would go wrong in a `prepare-service` step. Changes nothing, and works while the old role runs. */
-  checkConfig(own: Peer, step: PrepareStep, template: Peer | null): Promise<Known<readonly ConfigProblem[]>>;
+  checkConfig(
+    own: ConnectedHost,
+    step: PrepareStep,
+    template: ConnectedHost | null,
+  ): Promise<Known<readonly ConfigProblem[]>>;
   /** Reads what the service will start with after the step. Works while the old role runs. */
-  inspectStart(own: Peer, request: StartRequest, template: Peer | null): Promise<Known<StartEvidence>>;
+  inspectStart(
+    own: ConnectedHost,
+    request: StartRequest,
+    template: ConnectedHost | null,
+  ): Promise<Known<StartEvidence>>;
   /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */
   inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** Lists what a former server has left on an agent. Changes nothing. */
-  listKeys(own: Peer): Promise<Known<LeftoverKeys>>;
+  listKeys(own: ConnectedHost): Promise<Known<LeftoverKeys>>;
   /** What a new container does to the node's files. Changes nothing, and works while the old role runs. */
-  inspectStorage(own: Peer, request: StorageRequest): Promise<Known<StorageEvidence>>;
+  inspectStorage(own: ConnectedHost, request: StorageRequest): Promise<Known<StorageEvidence>>;
   /** Lists the local-path volumes that the other role has kept, on a host that runs `role`. Changes nothing. */
-  listLeftoverVolumes(own: Peer, role: Role): Promise<Known<readonly LeftoverVolumes[]>>;
+  listLeftoverVolumes(own: ConnectedHost, role: Role): Promise<Known<readonly LeftoverVolumes[]>>;
   /** The arguments that run a command in the service's container. Empty if the service runs directly on the host. */
   execPrefix(host: Host, service: string): readonly string[];
 }

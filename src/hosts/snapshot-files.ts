@@ -1,3 +1,5 @@
+// Finds a server's etcd snapshot directory and the files in it, for both runtimes.
+
 import { posix } from 'node:path';
 import { isScalar, parseDocument } from 'yaml';
 import type { Host } from '../fleet/fleet.js';
@@ -27,17 +29,19 @@ interface SnapshotListing extends Pick<DatastoreEvidence, 'snapshots' | 'missing
   readonly snapshotDir?: string | undefined;
 }
 
-/** k3s runs in its server directory. */
-function resolve(dataDir: string, configured?: string | null): string {
+/** A relative `etcd-snapshot-dir` starts at the server directory, because k3s runs there. */
+function resolveSnapshotDir(dataDir: string, configured?: string | null): string {
   return posix.resolve('/', dataDir, 'server', configured || 'db/snapshots');
 }
 
 /** The absolute path of an `etcd-snapshot-dir`; undefined for the default, the only one that k3s creates. */
 export function customSnapshotDir(dataDir: string, configured?: string | null): string | undefined {
-  return resolve(dataDir, configured) === resolve(dataDir) ? undefined : resolve(dataDir, configured);
+  return resolveSnapshotDir(dataDir, configured) === resolveSnapshotDir(dataDir)
+    ? undefined
+    : resolveSnapshotDir(dataDir, configured);
 }
 
-/** fleet-role does not create the directory either, because it may need a mount. */
+/** Reports a custom snapshot directory that is missing. fleet-role does not create it, because it may need a mount. */
 export async function checkSnapshotDir(
   { host, connection, shell }: DataDirectory,
   path: string | undefined,
@@ -65,9 +69,10 @@ export async function listSnapshotFiles(
     const result = await connection.run(preamble + script, '', SNAPSHOT_LIST_SECONDS);
     return result.kind === 'done' ? known(result.stdout) : unknown(describeFailure(result));
   };
+  // An observation has the setting of a systemd unit, but not that of a container.
   const configured = isCompose ? parseDirectory(await read('find_snapshot_dir')) : known(server?.snapshotDir);
   if (configured.kind === 'unknown') return { snapshots: configured };
-  const directory = resolve(dataDir, configured.value);
+  const directory = resolveSnapshotDir(dataDir, configured.value);
   const list = `sh -c ${quote(LIST_DIRECTORY)} sh ${quote(directory)}`;
   const inContainer =
     server?.state === 'running' ? `docker exec "$CONTAINER" ${list}` : `from_container ${quote(`${directory}/.`)} -tf`;
@@ -83,6 +88,7 @@ export async function listSnapshotFiles(
   return { snapshots, snapshotDir, missingSnapshotDir: listing.value.trim() === MISSING ? snapshotDir : undefined };
 }
 
+/** Parses the output of `find_snapshot_dir`, whose last line has the effective value, as YAML or as a flag's value. */
 function parseDirectory(output: Known<string>): Known<string> {
   if (output.kind === 'unknown') return output;
   const [, source, text = ''] = [...output.value.matchAll(/^(yaml|flag) (.*)$/gm)].at(-1) ?? [];

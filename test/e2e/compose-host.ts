@@ -1,6 +1,6 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import { compose } from '../../src/hosts/compose/runtime.js';
-import type { Peer } from '../../src/hosts/runtime.js';
+import type { ConnectedHost } from '../../src/hosts/runtime.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
 import type { ReachedHost } from '../../src/state/observation.js';
@@ -38,7 +38,7 @@ export class ComposeHost {
     this.#connection = connector.connect(name, this.#host.connection);
   }
 
-  get peer(): Peer {
+  get peer(): ConnectedHost {
     return { host: this.#host, connection: this.#connection };
   }
 

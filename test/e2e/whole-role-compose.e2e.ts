@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { stringify } from 'yaml';
 import { compose } from '../../src/hosts/compose/runtime.js';
-import type { Peer, PrepareStep } from '../../src/hosts/runtime.js';
+import type { ConnectedHost, PrepareStep } from '../../src/hosts/runtime.js';
 import type { Connector } from '../../src/hosts/ssh/connection.js';
 import { known } from '../../src/state/observation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
@@ -35,7 +35,7 @@ const stage = stages();
 let fleet: Fleet;
 let connector: Connector;
 let host: ComposeHost;
-let peer: Peer;
+let peer: ConnectedHost;
 let volume: string;
 beforeAll(async () => {
   fleet = await createFleet({ tool: 'example', servers: 1, agents: 0 });

@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { kubectlOn } from '../../src/cluster/kubectl.js';
 import { messageOf } from '../../src/errors.js';
 import type { Host } from '../../src/fleet/fleet.js';
-import { parseProject } from '../../src/hosts/compose/project.js';
+import { parseProject } from '../../src/hosts/compose/inspect-project.js';
 import { readLog } from '../../src/hosts/logs.js';
 import { datastoreResult } from '../../src/hosts/recovery/datastore.js';
 import { redactSecrets } from '../../src/hosts/redact.js';

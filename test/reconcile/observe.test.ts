@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stabilityOf } from '../../src/hosts/crash-loop.js';
+import { assessStability } from '../../src/hosts/crash-loop.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { observeUntilStable } from '../../src/reconcile/crash-watch.js';
 import { observe, readLastApplied } from '../../src/reconcile/observe.js';
@@ -64,7 +64,7 @@ test.each([
         restarts: 2 + Math.floor(elapsed / lifetime),
         ageSeconds: elapsed % lifetime,
       };
-      return { ...history, ...stabilityOf({ ...history, awaitsRestart: false }) };
+      return { ...history, ...assessStability({ ...history, awaitsRestart: false }) };
     };
     const clients = {
       signal: cancel.signal,

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { asset } from '../../src/assets.js';
 import { editsForJoinUrl, editsForRole } from '../../src/hosts/compose/env.js';
 import { removeManagedFilesScript } from '../../src/hosts/compose/files.js';
-import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
+import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-project.js';
 import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/format-migration/compose.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';

@@ -1,9 +1,9 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { inspectScript, parseProject } from '../../src/hosts/compose/project.js';
+import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-project.js';
 import { STORAGE_SCRIPT } from '../../src/hosts/compose/storage-container.js';
-import { storageOf } from '../../src/hosts/compose/storage-holder.js';
+import { observeStorage } from '../../src/hosts/compose/storage-holder.js';
 import { tryCommand } from '../helpers/command.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -22,7 +22,7 @@ test('a copy of volumes that 2756eb0 began is finished, and the volumes that it 
   const [host] = fleetOf('commit', { hosts: { node1: { dir: cwd } } }).clusters[0].hosts;
   const project = parseProject({ kind: 'done', stdout: await sh(`docker() { exit 9; }\n${inspectScript(host)}`) });
   const stopped = { server: { state: 'stopped' }, agent: { state: 'stopped' } };
-  expect(storageOf(project, stopped)).toMatchObject({ holder: 'agent', phase: 'copied' });
+  expect(observeStorage(project, stopped)).toMatchObject({ holder: 'agent', phase: 'copied' });
 
   const run = (operation: string) => sh(`sync() { :; }\n${STORAGE_SCRIPT}`, operation, 'agent', 'server');
   expect((await run('list')).split('\0')).toContain('retired storage.retired');

@@ -1,3 +1,5 @@
+// The `docker compose` commands that reports suggest to the operator, and the findings that call for them.
+
 import { join, quote } from 'shlex';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
@@ -23,7 +25,7 @@ const hasNoContainer = ({ containers }: Project): boolean => containers.server =
 /** The commands that start, and that only create, a node whose containers were removed by `docker compose down`. */
 export function restoreCommands(host: Host, project: Project): ReachedHost['takenDown'] {
   const service = definitionToRun(host, project)?.service;
-  if (service === undefined || !hasNoContainer(project) || misplacedLookup(host, project) !== null) return undefined;
+  if (service === undefined || !hasNoContainer(project) || explainMissedNode(host, project) !== null) return undefined;
   return {
     role: service === project.definitions.server?.service ? 'server' : 'agent',
     start: composeCommand(host, project, 'up', '--detach', service),
@@ -31,7 +33,9 @@ export function restoreCommands(host: Host, project: Project): ReachedHost['take
   };
 }
 
-/** Naming a service activates its profile. */
+/**
+ * The command that recreates each role's container. It needs no `--profile`, because naming a service activates that.
+ */
 export function recreateCommands(host: Host, project: Project): NonNullable<ReachedHost['recreateCommands']> {
   const up = (definition: Definition | null): string | undefined =>
     definition === null ? undefined : composeCommand(host, project, 'up', '--detach', definition.service);
@@ -48,11 +52,13 @@ function activeProfiles({ env }: Project, node: Definition): readonly string[] |
   return isLiteral(variable) ? variable.value.split(/\s*,\s*/).filter(Boolean) : null;
 }
 
-/** The other services that Compose would start with the node, but that have no container. Undefined if there are none. */
+/**
+ * The other services that Compose would start with the node, but that have no container. Undefined if there are none.
+ */
 export function missingServices(host: Host, project: Project): ReachedHost['missingServices'] {
   const node = definitionToRun(host, project);
   const isFenced = project.files.get('role') === '';
-  if (node === null || isFenced || misplacedLookup(host, project) !== null) return undefined;
+  if (node === null || isFenced || explainMissedNode(host, project) !== null) return undefined;
   // A k3s container is also found by its name. If it belongs to another project, the other containers were not listed.
   if (project.created.some((each) => each.project !== host.composeProject)) return undefined;
   const active = activeProfiles(project, node);
@@ -68,8 +74,11 @@ export function missingServices(host: Host, project: Project): ReachedHost['miss
   return { names, command: composeCommand(host, project, ...profiles, 'up', '--detach', '--no-deps', ...names) };
 }
 
-/** Why the node may be running somewhere other than where fleet-role looked; null if nothing suggests that. */
-export function misplacedLookup(host: Host, project: Project): string | null {
+/**
+ * Why the inspection may have missed the node, because Docker failed or because fleet-role looked in the wrong place.
+ * Null if nothing suggests that.
+ */
+export function explainMissedNode(host: Host, project: Project): string | null {
   if (!project.hasDirectory && host.connection.type === 'local')
     return `the project directory ${host.directory} does not exist on this machine, which ansible_connection: local selects. Run fleet-role on ${host.name}, or connect to it over SSH`;
   if (project.dockerError !== null) return project.dockerError;

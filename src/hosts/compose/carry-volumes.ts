@@ -1,19 +1,7 @@
-import { ROLES, type Role } from '../../fleet/fleet.js';
-import { failed, IDLE, OK, type StepResult } from '../../operations/step-result.js';
-import { type ReachedHost, valueOr } from '../../state/observation.js';
-import { quote } from '../../text/quoting.js';
-import { describeFailure } from '../remote-command.js';
-import { remoteScript } from '../remote-script.js';
-import type { Peer } from '../runtime.js';
-import { BUILD_SECONDS } from './image.js';
-import { readLayout, readStorage } from './inspect-storage.js';
-import { observe } from './observe.js';
-import { HOLDER_FILE, otherRole, projectPreamble } from './project.js';
-import { NO_SPACE, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
-import { writeHolderScript } from './storage-holder.js';
-
-// Copies a node's local-path volumes to the data directory of its next role. That happens behind the fence, so neither
-// a reboot nor a playbook starts k3s meanwhile. The holder file tells a later run where to continue. In a promotion:
+// Copies a node's local-path volumes to the data directory of its next role, if the two services have separate ones.
+//
+// That happens while the host is fenced, so neither a reboot nor a playbook starts k3s meanwhile. The holder file names
+// the role that has the data, and tells a later run where to continue. In a promotion, it has these contents in turn:
 //
 //   agent           The agent has the data.
 //   agent copying   The server's older `storage` is set aside, and the agent's is copied to `storage.partial`.
@@ -23,6 +11,20 @@ import { writeHolderScript } from './storage-holder.js';
 // A run that finds `copying` copies again, or discards the partial copy if the host stays an agent. A run that finds
 // `copied` finishes the renames first, whichever role it wants.
 
+import { ROLES, type Role } from '../../fleet/fleet.js';
+import { failed, IDLE, OK, type StepResult } from '../../operations/step-result.js';
+import { type ReachedHost, valueOr } from '../../state/observation.js';
+import { quote } from '../../text/quoting.js';
+import { describeFailure } from '../remote-command.js';
+import { remoteScript } from '../remote-script.js';
+import type { ConnectedHost } from '../runtime.js';
+import { BUILD_SECONDS } from './image.js';
+import { readLayout, readStorage } from './inspect-storage.js';
+import { observe } from './observe.js';
+import { HOLDER_FILE, otherRole, projectPreamble } from './project.js';
+import { NO_SPACE, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
+import { writeHolderScript } from './storage-holder.js';
+
 /** The size of the volumes has no limit. SSH notices a host that is lost. */
 const COPY_SECONDS = 24 * 3600;
 const JOB_FUNCTIONS = remoteScript('hosts/compose/storage-job.sh');
@@ -30,25 +32,28 @@ const JOB_FUNCTIONS = remoteScript('hosts/compose/storage-job.sh');
 const notCopied = (why: string): StepResult => failed(`The local-path volumes could not be copied: ${why}.`);
 
 /** Leaves the node's current local-path volumes with `role`. Does nothing if they are there. */
-export async function carryVolumes(peer: Peer, role: Role, observed: ReachedHost): Promise<StepResult> {
+export async function carryVolumes(peer: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
   const { storage, services, roleFile } = observed;
   if (services.kind === 'unknown') return notCopied(services.why);
   if (!storage?.isSeparate || (storage.holder === role && storage.phase === null)) return IDLE;
   if (roleFile !== 'nobody') return notCopied('the host is no longer fenced. Run this again');
   const { holder, phase } = storage;
   if (holder === null) return carryFromUnknown(peer, role, observed);
-  if (holder === role && phase === 'copying')
+  // The change was rolled back during its copy, so the data is still in the right place.
+  if (holder === role && phase === 'copying') {
     return withContainer(peer, otherRole(role), (container) =>
       run(peer, container, job(container, 'discard') + writeHolderScript(role, null)),
     );
-  const target = phase === 'copied' ? holder : role;
-  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(peer, target);
+  }
+  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(peer, phase === 'copied' ? holder : role);
   if (phase !== 'copied') return copy(peer, role, observed);
+  // An earlier run has completed its copy. If that was for the other role, the data is copied back afterwards.
   const published = await withContainer(peer, holder, (container) => publish(peer, holder, container));
   return published.ok && holder !== role ? copy(peer, role, observed) : published;
 }
 
-async function copy(peer: Peer, role: Role, before: ReachedHost): Promise<StepResult> {
+/** Copies the volumes to `role`. The copy is put in place only if k3s cannot have changed the originals meanwhile. */
+async function copy(peer: ConnectedHost, role: Role, before: ReachedHost): Promise<StepResult> {
   return withContainer(peer, role, async (container) => {
     const staged = await run(peer, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
     if (!staged.ok) return staged;
@@ -61,24 +66,25 @@ async function copy(peer: Peer, role: Role, before: ReachedHost): Promise<StepRe
   });
 }
 
-function publish(peer: Peer, role: Role, container: StorageContainer): Promise<StepResult> {
+/** Puts a complete copy in place, and sets the originals aside. */
+function publish(peer: ConnectedHost, role: Role, container: StorageContainer): Promise<StepResult> {
   const script = writeHolderScript(role, 'copied') + job(container, 'publish') + writeHolderScript(role, null);
   return run(peer, container, script);
 }
 
-/** Pods end with their container, and a container that its guards hold has none. */
+/** Whether pods of this role may be running. Pods end with their container, and one that its guards hold has none. */
 function mayWrite({ services }: ReachedHost, role: Role): boolean {
   return services.kind === 'unknown' || ['running', 'starting'].includes(services.value[role].state);
 }
 
-/** A container that predates the guards ignores the fence. */
+/** Whether the container was started between two observations. One that predates the guards ignores the fence. */
 function mayHaveRun(before: ReachedHost, after: ReachedHost, role: Role): boolean {
   const [first, last] = [before, after].map(({ services }) => valueOr(services, null)?.[role]);
   return last?.guarded === false && first?.instance !== '' && first?.instance !== last.instance;
 }
 
 /** Something has started k3s despite the fence. Its pods may have written data that is newer than the holder's. */
-function refuseRunning(peer: Peer, role: Role): Promise<StepResult> {
+function refuseRunning(peer: ConnectedHost, role: Role): Promise<StepResult> {
   return withContainer(peer, role, async (container) => {
     const stored = await readStorage(peer, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
@@ -90,7 +96,7 @@ function refuseRunning(peer: Peer, role: Role): Promise<StepResult> {
 }
 
 /** An earlier release has fenced and stopped the host. Only the data itself can show which role has it. */
-function carryFromUnknown(peer: Peer, role: Role, observed: ReachedHost): Promise<StepResult> {
+function carryFromUnknown(peer: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
   return withContainer(peer, role, async (container) => {
     const stored = await readStorage(peer, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
@@ -106,11 +112,14 @@ function carryFromUnknown(peer: Peer, role: Role, observed: ReachedHost): Promis
   });
 }
 
-const holderPath = ({ host }: Peer): string => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
+const holderPath = ({ host }: ConnectedHost): string => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
 
-/** Calls `work` with the mounts for a change to `role`. Compose creates that role's volume if it is missing. */
+/**
+ * Calls `work` with the mounts for a change to `role`. If that role's volume is missing, Compose creates it first, and
+ * `mayCreate` is false in the one retry that follows.
+ */
 async function withContainer(
-  peer: Peer,
+  peer: ConnectedHost,
   role: Role,
   work: (container: StorageContainer) => Promise<StepResult>,
   mayCreate = true,
@@ -131,7 +140,7 @@ function job(container: StorageContainer, operation: 'stage' | 'publish' | 'disc
 }
 
 async function run(
-  { connection, host }: Peer,
+  { connection, host }: ConnectedHost,
   container: StorageContainer,
   script: string,
   seconds = COPY_SECONDS,

@@ -1,14 +1,14 @@
+// Explains why a host's first Docker request failed. The engine is at fault only if it is stopped or hung. A missing
+// CLI, a permission error and a wrong context have other fixes.
+//
+// The context does not always name the engine. `colima stop` removes the context "colima", for example, so that Docker
+// reports /var/run/docker.sock. The node's engine is then taken to be the only one that is installed and does not run.
+
 import { posix } from 'node:path';
 import { quote } from 'shlex';
 import type { EngineFault } from '../../state/observation.js';
 import { firstLine } from '../output.js';
 import { remoteScript } from '../remote-script.js';
-
-// Explains why a host's first Docker request failed. The engine is at fault only if it is stopped or hung. A missing
-// CLI, a permission error and a wrong context have other fixes.
-//
-// The context does not always name the engine. `colima stop` removes the context "colima", for example, so that Docker
-// reports /var/run/docker.sock. The engine is then the only one that is installed and does not run.
 
 const NO_REPLY = 'no reply from the engine';
 
@@ -48,6 +48,7 @@ type Programs = ReadonlyMap<string, string>;
 
 interface Engine {
   readonly product: NonNullable<EngineFault['product']>;
+  /** The commands for the operator. Null if none is known. */
   readonly start: string | null;
   readonly restart: string | null;
 }
@@ -62,18 +63,20 @@ export function parseEngine(valuesOf: (key: string) => readonly string[]): Docke
 
   const missingContext = MISSING_CONTEXT.exec(error)?.[1];
   const isHung = output.includes(NO_REPLY);
-  if (!isHung && missingContext === undefined && (!IS_STOPPED.test(error) || /permission denied/i.test(error)))
-    return { why: describeError(output) };
+  const isStopped = IS_STOPPED.test(error) && !/permission denied/i.test(error);
+  if (!isHung && !isStopped && missingContext === undefined) return { why: describeError(output) };
+  // If another engine has the project, the node is fine and only the context is wrong.
   const elsewhere = endpoints.find(({ state }) => state === 'has-project');
   if (elsewhere !== undefined) return { why: describeWrongContext(elsewhere) };
   if (missingContext !== undefined) {
-    const profile = endpoints.find((each) => colimaOf(each)?.context === missingContext);
-    if (profile !== undefined) return faultOf('stopped', engineAt(profile, programs));
+    // A stopped Colima profile has removed its own context.
+    const profile = endpoints.find((each) => parseColimaSocket(each)?.context === missingContext);
+    if (profile !== undefined) return describeFault('stopped', identifyEngine(profile, programs));
     return {
       why: `the Docker context ${firstLine(missingContext)} does not exist. Set ${SET_CONTEXT} to the node's context ("docker context ls")`,
     };
   }
-  return faultOf(isHung ? 'hung' : 'stopped', currentEngine(endpoints, programs, isHung));
+  return describeFault(isHung ? 'hung' : 'stopped', findIntendedEngine(endpoints, programs, isHung));
 }
 
 function parseEndpoint(line: string): Endpoint | [] {
@@ -100,7 +103,7 @@ function describeWrongContext(node: Endpoint): string {
   return `the node runs in the Docker context ${node.name}, which is not the one in use. Set ${SET_CONTEXT} to ${node.name}`;
 }
 
-function faultOf(state: EngineFault['state'], engine: Engine | null): DockerProblem {
+function describeFault(state: EngineFault['state'], engine: Engine | null): DockerProblem {
   const command = (state === 'hung' ? engine?.restart : engine?.start) ?? null;
   return {
     why: `${engine?.product ?? 'the Docker engine'} ${state === 'hung' ? 'does not respond' : 'is not running'}`,
@@ -109,20 +112,22 @@ function faultOf(state: EngineFault['state'], engine: Engine | null): DockerProb
 }
 
 /** The engine that the failed request was meant for; null if it is not recognised, or if several could be meant. */
-function currentEngine(endpoints: readonly Endpoint[], programs: Programs, isHung: boolean): Engine | null {
+function findIntendedEngine(endpoints: readonly Endpoint[], programs: Programs, isHung: boolean): Engine | null {
   const current = endpoints.find(({ isCurrent }) => isCurrent);
   // The CLI of Docker 20.10, as in Debian 12, lists no context while its engine is hung.
-  if (current === undefined) return isHung ? linuxEngineAt('/run/docker.sock', programs) : null;
-  if (isHung || current.name !== 'default' || current.path.includes('://')) return engineAt(current, programs);
+  if (current === undefined) return isHung ? identifyLinuxEngine('/run/docker.sock', programs) : null;
+  if (isHung || current.name !== 'default' || current.path.includes('://')) return identifyEngine(current, programs);
   // Colima and Docker Desktop leave the context "default" selected when they stop.
-  const stopped = endpoints.filter(({ state }) => state !== 'runs').flatMap((each) => engineAt(each, programs) ?? []);
+  const stopped = endpoints
+    .filter(({ state }) => state !== 'runs')
+    .flatMap((each) => identifyEngine(each, programs) ?? []);
   return new Set(stopped.map(({ start }) => start)).size === 1 ? (stopped[0] ?? null) : null;
 }
 
-function engineAt(endpoint: Endpoint, programs: Programs): Engine | null {
+function identifyEngine(endpoint: Endpoint, programs: Programs): Engine | null {
   const { path, state } = endpoint;
   const withPath = (...names: readonly string[]): string => pathPrefix(names, programs);
-  const colima = colimaOf(endpoint);
+  const colima = parseColimaSocket(endpoint);
   if (colima !== null) {
     const home = colima.home.endsWith('/.colima') ? '' : `COLIMA_HOME=${quote(colima.home)} `;
     // Colima runs Lima and the Docker CLI, and looks them up in PATH.
@@ -144,10 +149,10 @@ function engineAt(endpoint: Endpoint, programs: Programs): Engine | null {
     const desktop = `${withPath('docker')}docker desktop`;
     return { product: 'Docker Desktop', start: `${desktop} start`, restart: `${desktop} restart` };
   }
-  return linuxEngineAt(path, programs);
+  return identifyLinuxEngine(path, programs);
 }
 
-function linuxEngineAt(path: string, programs: Programs): Engine | null {
+function identifyLinuxEngine(path: string, programs: Programs): Engine | null {
   const managedBy = (manager: string | null): Engine => ({
     product: 'Docker Engine',
     start: manager && `${manager} start docker`,
@@ -157,21 +162,23 @@ function linuxEngineAt(path: string, programs: Programs): Engine | null {
   if (/^\/run\/user\/\d+\/docker\.sock$/.test(path)) return managedBy('systemctl --user');
   if (!/^(?:\/var)?\/run\/docker\.sock$/.test(path)) return null;
   if (programs.get('docker') === '/snap/bin/docker') return managedBy(`${sudo}snap`);
-  return programs.has('dockerd') ? managedBy(programs.has('systemctl') ? `${sudo}systemctl` : null) : null;
+  if (!programs.has('dockerd')) return null;
+  return managedBy(programs.has('systemctl') ? `${sudo}systemctl` : null);
 }
 
 /** A profile's socket is COLIMA_HOME/PROFILE/docker.sock. The default profile also has COLIMA_HOME/docker.sock. */
-function colimaOf({ name, path }: Endpoint): Record<'home' | 'profile' | 'context', string> | null {
-  const isNamed = /^colima(?:-|$)/.test(name);
-  const [, home, profile = 'default'] =
-    /^(\/.*\/\.?colima)(?:\/([^/]+))?\/docker\.sock$/.exec(path) ??
-    (isNamed ? /^(\/.*)\/([^/]+)\/docker\.sock$/.exec(path) : null) ??
-    [];
+function parseColimaSocket({ name, path }: Endpoint): Record<'home' | 'profile' | 'context', string> | null {
+  const inUsualHome = /^(\/.*\/\.?colima)(?:\/([^/]+))?\/docker\.sock$/.exec(path);
+  // With a custom COLIMA_HOME, only the name of the context identifies Colima.
+  const inCustomHome = /^colima(?:-|$)/.test(name) ? /^(\/.*)\/([^/]+)\/docker\.sock$/.exec(path) : null;
+  const [, home, profile = 'default'] = inUsualHome ?? inCustomHome ?? [];
   if (home === undefined) return null;
   return { home, profile, context: profile === 'default' ? 'colima' : `colima-${profile}` };
 }
 
-/** The assignment with which a shell that has not read the user's profile finds these programs; empty if it needs none. */
+/**
+ * The assignment with which a shell that has not read the user's profile finds these programs; empty if it needs none.
+ */
 function pathPrefix(names: readonly string[], programs: Programs): string {
   const directories = names.flatMap((name) => programs.get(name) ?? []).map((path) => posix.dirname(path));
   const missing = [...new Set(directories)].filter((each) => each.startsWith('/') && !DEFAULT_PATH.includes(each));

@@ -5,7 +5,8 @@ import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote-command.js';
 import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
-import { inspectProject, observe } from './observe.js';
+import { inspectProject } from './inspect-project.js';
+import { observe } from './observe.js';
 import { type Project, projectPreamble, ROLE_MOUNT } from './project.js';
 import { compose } from './runtime.js';
 
@@ -41,7 +42,10 @@ function installScript(project: Project): string {
   return `${script}${write(OVERRIDE, overrideText(project, ENTRYPOINT), '644')}check_entrypoint ${ENTRYPOINT}\n`;
 }
 
-/** An earlier release may have put our entrypoint into the override, for the containers' next restart. */
+/**
+ * For containers whose own entrypoint has guards. An earlier release may have put fleet-role's entrypoint into the
+ * override, where it would take effect at their next restart, so the override is written again without it.
+ */
 function restoreScript(project: Project): string {
   const isPending = Object.values(project.definitions).some((each) => each?.entrypoint === ENTRYPOINT);
   return isPending ? write(OVERRIDE, overrideText(project), '644') : '';

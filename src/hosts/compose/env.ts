@@ -1,3 +1,9 @@
+// Works out the edits of a Compose project's `.env`. That file holds secrets, so it never leaves its host: only the
+// lines of `ENV_NAMES` are read, and each edit names a line by its number. files.ts turns the edits into a script.
+//
+// For example, a demotion can replace `K3S_JOIN_SERVER_URL=…` by `K3S_AGENT_SERVER_URL=…`, delete K3S_DATASTORE, and
+// change `COMPOSE_PROFILES=server` to `agent`.
+
 import type { Host, Role } from '../../fleet/fleet.js';
 import { changedValues, type FlagChange, inDeclaredOrder } from '../../fleet/node-flags.js';
 import { includesTaint } from '../../state/taint.js';
@@ -27,7 +33,7 @@ export interface EnvEdit {
 }
 
 /** Settings for which the exadev.github_runner collection has one variable per role. */
-const PAIRS = {
+const ROLE_VARIABLES = {
   joinUrl: { server: 'K3S_JOIN_SERVER_URL', agent: 'K3S_AGENT_SERVER_URL' },
   nodeName: { server: 'K3S_NODE_NAME', agent: 'K3S_AGENT_NODE_NAME' },
 } as const;
@@ -38,10 +44,10 @@ export function isCollectionEnv(env: readonly EnvVariable[]): boolean {
 }
 
 /** Stored format 1 names the agent's join URL K3S_URL. The collection never does. */
-function pairsOf(env: readonly EnvVariable[]): Record<keyof typeof PAIRS, Record<Role, EnvName>> {
+function chooseRoleVariables(env: readonly EnvVariable[]): Record<keyof typeof ROLE_VARIABLES, Record<Role, EnvName>> {
   const has = (name: EnvName): boolean => variableIn(env, name) !== undefined;
-  const isFormat1 = has('K3S_URL') && !has(PAIRS.joinUrl.agent) && !isCollectionEnv(env);
-  return isFormat1 ? { ...PAIRS, joinUrl: { ...PAIRS.joinUrl, agent: 'K3S_URL' } } : PAIRS;
+  const isFormat1 = has('K3S_URL') && !has(ROLE_VARIABLES.joinUrl.agent) && !isCollectionEnv(env);
+  return isFormat1 ? { ...ROLE_VARIABLES, joinUrl: { ...ROLE_VARIABLES.joinUrl, agent: 'K3S_URL' } } : ROLE_VARIABLES;
 }
 
 /** Server-only settings that are the same on every server. */
@@ -49,7 +55,7 @@ const SERVER_SETTINGS = ['K3S_DATASTORE', 'K3S_ETCD_HEARTBEAT_INTERVAL', 'K3S_ET
 
 /** The only variables that are read from a host. */
 export const ENV_NAMES = [
-  ...Object.values(PAIRS).flatMap((pair) => [pair.server, pair.agent]),
+  ...Object.values(ROLE_VARIABLES).flatMap((pair) => [pair.server, pair.agent]),
   ...SERVER_SETTINGS,
   'K3S_URL',
   'K3S_VERSION',
@@ -72,7 +78,7 @@ export function isEnvName(name: string): name is EnvName {
 
 /** The variable from which Compose gives this role its join URL; undefined if `.env` does not have it. */
 export function joinUrlIn(env: readonly EnvVariable[], role: Role): EnvVariable | undefined {
-  return variableIn(env, pairsOf(env).joinUrl[role]);
+  return variableIn(env, chooseRoleVariables(env).joinUrl[role]);
 }
 
 export function editsForJoinUrl(env: readonly EnvVariable[], role: Role, url: string): readonly EnvEdit[] {
@@ -87,8 +93,11 @@ export interface NodeSettings {
   /** Null keeps the current name. */
   readonly nodeName: string | null;
   readonly tlsSans: readonly string[];
+  /** The name of the agent's container. */
   readonly agentContainer: string;
+  /** Makes a server migrate from SQLite to etcd at its next start. */
   readonly toEtcd?: true;
+  /** The inventory's difference between the roles' flags. Only its taints have a variable. */
   readonly flags?: FlagChange;
 }
 
@@ -105,6 +114,7 @@ export function editsForRole(
 ): readonly EnvEdit[] {
   const find = (name: EnvName): EnvVariable | undefined => variableIn(env, name);
   const edits: EnvEdit[] = [];
+  // Sets a variable on the line of `replaced`, or on a new line.
   const put = (name: EnvName, value: string, replaced = find(name)): void => {
     if (replaced?.name === name && replaced.value === value) return;
     edits.push({ line: replaced?.line ?? null, text: `${name}=${value}` });
@@ -113,30 +123,36 @@ export function editsForRole(
     const line = find(name)?.line;
     if (line !== undefined) edits.push({ line, text: null });
   };
-  const hasBoth = Object.values(pairsOf(env)).some((pair) => find(pair.server) && find(pair.agent));
+  const roleVariables = chooseRoleVariables(env);
+  const hasBothRoles = Object.values(roleVariables).some((pair) => find(pair.server) && find(pair.agent));
 
-  for (const [setting, pair] of Object.entries(pairsOf(env))) {
+  // The join URL and the node name. If only the other role's variable exists, this role's takes its line.
+  for (const [setting, pair] of Object.entries(roleVariables)) {
     const own = find(pair[role]);
     const otherName = pair[role === 'server' ? 'agent' : 'server'];
     const other = find(otherName);
     const existing = own ?? other;
     if (existing === undefined) continue;
-    const value = node[setting as keyof typeof PAIRS] ?? existing.value;
+    const value = node[setting as keyof typeof ROLE_VARIABLES] ?? existing.value;
     put(pair[role], value, existing);
     // A bootstrap server has no join URL, but its agent service still needs one.
     if (own !== undefined && other !== undefined && value !== '') put(otherName, value);
   }
+
+  // The variables that only one role has.
   if (role === 'server') {
     for (const name of SERVER_SETTINGS) {
       const fromPeer = variableIn(peer, name);
       if (fromPeer !== undefined) put(name, fromPeer.value);
     }
     if (node.toEtcd && find('K3S_DATASTORE')) put('K3S_DATASTORE', 'etcd');
-    if (!hasBoth) drop('K3S_AGENT_CONTAINER_NAME');
+    if (!hasBothRoles) drop('K3S_AGENT_CONTAINER_NAME');
   } else {
-    if (!hasBoth) SERVER_SETTINGS.forEach(drop);
+    if (!hasBothRoles) SERVER_SETTINGS.forEach(drop);
     if (find('K3S_CONTAINER_NAME') !== undefined) put('K3S_AGENT_CONTAINER_NAME', node.agentContainer);
   }
+
+  // The variables that both roles share.
   if (node.tlsSans.length > 0 && find('K3S_TLS_SAN_LIST')) put('K3S_TLS_SAN_LIST', node.tlsSans.join(' '));
   const taints = node.flags && isCollectionEnv(env) ? changedTaints(env, node.flags) : null;
   if (taints === '') drop('K3S_NODE_TAINTS');
@@ -158,22 +174,25 @@ function changedTaints(env: readonly EnvVariable[], change: FlagChange): string 
 }
 
 /**
- * With etcd over the LAN, only servers and eligible hosts have an address in the inventory, and the collection's playbook
- * fails on any other host whose `.env` has a peer address. A demotion therefore empties it, and a promotion restores it
- * from K3S_ETCD_LAN_ADDRESS, which the playbook wrote and Compose still requires.
+ * With etcd over the LAN, only servers and eligible hosts have an address in the inventory, and the collection's
+ * playbook fails on any other host whose `.env` has a peer address. A demotion therefore empties it, and a promotion
+ * restores it from K3S_ETCD_LAN_ADDRESS, which the playbook wrote and Compose still requires.
  */
 export function editsForPeerAddress(env: readonly EnvVariable[], role: Role, host: Host): readonly EnvEdit[] {
   const variable = variableIn(env, 'K3S_ETCD_PEER_ADDRESS');
   if (variable === undefined) return [];
-  const isStandby = host.eligible === true && host.etcdLan?.isDeclared === true;
-  const value = role === 'server' ? peerAddressOf(env, host) : isStandby ? variable.value : '';
+  const isEligibleWithAddress = host.eligible === true && host.etcdLan?.isDeclared === true;
+  if (role === 'agent' && isEligibleWithAddress) return [];
+  const value = role === 'server' ? findPeerAddress(env, host) : '';
   return value === variable.value ? [] : [{ line: variable.line, text: `${variable.name}=${value}` }];
 }
 
 /** The LAN address on which this host would join etcd; empty if it would use its mesh address. */
-export function peerAddressOf(env: readonly EnvVariable[], { etcdLan }: Host): string {
+export function findPeerAddress(env: readonly EnvVariable[], { etcdLan }: Host): string {
   const current = variableIn(env, 'K3S_ETCD_PEER_ADDRESS')?.value;
   if (current !== '' || !etcdLan?.isDeclared) return current ?? '';
+  // A demotion has emptied the variable. The playbook's copy is used unless the inventory declares another address.
   const address = variableIn(env, 'K3S_ETCD_LAN_ADDRESS')?.value ?? '';
-  return address === (etcdLan.address ?? address) ? address : '';
+  const declared = etcdLan.address ?? address;
+  return address === declared ? address : '';
 }

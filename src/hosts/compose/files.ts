@@ -1,3 +1,8 @@
+// Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
+//
+// Those files are the role directory, fleet-role.d, and the override: a Compose file that mounts the role directory
+// into both services, and that COMPOSE_FILE in `.env` lists.
+
 import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host } from '../../fleet/fleet.js';
 import type { ReachedHost } from '../../state/observation.js';
@@ -6,22 +11,22 @@ import { remoteScript } from '../remote-script.js';
 import { type EnvEdit, editsForJoinUrl, isCollectionEnv, variableIn } from './env.js';
 import { isMounted, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
 
-// Scripts that write and remove fleet-role's files in a Compose project directory. None of them touches a container.
-
 export const FILE_FUNCTIONS =
   remoteScript('hosts/compose/private-file.sh') + remoteScript('hosts/compose/files.sh', { OVERRIDE, ROLE_MOUNT });
 
 /** Replaces each file in the role directory atomically. Null removes the file. */
 export function writeRoleFilesScript(files: Readonly<Record<string, string | null>>): string {
-  const each = Object.entries(files).map(([name, text]) =>
-    text === null
-      ? `rm -f ${name}`
-      : `printf '%s' ${quote(text === '' ? '' : `${text}\n`)} >.${name}.new && mv -f .${name}.new ${name}`,
-  );
-  return `(mkdir -p fleet-role.d && cd fleet-role.d && ${each.join(' && ')}) || exit 1\n`;
+  const commands = Object.entries(files).map(([name, text]) => {
+    if (text === null) return `rm -f ${name}`;
+    const content = text === '' ? '' : `${text}\n`;
+    return `printf '%s' ${quote(content)} >.${name}.new && mv -f .${name}.new ${name}`;
+  });
+  return `(mkdir -p fleet-role.d && cd fleet-role.d && ${commands.join(' && ')}) || exit 1\n`;
 }
 
-/** Edits `.env` on the host, because it holds secrets. Makes it private, and preserves its owner and all other lines. */
+/**
+ * Edits `.env` on the host, because it holds secrets. Makes it private, and preserves its owner and all other lines.
+ */
 export function editEnvScript(edits: readonly EnvEdit[]): string {
   if (edits.length === 0) return '';
   const changes = edits.filter(({ line }) => line !== null).map(sedCommand);
@@ -41,8 +46,11 @@ function separatorIn(env: Project['env']): string {
 }
 
 /**
+ * The content of the override. With `entrypoint`, it also replaces the entrypoint of both services.
+ *
  * `create_host_path: false` keeps Docker from replacing a lost role directory with an empty one. The collection's
- * playbook overwrites the file without that option, and Compose would recreate the containers for the difference.
+ * projects do without it, because its playbook overwrites the file without that option, and Compose would recreate the
+ * containers for the difference.
  */
 export function overrideText({ definitions, env }: Project, entrypoint?: string): string {
   const mount = isCollectionEnv(env)
@@ -59,15 +67,20 @@ export function overrideText({ definitions, env }: Project, entrypoint?: string)
   return `# Written by fleet-role: ${purpose}.\nservices:\n${services.join('')}`;
 }
 
-/** Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing one is reused. */
+/**
+ * Adds the override that mounts the role directory to COMPOSE_FILE, as the collection does. An existing one is reused.
+ */
 export function installOverrideScript(project: Project): string {
   const { containers, definitions, env } = project;
   if (Object.values(definitions).every((each) => each === null || isMounted(null, each)))
     return 'mkdir -p fleet-role.d';
   const list = variableIn(env, 'COMPOSE_FILE');
+  // Without COMPOSE_FILE, a container's label shows which files are in use.
   const files = list?.value.split(separatorIn(env)) ?? (containers.server ?? containers.agent)?.files ?? [];
   const first = files[0] ?? 'docker-compose.yml';
-  const value = [...(files.length === 0 ? [first] : files), first.replace(/[^/]*$/, OVERRIDE)].join(separatorIn(env));
+  const baseFiles = files.length === 0 ? [first] : files;
+  const overridePath = first.replace(/[^/]*$/, OVERRIDE);
+  const value = [...baseFiles, overridePath].join(separatorIn(env));
   return `${FILE_FUNCTIONS}write_override ${quote(overrideText(project))} ${quote(value)}
 ${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`;
 }
@@ -75,6 +88,7 @@ ${editEnvScript([{ line: list?.line ?? null, text: `COMPOSE_FILE=${value}` }])}`
 /** The files of the role directory that the collection exadev.github_runner writes and reads as well. */
 const SHARED_FILES: readonly string[] = ['role', 'join-url'];
 
+/** Whether the collection still needs `SHARED_FILES` once fleet-role no longer manages the host. */
 export function keepsRoleFile(host: Host): boolean {
   return host.collectionController || host.eligible === true;
 }
@@ -87,8 +101,10 @@ export function needsJoinUrlFile(host: Host, { files, containers: { server } }: 
 }
 
 function removableRoleFiles(host: Host, project: Project): readonly string[] {
-  const kept = keepsRoleFile(host) ? SHARED_FILES : needsJoinUrlFile(host, project) ? ['join-url'] : [];
-  return ROLE_FILES.filter((name) => project.files.has(name) && !kept.includes(name));
+  const existing = ROLE_FILES.filter((name) => project.files.has(name));
+  if (keepsRoleFile(host)) return existing.filter((name) => !SHARED_FILES.includes(name));
+  if (needsJoinUrlFile(host, project)) return existing.filter((name) => name !== 'join-url');
+  return existing;
 }
 
 function editsToUnlistOverride({ env }: Project): readonly EnvEdit[] {
@@ -108,7 +124,7 @@ function editsToKeepJoinUrl(host: Host, { env, files }: Project): readonly EnvEd
 }
 
 /** What `removeManagedFilesScript` would remove from this host. */
-export function managedFilesOf(host: Host, project: Project): ReachedHost['managedFiles'] {
+export function classifyManagedFiles(host: Host, project: Project): ReachedHost['managedFiles'] {
   const files = removableRoleFiles(host, project);
   const hasOverride =
     !isOverrideListedByPlaybook(host) && (project.override !== null || editsToUnlistOverride(project).length > 0);

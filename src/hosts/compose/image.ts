@@ -1,3 +1,6 @@
+// Checks, before a node is stopped, the image and the token with which its service will start. If the request allows
+// it, a missing or stale image is built or pulled at that point, while the node still runs.
+
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { type Known, known, unknown, valueOr } from '../../state/observation.js';
@@ -5,21 +8,22 @@ import type { ImageEvidence, StartEvidence } from '../../state/preflight-evidenc
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../preflight.js';
 import { describeFailure } from '../remote-command.js';
-import type { Peer, StartRequest } from '../runtime.js';
+import type { ConnectedHost, StartRequest } from '../runtime.js';
 import { parseTokenDigest, TOKEN_DIGEST } from '../token-digest.js';
 import { composeCommand } from './advice.js';
 import { variableIn } from './env.js';
-import { currentContainer, inspectProject } from './observe.js';
-import { type Project, projectPreamble } from './project.js';
+import { inspectProject } from './inspect-project.js';
+import { currentContainer, type Project, projectPreamble } from './project.js';
 
 export const BUILD_SECONDS = 900;
 const INSPECT_SECONDS = 90;
+/** Runs in a temporary container of the image, with the service's token as its input. */
 const IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s --version 2>&1 | head -n 1)"`;
 
 type Inspection = StartEvidence & { readonly image: ImageEvidence };
 
 /** Reads the image and the token that a service will start with. No node container is touched. */
-export async function inspectStart(peer: Peer, request: StartRequest): Promise<Known<StartEvidence>> {
+export async function inspectStart(peer: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
   const project = await inspectProject(peer);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const service = project.definitions[request.step.role]?.service;
@@ -42,7 +46,7 @@ export async function inspectStart(peer: Peer, request: StartRequest): Promise<K
 }
 
 async function inspectImage(
-  { host, connection }: Peer,
+  { host, connection }: ConnectedHost,
   project: Project,
   service: string,
   { step, versions }: StartRequest,
@@ -56,18 +60,16 @@ async function inspectImage(
   const source = field('source') === 'build' ? 'build' : 'pull';
   const exists = field('id') !== '';
   const version = exists ? installedVersion(field('version')) : unknown('its image does not exist yet');
+  const hasWrongVersion = versions.length > 0 && versions.every((each) => versionsDiffer(each, valueOr(version, '')));
   // Compose never rebuilds an image, so that of an unused role misses upgrades. Only an upgrade replaces one in use.
   const isUnused = current?.role !== step.role && current?.imageName !== field('image');
-  const differs = versions.length > 0 && versions.every((each) => versionsDiffer(each, valueOr(version, '')));
+  const isStale = hasWrongVersion && ((source === 'build' && isUnused) || isPinnedUpgrade(project, step));
+  const stateIfExists = isStale ? 'stale' : 'ready';
   return known({
     image: {
       name: field('image'),
       source,
-      state: !exists
-        ? 'missing'
-        : differs && ((source === 'build' && isUnused) || isPinnedUpgrade(project, step))
-          ? 'stale'
-          : 'ready',
+      state: exists ? stateIfExists : 'missing',
       version,
       command: composeCommand(host, project, source, service),
       error: null,
@@ -76,7 +78,10 @@ async function inspectImage(
   });
 }
 
-/** With another pin in .env, a build would only replace the image in use by a wrong one. */
+/**
+ * Whether the step is an upgrade to the K3S_VERSION in `.env`. If that variable has another version, a build would only
+ * replace the image in use by a wrong one.
+ */
 function isPinnedUpgrade({ env }: Project, step: StartRequest['step']): boolean {
   if (step.action !== 'restart-service' || step.version === undefined) return false;
   return !versionsDiffer(variableIn(env, 'K3S_VERSION')?.value ?? '', step.version);

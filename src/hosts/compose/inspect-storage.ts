@@ -1,17 +1,21 @@
+// Reads what the two roles of a Compose host have stored, so that a preflight check can say what a new container would
+// copy or lose. Nothing here writes, or creates a volume.
+//
+// storage.sh prints records such as `from-volume pvc-1`. `from` is the data directory of the old role, and `to` that of
+// the new one.
+
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../state/node-storage.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
-import type { Peer } from '../runtime.js';
+import type { ConnectedHost } from '../runtime.js';
 import { composeCommand } from './advice.js';
+import { inspectProject } from './inspect-project.js';
 import { type MountChange, mountChange, storagePlaces, survives, unchangedMounts } from './mounts.js';
-import { inspectProject } from './observe.js';
-import { DATA, otherRole, type Project, projectPreamble } from './project.js';
+import { CONTAINER_DATA_DIR, otherRole, type Project, projectPreamble } from './project.js';
 import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } from './storage-container.js';
-
-// Reads what the two roles of a host have stored. Nothing here writes, or creates a volume.
 
 /** Measuring visits every file. */
 const SECONDS = { list: 60, 'measure-briefly': 60, measure: 900 };
@@ -29,7 +33,7 @@ interface Layout {
 }
 
 /** The host's mounts for a change to `role`, or for a restart in it. */
-export async function readLayout(peer: Peer, role: Role, isRestart = false): Promise<Known<Layout>> {
+export async function readLayout(peer: ConnectedHost, role: Role, isRestart = false): Promise<Known<Layout>> {
   const project = await inspectProject(peer);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const error = project.dockerError ?? project.composeError;
@@ -45,7 +49,11 @@ export async function readLayout(peer: Peer, role: Role, isRestart = false): Pro
   return known({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
 }
 
-async function readRecords({ connection, host }: Peer, script: string, seconds: number): Promise<Known<Records>> {
+async function readRecords(
+  { connection, host }: ConnectedHost,
+  script: string,
+  seconds: number,
+): Promise<Known<Records>> {
   const result = await connection.run(projectPreamble(host) + script, '', seconds);
   if (result.kind !== 'done') return unknown(describeFailure(result));
   const records = result.stdout.split('\0');
@@ -54,30 +62,35 @@ async function readRecords({ connection, host }: Peer, script: string, seconds: 
 }
 
 export async function readStorage(
-  peer: Peer,
+  peer: ConnectedHost,
   container: StorageContainer,
   operation: keyof typeof SECONDS,
 ): Promise<Known<Records>> {
   const { to } = container;
   const found = await readRecords(peer, `docker run --rm ${runArguments(container, operation)}`, SECONDS[operation]);
   if (found.kind === 'known' || to.state !== 'known' || !to.source.startsWith('/')) return found;
-  // Docker creates the directory of a bind mount when the role first starts.
+  // Docker creates the directory of a bind mount only when the role first starts. If the listing has failed because
+  // that directory is missing, it is repeated without that mount.
   const directory = await peer.connection.run(`test ! -e ${quote(to.source)}`, '', SECONDS.list);
   if (directory.kind !== 'done') return found;
   return readStorage(peer, { ...container, to: { ...to, state: 'missing' } }, operation);
 }
 
 /** The local-path volumes that are in the other role's mount, on a host that runs `role`. */
-export async function listLeftoverVolumes(peer: Peer, role: Role): Promise<Known<readonly LeftoverVolumes[]>> {
+export async function listLeftoverVolumes(peer: ConnectedHost, role: Role): Promise<Known<readonly LeftoverVolumes[]>> {
   const layout = await readLayout(peer, otherRole(role));
   if (layout.kind === 'unknown') return layout;
   const { container } = layout.value;
   if (container?.to.state !== 'known') return known([]);
   const stored = await readStorage(peer, container, 'list');
-  return stored.kind === 'unknown' ? stored : known(leftoversOf(peer.host, container, stored.value));
+  return stored.kind === 'unknown' ? stored : known(groupLeftoverVolumes(peer.host, container, stored.value));
 }
 
-function leftoversOf(host: Host, container: StorageContainer, stored: Records): readonly LeftoverVolumes[] {
+/**
+ * Divides the volumes of the idle role (`to`) into those that the running role has too, which the operator can set
+ * aside, and those that it lacks, which the operator can restore.
+ */
+function groupLeftoverVolumes(host: Host, container: StorageContainer, stored: Records): readonly LeftoverVolumes[] {
   const back = { ...container, from: container.to, to: container.from };
   const served = new Set(stored('from-volume'));
   return [...Map.groupBy(stored('to-volume'), (name) => served.has(name))].map(([isDuplicate, names]) => ({
@@ -90,7 +103,7 @@ function leftoversOf(host: Host, container: StorageContainer, stored: Records): 
 
 /** What a new container does to the local-path volumes, to the files under `paths` and to imported images. */
 export async function inspectStorage(
-  peer: Peer,
+  peer: ConnectedHost,
   { role, isRestart, paths, isBrief }: StorageRequest,
 ): Promise<Known<StorageEvidence>> {
   const layout = await readLayout(peer, role, isRestart);
@@ -104,21 +117,22 @@ export async function inspectStorage(
   ]);
   if (stored.kind === 'unknown') return stored;
   if (probed.kind === 'unknown') return probed;
-  const [targets, states] = [probed.value('target'), probed.value('state')];
-  return known({
-    copy: container && copyOf(peer.host, container, stored.value),
-    leftovers: container === null ? [] : leftoversOf(peer.host, container, stored.value),
+  const targets = probed.value('target');
+  const states = probed.value('state');
+  const lostPaths = paths.flatMap((path, index) => {
     // A symbolic link is copied as a link, so what it leads to must survive as well.
-    lostPaths: paths.flatMap((path, index) =>
-      survives(change, path) && survives(change, targets[index] || path)
-        ? []
-        : { path, isEmpty: states[index] === 'empty' },
-    ),
-    lostImages: lostImages(change, stored.value, probed.value('image')),
+    if (survives(change, path) && survives(change, targets[index] || path)) return [];
+    return { path, isEmpty: states[index] === 'empty' };
+  });
+  return known({
+    copy: container && measureCopy(peer.host, container, stored.value),
+    leftovers: container === null ? [] : groupLeftoverVolumes(peer.host, container, stored.value),
+    lostPaths,
+    lostImages: listLostImages(change, stored.value, probed.value('image')),
   });
 }
 
-function copyOf(host: Host, container: StorageContainer, stored: Records): StorageEvidence['copy'] {
+function measureCopy(host: Host, container: StorageContainer, stored: Records): StorageEvidence['copy'] {
   if (stored('from-volume').length === 0) return null;
   if (stored('space').length === 0) return 'unmeasured';
   const sizes = stored('space').flatMap((text) => text.split(' '));
@@ -127,9 +141,14 @@ function copyOf(host: Host, container: StorageContainer, stored: Records): Stora
   return { bytes, freeBytes, totalBytes, hasRetired, reclaimCommand: reclaimCommand(host, container) };
 }
 
-function lostImages(change: MountChange, stored: Records, references: readonly string[]): readonly string[] {
+/** The imported images that the new container would lack and could not pull. `references` are containerd's images. */
+function listLostImages(change: MountChange, stored: Records, references: readonly string[]): readonly string[] {
   // k3s imports the archives in agent/images at every start, and their images cannot be told from other imports.
-  if (survives(change, `${DATA}/agent/containerd`) || survives(change, `${DATA}/agent/images`)) return [];
+  if (
+    survives(change, `${CONTAINER_DATA_DIR}/agent/containerd`) ||
+    survives(change, `${CONTAINER_DATA_DIR}/agent/images`)
+  )
+    return [];
   const archives = stored('from-archive');
   if (archives.length > 0)
     return archives.filter((name) => !stored('to-archive').includes(name)).map((name) => `agent/images/${name}`);

@@ -1,36 +1,35 @@
+// The part of `prepare-service`, and of its preflight check, that works in the data directory of a Compose host.
+// ../manifests.ts does the work, and this file tells it how to enter the container.
+
 import { dockerCommand } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
 import { type Known, known, unknown } from '../../state/observation.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
-import type { Peer, PrepareStep } from '../runtime.js';
+import type { ConnectedHost, PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, listSnapshotFiles } from '../snapshot-files.js';
 import { HostError } from '../systemd/commands.js';
-import { inspectProject } from './observe.js';
-import { type Container, DATA, type Project } from './project.js';
+import { inspectProject } from './inspect-project.js';
+import { CONTAINER_DATA_DIR, type Container, type Project } from './project.js';
 
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
-function directoryOf({ host, connection }: Peer, container: Container): DataDirectory {
+function dataDirectoryIn({ host, connection }: ConnectedHost, container: Container): DataDirectory {
   const { id, image, state, nodeName } = container;
   const docker = dockerCommand(host);
+  const runOptions = ['--rm', '-i', '--network=none', '--user=0', `--volumes-from=${id}`, '--entrypoint=/bin/sh'];
   const shell =
-    state === 'running'
-      ? [...docker, 'exec', '-i', id, '/bin/sh']
-      : [
-          ...docker,
-          'run',
-          '--rm',
-          '-i',
-          '--network=none',
-          '--user=0',
-          `--volumes-from=${id}`,
-          '--entrypoint=/bin/sh',
-          image,
-        ];
-  return { host: host.name, connection, shell, path: DATA, identity: [host.address, nodeName].filter(Boolean) };
+    state === 'running' ? [...docker, 'exec', '-i', id, '/bin/sh'] : [...docker, 'run', ...runOptions, image];
+  return {
+    host: host.name,
+    connection,
+    shell,
+    path: CONTAINER_DATA_DIR,
+    identity: [host.address, nodeName].filter(Boolean),
+  };
 }
 
-async function projectOf(peer: Peer): Promise<Project> {
+/** Throws a HostError if the project cannot be inspected or used. */
+async function requireProject(peer: ConnectedHost): Promise<Project> {
   const project = await inspectProject(peer);
   if ('kind' in project) throw new HostError(project.message);
   const error = project.dockerError ?? project.composeError;
@@ -38,19 +37,23 @@ async function projectOf(peer: Peer): Promise<Project> {
   return project;
 }
 
-async function templateDirectory(template: Peer | null, { role }: PrepareStep): Promise<DataDirectory | null> {
+async function templateDirectory(template: ConnectedHost | null, { role }: PrepareStep): Promise<DataDirectory | null> {
   if (template?.host.runtime !== 'compose') return null;
-  const container = (await projectOf(template)).containers[role];
-  return container && directoryOf(template, container);
+  const container = (await requireProject(template)).containers[role];
+  return container && dataDirectoryIn(template, container);
 }
 
 /** Completes `prepare-service` once the container of the new role exists. */
-export async function moveManifests(own: Peer, step: PrepareStep, template: Peer | null): Promise<StepResult> {
+export async function moveManifests(
+  own: ConnectedHost,
+  step: PrepareStep,
+  template: ConnectedHost | null,
+): Promise<StepResult> {
   try {
-    const [{ containers }, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    const [{ containers }, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
     const container = containers.server ?? containers.agent;
     if (container === null) return failed(`Compose did not create a k3s container on ${own.host.name}.`);
-    const directory = directoryOf(own, container);
+    const directory = dataDirectoryIn(own, container);
     if (step.role === 'agent') await setManifestsAside(directory, peer);
     else if (peer !== null) await copyManifests(directory, peer, step.wasServer === true);
     return OK;
@@ -62,13 +65,13 @@ export async function moveManifests(own: Peer, step: PrepareStep, template: Peer
 
 /** The Compose files configure both roles, so only the service's existence and the data directory need checking. */
 export async function checkProject(
-  own: Peer,
+  own: ConnectedHost,
   step: PrepareStep,
-  template: Peer | null,
+  template: ConnectedHost | null,
 ): Promise<Known<readonly ConfigProblem[]>> {
   if (step.toEtcd) return known([]);
   try {
-    const [project, peer] = await Promise.all([projectOf(own), templateDirectory(template, step)]);
+    const [project, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
     const { containers, definitions } = project;
     if (definitions[step.role] === null) {
       const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
@@ -76,7 +79,7 @@ export async function checkProject(
     }
     const container = containers.server ?? containers.agent;
     return known([
-      ...(await checkDataDirectory(step, container && directoryOf(own, container), peer)),
+      ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
       ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
     ]);
   } catch (error) {
@@ -85,21 +88,24 @@ export async function checkProject(
   }
 }
 
-/** Without a server container, the setting is assumed to be the peer's, so a missing directory is only a warning. */
+/**
+ * Checks that a custom etcd-snapshot-dir exists. Without a server container, the setting is assumed to be the peer's,
+ * so a missing directory is only a warning.
+ */
 async function checkSnapshots(
-  own: Peer,
+  own: ConnectedHost,
   { containers, definitions }: Project,
-  template: Peer | null,
+  template: ConnectedHost | null,
 ): Promise<readonly ConfigProblem[]> {
   const source = containers.server === null ? template : own;
   const container = containers.server ?? containers.agent;
   if (source?.host.runtime !== 'compose' || container === null) return [];
-  const server = containers.server ?? (await projectOf(source)).containers.server;
+  const server = containers.server ?? (await requireProject(source)).containers.server;
   if (server === null) return [];
   const state = server.state === 'running' ? 'running' : 'stopped';
   const { snapshotDir } = await listSnapshotFiles(source.connection, source.host, { name: server.name, state });
-  // Docker creates a mount point.
+  // If the directory is a mount point, Docker creates it.
   if (definitions.server?.volumes.some(({ target }) => target === snapshotDir)) return [];
-  const problems = await checkSnapshotDir(directoryOf(own, container), snapshotDir);
+  const problems = await checkSnapshotDir(dataDirectoryIn(own, container), snapshotDir);
   return source === own ? problems : problems.map((problem) => ({ ...problem, severity: 'warning' }));
 }

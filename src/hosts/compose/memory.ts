@@ -1,11 +1,12 @@
-import type { Container } from './project.js';
-
-// A run inspects a changing host some thirty times, and most of an inspection's Docker commands have the same answer each
-// time. Those answers are remembered. The state of the containers, their entrypoints, the role files and the datastore
-// are always read.
+// Remembers the slow parts of a Compose inspection.
+//
+// A run inspects a changing host some thirty times, and most of an inspection's Docker commands have the same answer
+// each time. The state of the containers, their entrypoints, the role files and the datastore are always read.
 //
 // For example, the inspection prints a fingerprint of the project's containers and files. If it is the remembered one,
 // the script ends there, and the lists of images, volumes and services are taken from the earlier output.
+
+import type { Container } from './project.js';
 
 /** Bounds how long a change by another tool, such as a pruned volume, can go unnoticed. */
 const MEMORY_MILLISECONDS = 120_000;

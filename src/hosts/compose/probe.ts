@@ -1,26 +1,34 @@
+// Looks inside a host's k3s containers, for what Docker does not know: whether k3s runs or the guards hold it, whether
+// there is a datastore, and what the entrypoint enforces.
+//
+// A running container is asked with `docker exec`, and a stopped one is read with `docker cp`. Each line of output
+// starts with the container's role, as in `server runs k3s-server` or `server there db/etcd/member/wal`.
+
 import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
-import { type Known, known, SPLIT_FLAGS, unknown } from '../../state/observation.js';
+import { type Known, known, type ReachedHost, SPLIT_FLAGS, type SplitFlag, unknown } from '../../state/observation.js';
 import { ROLE_KEYS } from '../../state/taint.js';
 import { quote } from '../../text/quoting.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
-import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
+import { type NodeFacts, nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
 import { DATASTORE_PATHS, NODE_PASSWORD } from '../paths.js';
 import { remoteScript } from '../remote-script.js';
-import { type Container, DATA, ROLE_MOUNT } from './project.js';
+import { CONTAINER_DATA_DIR, type Container, ROLE_MOUNT } from './project.js';
 
 const SETTING_FILTERS = remoteScript('hosts/compose/setting-filters.sh', {
   SPLIT_FLAGS: SPLIT_FLAGS.join('|'),
   ROLE_KEYS,
 });
 const DATASTORE_PROBE = remoteScript('hosts/compose/probe-datastore.sh', {
-  DATA,
+  DATA: CONTAINER_DATA_DIR,
   MARKERS: Object.values(DATASTORE_PATHS).join(' '),
 });
 
 const CONTAINER_PROBE =
-  SETTING_FILTERS + remoteScript('hosts/compose/probe-container.sh', { DATA, ROLE_MOUNT }) + DATASTORE_PROBE;
+  SETTING_FILTERS +
+  remoteScript('hosts/compose/probe-container.sh', { DATA: CONTAINER_DATA_DIR, ROLE_MOUNT }) +
+  DATASTORE_PROBE;
 
 export interface ContainerProbe {
   readonly container: Container;
@@ -37,10 +45,10 @@ export interface ContainerProbe {
  */
 export function probeScript(probes: readonly ContainerProbe[]): string {
   const functions = SETTING_FILTERS + remoteScript('hosts/compose/probe.sh', { ROLE_MOUNT });
-  return `${functions}${probes.flatMap(commandsOf).join('\n')}\n`;
+  return `${functions}${probes.flatMap(buildProbeCommands).join('\n')}\n`;
 }
 
-function commandsOf({ container, readsDefinition, readsDatastore }: ContainerProbe): readonly string[] {
+function buildProbeCommands({ container, readsDefinition, readsDatastore }: ContainerProbe): readonly string[] {
   const { id, role, entrypoint, state } = container;
   const commands: string[] = [];
   if (state === 'running') {
@@ -48,7 +56,7 @@ function commandsOf({ container, readsDefinition, readsDatastore }: ContainerPro
     commands.push(`docker exec ${id} /bin/sh -c ${probe} 2>&1 | sed 's/^/${role} /'`);
   } else {
     const markers = readsDatastore ? Object.values(DATASTORE_PATHS) : [];
-    commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${DATA}/server/${marker}`));
+    commands.push(...markers.map((marker) => `copied ${role} ${marker} ${id}:${CONTAINER_DATA_DIR}/server/${marker}`));
     commands.push(`password ${role} ${id}:${NODE_PASSWORD}`);
   }
   if (readsDefinition) commands.push(`flags ${role} ${id}`);
@@ -62,58 +70,86 @@ export function volumeProbeScript(source: string, image: string | null, service:
     image === null
       ? `${asset('hosts/compose/image.sh')}load_service "$project" ${quote(service)}`
       : `image=${quote(image)}`;
-  const run = `docker run --rm --pull never --network none --user 0 --volume ${quote(`${source}:${DATA}:ro`)} --entrypoint /bin/sh "$image" -c ${quote(DATASTORE_PROBE)}`;
+  const run = `docker run --rm --pull never --network none --user 0 --volume ${quote(`${source}:${CONTAINER_DATA_DIR}:ro`)} --entrypoint /bin/sh "$image" -c ${quote(DATASTORE_PROBE)}`;
   // Docker would create a missing source. A directory may exist in Docker's virtual machine only, so it stays unknown.
   const exists = `${source.startsWith('/') ? 'ls -d' : 'docker volume inspect'} ${quote(source)} >/dev/null`;
   return `{\n${select}\n${exists} && ${run}; } 2>&1 | sed 's/^/volume /'\n`;
 }
 
-/** Parses the output of `probeScript` for one container. */
-export function parseProbe(role: Role | 'volume', text: string) {
+/** What the probe has found in one container, or in the server's volume. */
+export interface Probe
+  extends Omit<NodeFacts, 'uptimeSeconds'>,
+    Pick<ReachedHost, 'trustedBundle' | 'serverBundle' | 'firstExpiry'> {
+  /** The age of the container's main process. NaN if it is not known. */
+  readonly ageSeconds: number;
+  /** The probe inside a running container ran to its end. */
+  readonly isComplete: boolean;
+  /** The role taints. Undefined unless both the container's arguments and its configuration were read. */
+  readonly taints: readonly string[] | undefined;
+  /** Empty if the container has none; undefined if it could not be read. */
+  readonly nodePassword: string | undefined;
+  /** The first line of the collection's file `REGRADE_LEVEL`, if that exists. */
+  readonly regradeLevel: string | undefined;
+  /** The role file, as a running container reads it, lets a server start. */
+  readonly allowsServer: boolean;
+  /** The entrypoint has guards, be they fleet-role's or the collection's. */
+  readonly enforcesRole: boolean;
+  /** The entrypoint is fleet-role's. */
+  readonly isOwnEntrypoint: boolean;
+  readonly splitFlag: SplitFlag | undefined;
+  /** A k3s process runs. */
+  readonly k3s: boolean;
+  /** Tailscale runs. It starts after the guards have passed, so k3s is about to start. */
+  readonly isStarting: boolean;
+  /** Whether one of `DATASTORE_PATHS` exists. */
+  readonly has: (path: string) => Known<boolean>;
+}
+
+/** Parses the output of `probeScript` for one container, or that of `volumeProbeScript`. */
+export function parseProbe(role: Role | 'volume', text: string): Probe {
   const prefix = new RegExp(`^${role} (?:definition )?`);
   const lines = text.split('\n').flatMap((line) => (prefix.test(line) ? line.replace(prefix, '') : []));
-  const has = (marker: string): Known<boolean> => {
-    const copy = lines.find((line) => line.startsWith(`copy ${marker} `))?.slice(`copy ${marker} `.length);
-    if (copy === undefined) {
-      return lines.includes('end')
-        ? known(lines.includes(`there ${marker}`))
-        : unknown(firstLine(lines[0] ?? 'the container probe printed nothing'));
-    }
-    if (copy.startsWith(marker.split('/').at(-1) ?? '')) return known(true);
-    return /could not find|no such/i.test(copy) ? known(false) : unknown(firstLine(copy));
-  };
-  const runs = lines.filter((line) => line.startsWith('runs '));
+  const processes = lines.filter((line) => line.startsWith('runs '));
   const valuesOf = (key: string): readonly string[] =>
     lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length).trim() : []));
   const facts = lines.join('\n');
   const { trustedCa, serverCa, apiPort, time, uptimeSeconds } = parseNodeFacts(facts);
   // Linux reports a start time in hundredths of a second since boot.
   const ageSeconds = uptimeSeconds - Number(valuesOf('started')[0]) / 100;
-  const k3s = runs.some((line) => line.includes('k3s'));
+  const k3s = processes.some((line) => line.includes('k3s'));
+  const isComplete = lines.includes('end');
   return {
     trustedCa,
     serverCa,
     time,
     ...bundlesIn(facts),
-    firstExpiry: k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: DATA, ageSeconds }) : undefined,
+    firstExpiry:
+      k3s && role !== 'volume' ? firstExpiryIn(facts, { role, dataDir: CONTAINER_DATA_DIR, ageSeconds }) : undefined,
     apiPort: apiPort ?? valuesOf('port').map(Number).at(-1),
     ageSeconds,
-    /** The probe inside a running container ran to its end. */
-    isComplete: lines.includes('end'),
-    taints: lines.includes('end') && lines.includes('inspected') ? valuesOf('taint') : undefined,
-    /** Empty if the container has none; undefined if it could not be read. */
+    isComplete,
+    taints: isComplete && lines.includes('inspected') ? valuesOf('taint') : undefined,
     nodePassword: valuesOf('password')[0],
     regradeLevel: valuesOf('level')[0],
-    /** The role file, as a running container reads it, lets a server start. */
     allowsServer: valuesOf('allows')[0] === 'server',
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
     splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
     k3s,
-    // Tailscale starts after the guards have passed, so k3s is about to start.
-    isStarting: runs.some((line) => line.includes('tailscale')),
-    has,
+    isStarting: processes.some((line) => line.includes('tailscale')),
+    has: (path) => hasDatastorePath(lines, path),
   };
 }
 
-export type Probe = ReturnType<typeof parseProbe>;
+function hasDatastorePath(lines: readonly string[], path: string): Known<boolean> {
+  const key = `copy ${path} `;
+  const copyOutput = lines.find((line) => line.startsWith(key))?.slice(key.length);
+  if (copyOutput === undefined) {
+    // The probe ran inside a container, and has listed the paths that exist.
+    if (lines.includes('end')) return known(lines.includes(`there ${path}`));
+    return unknown(firstLine(lines[0] ?? 'the container probe printed nothing'));
+  }
+  // `docker cp` has printed either an error, or a tar archive, which starts with the name of the file.
+  if (copyOutput.startsWith(path.split('/').at(-1) ?? '')) return known(true);
+  return /could not find|no such/i.test(copyOutput) ? known(false) : unknown(firstLine(copyOutput));
+}

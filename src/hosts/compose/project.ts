@@ -1,18 +1,17 @@
-import { OVERRIDE } from '../../fleet/collection-override.js';
+// What fleet-role knows of a Compose host. Its project has two k3s services, one for each role, and a role directory,
+// fleet-role.d, that both mount. inspect-project.ts reads all of this from the host.
+
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { EngineFault } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
-import { type Format1, INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
-import { firstLine } from '../output.js';
+import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { remoteScript } from '../remote-script.js';
-import type { Result } from '../ssh/connection.js';
-import { ENGINE_FUNCTIONS, parseEngine } from './engine.js';
-import { ENV_NAMES, type EnvVariable, isEnvName } from './env.js';
+import type { EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
-export const DATA = '/var/lib/rancher/k3s';
+/** The k3s data directory, as both containers see it. */
+export const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
 /** On a fenced host, names the role that has the node's local-path volumes. */
 export const HOLDER_FILE = 'volumes';
 /** The state files in the role directory, fleet-role.d. */
@@ -32,8 +31,9 @@ export const otherRole = (role: Role): Role => (role === 'server' ? 'agent' : 's
 export interface Container {
   readonly id: string;
   readonly name: string;
-  /** An image for temporary containers, and the name of the one that this container was created from. */
+  /** The image to use for temporary containers: this container's own if it still exists, and otherwise `imageName`. */
   readonly image: string;
+  /** The name of the image that this container was created from. */
   readonly imageName: string;
   readonly role: Role;
   /** The program that the container runs, ignoring any shell that wraps it. */
@@ -46,7 +46,9 @@ export interface Container {
   readonly joinUrl: string;
   /** K3S_TLS_SAN_LIST; null if the container does not have the variable. */
   readonly tlsSans: string | null;
+  /** Whether K3S_TOKEN or K3S_TOKEN_FILE is set. The value stays on the host. */
   readonly token: boolean;
+  /** The container runs the Headscale control server of the cluster's mesh. */
   readonly hostsHeadscale: boolean;
   readonly mounts: readonly {
     readonly Type?: string;
@@ -79,6 +81,7 @@ export interface OtherService {
   readonly replicas: string;
 }
 
+/** The Compose labels of a container. */
 export interface CreatedService {
   readonly project: string | undefined;
   readonly service: string | undefined;
@@ -90,7 +93,9 @@ export interface Project {
   readonly files: ReadonlyMap<string, string>;
   /** Whether fleet-role or another tool wrote the override file; null if there is none. */
   readonly override: 'own' | 'foreign' | null;
+  /** What stored format 1 has left in the project directory. */
   readonly format1: Format1;
+  /** The variables of `.env` that are in `ENV_NAMES`. */
   readonly env: readonly EnvVariable[];
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
@@ -135,158 +140,28 @@ ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE='
 `;
 }
 
-/** A Go template that prints one line of JSON per container. It omits secrets and only shows whether a token is set. */
-const CONTAINER =
-  `container {"id":{{json .Id}},"name":{{json .Name}},"image":{{json .Image}},"state":{{json .State.Status}},
-"imageName":{{json .Config.Image}},"startedAt":{{json .State.StartedAt}},"restarts":{{.RestartCount}},"hostname":{{json .Config.Hostname}},
-"mounts":{{json .Mounts}},"labels":{{json .Config.Labels}},
-"command":[{{json .Path}}{{range $i, $word := .Args}}{{if lt $i 2}},{{json $word}}{{end}}{{end}}],
-"environment":{ {{- range .Config.Env}}{{$pair := split . "="}}{{$name := index $pair 0}}
-{{- if eq $name "K3S_URL" "K3S_JOIN_SERVER_URL" "K3S_NODE_NAME" "K3S_TLS_SAN_LIST"}}{{json $name}}:{{json (index $pair 1)}},{{end}}
-{{- if eq $name "K3S_MESH_SELF_HOSTED_HEALTH_URL"}}{{if index $pair 1}}"headscale":"yes",{{end}}{{end}}
-{{- if eq $name "K3S_TOKEN" "K3S_TOKEN_FILE"}}{{if index $pair 1}}"token":"yes",{{end}}{{end}}{{end -}} "":""}}`.replaceAll(
-    '\n',
-    '',
-  );
-
-/**
- * The script whose output `parseProject` reads. It ends early if the project has the `remembered` fingerprint.
- * `--no-interpolate` keeps the secrets in .env on the host.
- */
-export function inspectScript(host: Host, remembered = ''): string {
-  const inspect = remoteScript('hosts/compose/inspect.sh', {
-    ROLE_FILES: ROLE_FILES.join(' '),
-    OVERRIDE,
-    REMEMBERED: remembered,
-    ENV_NAMES: ENV_NAMES.join('|'),
-    CONTAINER_FORMAT: CONTAINER,
-    SERVER_CONTAINER: host.containers.k3s,
-    AGENT_CONTAINER: host.containers['k3s-agent'],
-  });
-  return `${projectPreamble(host, `{ printf 'missing %s\\n' ${quote(host.directory)}; cd /; }`)}
-${INSPECT_FORMAT_1}${ENGINE_FUNCTIONS}${inspect}`;
-}
-
-export function parseProject(result: Result & { readonly kind: 'done' }): Project {
-  const [before = '', json = ''] = result.stdout.split(/^config$/m);
-  const [text = '', configError = ''] = json.split(/^project /m);
-  const project = text.trim() === '' ? {} : JSON.parse(text);
-  const external = Object.entries<{ external?: unknown; name?: string } | null>(project.volumes ?? {}).filter(
-    ([, each]) => each?.external,
-  );
-  const lines = before.split('\n');
-  const valuesOf = (key: string): string[] =>
-    lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1).trim());
-  const [missing] = valuesOf('missing');
-  const containers = valuesOf('container').map((text) => readContainer(text, valuesOf('image')));
-  const byRole = <T extends { readonly role: Role }>(all: readonly (T | null)[]) => {
-    const of = (role: Role): T | null => all.find((each) => each?.role === role) ?? null;
-    return { server: of('server'), agent: of('agent') };
-  };
-  const files = ROLE_FILES.flatMap((name): [string, string][] => valuesOf(name).map((text) => [name, text]));
-  const services: Services = project.services ?? {};
-  const definitions = readServices(services);
-  const problem = parseEngine(valuesOf);
-  return {
-    files: new Map(files),
-    format1: readFormat1(lines),
-    override:
-      valuesOf('override').map((header) => (header.startsWith('# Written by fleet-role') ? 'own' : 'foreign'))[0] ??
-      null,
-    env: valuesOf('env').flatMap((line) => {
-      const [, number = '', name = '', value = ''] = /^(\d+): *(?:export +)?([^=]+)=(.*)$/.exec(line) ?? [];
-      return isEnvName(name) ? { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/, '$2') } : [];
-    }),
-    containers: byRole(containers),
-    definitions: byRole(definitions),
-    otherServices: readOtherServices(services).filter(
-      ({ service }) => !definitions.some((each) => each.service === service),
-    ),
-    created: valuesOf('container').flatMap(readCreatedService),
-    volumes: new Map([
-      ...valuesOf('volume').map((line) => line.split(' ') as [string, string]),
-      ...external.map(([key, volume]): [string, string] => [key, volume?.name ?? key]),
-    ]),
-    hasOwnVolumes: valuesOf('volume').length > 0,
-    mentionsRoleDirectory: lines.includes('mounts-roles'),
-    hasDirectory: missing === undefined,
-    context: valuesOf('context')[0] || 'in use',
-    dockerError: problem?.why ?? null,
-    engine: problem?.engine,
-    composeError:
-      missing !== undefined ? `the project directory ${missing} does not exist` : firstLine(configError) || null,
-  };
-}
-
-/** Whether both the container and its service definition mount the role directory. */
+/** Whether both the container and its service definition mount the role directory. Null skips either test. */
 export function isMounted(container: Container | null, definition: Definition | null): boolean {
   if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
   return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
 }
 
-/** Extracts the role and the program from a command such as `/bin/sh /usr/local/bin/node agent`. */
-function roleIn(words: readonly string[]): { readonly role: Role; readonly entrypoint: string } | null {
-  const role = words.find((word) => word === 'server' || word === 'agent');
-  if (role === undefined) return null;
-  return { role, entrypoint: words.find((word) => word.startsWith('/') && !/\/(?:ba|da|a)?sh$/.test(word)) ?? '' };
+export function isUp(container: Container): boolean {
+  return ['running', 'restarting', 'paused'].includes(container.state);
 }
 
-function readContainer(text: string, images: readonly string[]): Container | null {
-  const { command, environment, labels, hostname, ...inspected } = JSON.parse(text);
-  const runs = roleIn(command);
-  // Other services of the project may have an "agent" too, and `docker compose run` leaves containers behind.
-  if (runs === null || !/k3s/i.test(text) || labels?.['com.docker.compose.oneoff'] === 'True') return null;
-  return {
-    ...inspected,
-    ...runs,
-    name: inspected.name.replace(/^\//, ''),
-    // The containerd image store drops an image when its name is rebuilt, even if a container uses it.
-    image: images.includes(inspected.image) ? inspected.image : inspected.imageName,
-    mounts: inspected.mounts ?? [],
-    // Docker increments the count when it schedules a restart, before the restart happens.
-    restarts: inspected.restarts - (inspected.state === 'restarting' ? 1 : 0),
-    nodeName: environment.K3S_NODE_NAME || hostname,
-    joinUrl: (runs.role === 'server' ? environment.K3S_JOIN_SERVER_URL : environment.K3S_URL) ?? '',
-    tlsSans: environment.K3S_TLS_SAN_LIST ?? null,
-    token: environment.token === 'yes',
-    hostsHeadscale: environment.headscale === 'yes',
-    files: labels?.['com.docker.compose.project.config_files']?.split(',') ?? [],
-  };
+/** An identifier that changes every time the container starts. */
+export function instanceOf(container: Container): string {
+  return `${container.id} ${container.startedAt}`;
 }
 
-function readCreatedService(text: string): CreatedService | [] {
-  const { labels } = JSON.parse(text);
-  if (labels?.['com.docker.compose.oneoff'] === 'True') return [];
-  return { project: labels?.['com.docker.compose.project'], service: labels?.['com.docker.compose.service'] };
+/** The container that describes the node: the one that matches the role file, or else one that is up. */
+export function currentContainer(project: Project): Container | undefined {
+  const all = listContainers(project);
+  return all.find(({ role }) => role === project.files.get('role')) ?? all.find(isUp) ?? all[0];
 }
 
-type Services = Record<string, Record<string, unknown>>;
-
-const profilesOf = ({ profiles }: Services[string]): readonly string[] => [profiles ?? []].flat().map(String);
-
-function readOtherServices(services: Services): readonly OtherService[] {
-  return Object.entries(services).map(([service, definition]) => {
-    const { scale, deploy, provider } = definition as {
-      scale?: unknown;
-      deploy?: { replicas?: unknown };
-      provider?: unknown;
-    };
-    // A provider runs its service outside the engine.
-    const replicas = String(provider === undefined ? (scale ?? deploy?.replicas ?? 1) : 0);
-    return { service, profiles: profilesOf(definition), replicas };
-  });
-}
-
-function readServices(services: Services): (Definition & { readonly role: Role })[] {
-  return Object.entries(services).flatMap(([service, definition]) => {
-    const words = [definition.entrypoint, definition.command].flat().flatMap((word) => String(word ?? '').split(/\s+/));
-    const runs = roleIn(words);
-    if (runs === null || !/k3s/i.test(service + JSON.stringify(definition))) return [];
-    return {
-      service,
-      ...runs,
-      volumes: (definition.volumes ?? []) as Definition['volumes'],
-      profiles: profilesOf(definition),
-    };
-  });
+/** The k3s containers that exist, with the server's first. */
+export function listContainers({ containers }: Project): readonly Container[] {
+  return [containers.server, containers.agent].filter((each) => each !== null);
 }

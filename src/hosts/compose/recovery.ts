@@ -1,3 +1,6 @@
+// The datastore steps of `recover` on a Compose host. Each runs in a one-off container of the server service, which has
+// that service's volumes, network and environment.
+
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import { failed, type StepResult } from '../../operations/step-result.js';
@@ -15,12 +18,10 @@ import {
   RESET_JOB,
 } from '../recovery/datastore.js';
 import { remoteScript } from '../remote-script.js';
-import type { Peer } from '../runtime.js';
+import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
-import { inspectProject, isUp } from './observe.js';
-import { type Container, DATA, projectPreamble, ROLE_MOUNT } from './project.js';
-
-// Every operation runs in a one-off container of the server service, which has its volumes, network and environment.
+import { inspectProject } from './inspect-project.js';
+import { CONTAINER_DATA_DIR, type Container, isUp, projectPreamble, ROLE_MOUNT } from './project.js';
 
 const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
@@ -33,35 +34,42 @@ interface Server {
   readonly container: Container;
 }
 
-async function findServer(peer: Peer): Promise<Known<Server>> {
+async function findServer(peer: ConnectedHost): Promise<Known<Server>> {
   const project = await inspectProject(peer);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const [definition, container] = [project.definitions.server, project.containers.server];
   if (definition === null || container === null)
     return unknown(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');
   // A one-off container would get an empty volume of its own.
-  if (!definition.volumes.some(({ source, target }) => source && `${DATA}/server/`.startsWith(`${target}/`)))
-    return unknown(`the service ${definition.service} has no named volume or bind mount for ${DATA}`);
+  if (
+    !definition.volumes.some(({ source, target }) => source && `${CONTAINER_DATA_DIR}/server/`.startsWith(`${target}/`))
+  )
+    return unknown(`the service ${definition.service} has no named volume or bind mount for ${CONTAINER_DATA_DIR}`);
   return known({ service: definition.service, container });
 }
 
-function runScript({ connection, host }: Peer, script: string, seconds: number): Promise<Result> {
+function runScript({ connection, host }: ConnectedHost, script: string, seconds: number): Promise<Result> {
   return connection.run(projectPreamble(host) + script, '', seconds);
 }
 
+/** The command that starts `sh` in a one-off container. `options` are those of `run`, and `files` those of Compose. */
 function shellIn({ service }: Server, options = '--rm', files = ''): string {
   return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${quote(service)}`;
 }
 
-export async function inspectDatastore(peer: Peer, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
+export async function inspectDatastore(peer: ConnectedHost, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
   const server = await findServer(peer);
   if (server.kind === 'unknown') return server;
   return parseInspection(
-    await runScript(peer, `${shellIn(server.value)} ${inspectArguments(DATA, query)}`, query.timeoutSeconds),
+    await runScript(
+      peer,
+      `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`,
+      query.timeoutSeconds,
+    ),
   );
 }
 
-export async function changeDatastore(peer: Peer, step: DatastoreAction): Promise<StepResult> {
+export async function changeDatastore(peer: ConnectedHost, step: DatastoreAction): Promise<StepResult> {
   const found = await findServer(peer);
   if (found.kind === 'unknown') return failed(`The datastore cannot be reached: ${found.why}.`);
   const server = found.value;
@@ -75,20 +83,16 @@ export async function changeDatastore(peer: Peer, step: DatastoreAction): Promis
     const endReset = step.action === 'undo-reset' ? `${RESET_FUNCTIONS}end_reset\n` : '';
     const remove = `docker rm --force --volumes ${copy} >/dev/null 2>&1`;
     return run(
-      `${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(DATA, step)}\nstatus=$?\n${remove}\nexit $status`,
+      `${endReset}${remove}\n${shellIn(server, `--name ${copy}`)} ${copyArguments(CONTAINER_DATA_DIR, step)}\nstatus=$?\n${remove}\nexit $status`,
     );
   }
+  // The reset runs the server's own command line, so that k3s gets the same flags.
   const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
   const inspected = await runScript(peer, `docker inspect --format '${format}' ${server.container.id}`, 60);
   if (inspected.kind !== 'done') return datastoreResult(inspected);
-  const command: readonly (readonly string[] | null)[] = JSON.parse(inspected.stdout);
-  return run(
-    resetScript(
-      server,
-      command.flatMap((words) => words ?? []),
-      step,
-    ),
-  );
+  const entrypointAndCommand: readonly (readonly string[] | null)[] = JSON.parse(inspected.stdout);
+  const command = entrypointAndCommand.flatMap((words) => words ?? []);
+  return run(resetScript(server, command, step));
 }
 
 /** Starts the reset, unless that of a killed run is still going on, and waits for it. */
@@ -106,7 +110,13 @@ function resetScript(server: Server, command: readonly string[], { id, timeoutSe
     `--detach --name ${CONTAINER}`,
     `--project-directory . --file - --file ${DIRECTORY}/compose.json`,
   );
-  const args = [`${ROLE_MOUNT}/${WRAPPER}`, String(timeoutSeconds), `${DATA}/server`, backupName(id), ...command];
+  const args = [
+    `${ROLE_MOUNT}/${WRAPPER}`,
+    String(timeoutSeconds),
+    `${CONTAINER_DATA_DIR}/server`,
+    backupName(id),
+    ...command,
+  ];
   const launch = [
     ...files,
     `printf '%s' ${quote(JSON.stringify({ services: { [server.service]: override } }))} >${DIRECTORY}/compose.json || exit 1`,

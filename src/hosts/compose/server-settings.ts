@@ -1,10 +1,10 @@
+// A move changes two variables of the servers that stay: their TLS SANs and their join URL. When the collection's
+// playbook writes those, Compose recreates the servers without a drain. A rollout therefore applies them first.
+
 import { serverUrlInEnv } from '../../fleet/collection-settings.js';
 import type { Host } from '../../fleet/fleet.js';
-import { type EnvEdit, type EnvVariable, isLiteral, joinUrlIn, peerAddressOf, variableIn } from './env.js';
+import { type EnvEdit, type EnvVariable, findPeerAddress, isLiteral, joinUrlIn, variableIn } from './env.js';
 import type { Project } from './project.js';
-
-// A move changes two variables of the servers that stay. When the collection's playbook writes them, Compose recreates
-// those servers without a drain. A rollout does that first.
 
 interface Setting {
   readonly variable: EnvVariable;
@@ -12,18 +12,15 @@ interface Setting {
   readonly desired: string;
 }
 
-function settingsOf(host: Host, { env, files, containers: { server } }: Project): readonly Setting[] {
+function compareSettings(host: Host, { env, files, containers: { server } }: Project): readonly Setting[] {
   if (server === null || host.role !== 'server') return [];
   const settings: Setting[] = [];
   const sans = variableIn(env, 'K3S_TLS_SAN_LIST');
   // The operator maintains the .env of a project that selects a profile.
   const isTemplated = variableIn(env, 'COMPOSE_PROFILES') === undefined;
-  if (
-    isTemplated &&
-    sans !== undefined &&
-    isDerivedList(host, sans.value.split(' '), files.get('servers')) &&
-    server.tlsSans !== null
-  )
+  const followsInventory =
+    isTemplated && sans !== undefined && isDerivedList(host, sans.value.split(' '), files.get('servers'));
+  if (followsInventory && server.tlsSans !== null)
     settings.push({ variable: sans, inContainer: server.tlsSans, desired: host.tlsSans.join(' ') });
   const url = joinUrlIn(env, 'server');
   const written = files.get('join-url');
@@ -33,8 +30,9 @@ function settingsOf(host: Host, { env, files, containers: { server } }: Project)
 }
 
 /**
- * False for a SAN list from outside the inventory: one without the host itself, or a complete one with further names
- * that were not among the `recorded` servers.
+ * Whether the playbook derived this SAN list from an inventory, so that fleet-role may update it. A list was set
+ * elsewhere if it lacks the host itself. It also was if it has all declared names and a further one that is not among
+ * the `recorded` servers, which would explain it as a former server.
  */
 function isDerivedList(host: Host, names: readonly string[], recorded = ''): boolean {
   const declared = declaredNames(host);
@@ -50,13 +48,13 @@ export function declaredNames({ serverAddresses, tlsSans }: Host): readonly stri
 
 /** The variables whose value in the server container is outdated. */
 export function staleServerSettings(host: Host, project: Project): readonly string[] {
-  return settingsOf(host, project).flatMap(({ variable, inContainer, desired }) =>
+  return compareSettings(host, project).flatMap(({ variable, inContainer, desired }) =>
     inContainer === desired ? [] : variable.name,
   );
 }
 
 export function editsForServerSettings(host: Host, project: Project): readonly EnvEdit[] {
-  return settingsOf(host, project).flatMap(({ variable: { line, name, value }, desired }) =>
+  return compareSettings(host, project).flatMap(({ variable: { line, name, value }, desired }) =>
     value === desired ? [] : { line, text: `${name}=${desired}` },
   );
 }
@@ -65,7 +63,7 @@ export function editsForServerSettings(host: Host, project: Project): readonly E
 export function missingPeerAddress(host: Host, { env }: Project): string | null {
   const { role, etcdLan } = host;
   if (role !== 'server' || !etcdLan) return null;
-  const address = peerAddressOf(env, host);
+  const address = findPeerAddress(env, host);
   if (address && address === (etcdLan.address ?? address)) return null;
   return "github_runner_cluster_etcd_peers_over_lan is on, but .env does not have this host's K3S_ETCD_PEER_ADDRESS. Declare the host as an eligible agent with its github_runner_cluster_etcd_lan_address, run the playbook for that host only, and then promote it in a separate commit.";
 }

@@ -1,3 +1,8 @@
+// Builds the commands of the temporary container that works on a node's local-path volumes.
+//
+// Both services mount their data at the same path, so `--volumes-from` cannot show both. The temporary container mounts
+// them at /from and /to instead.
+
 import { posix } from 'node:path';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
 import { shellWords } from '../../operations/remedy.js';
@@ -6,9 +11,6 @@ import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote-script.js';
 import { DIRECTORY_FUNCTIONS } from '../set-aside.js';
 import type { StoragePlaces } from './mounts.js';
-
-// Both services mount their data at the same path, so `--volumes-from` cannot show both. A temporary container mounts
-// them at /from and /to instead.
 
 /** The exit status of `stage` if the copy does not fit. */
 export const NO_SPACE = 28;
@@ -26,7 +28,7 @@ export interface StorageContainer extends StoragePlaces {
 
 const directoryOf = (places: StoragePlaces, side: 'from' | 'to'): string => posix.join('/', side, places[side].path);
 
-/** Docker would create a missing volume, without Compose's labels and options. */
+/** Only the volumes that exist are mounted. Docker would create a missing one, without Compose's labels and options. */
 const mountedSides = (places: StoragePlaces) => SIDES.filter((side) => places[side].state === 'known');
 
 /** The arguments of `docker run` for an operation of storage.sh. */
@@ -39,7 +41,9 @@ export function runArguments(
     const { source } = container[side];
     // Unlike --volume, --mount does not create a missing directory.
     if (isReading && source.startsWith('/')) return `--mount=type=bind,"source=${source}",target=/${side},readonly`;
-    return `--volume=${source}:/${side}${isReading || (side === 'from' && operation !== 'publish') ? ':ro' : ''}`;
+    // Only `publish` changes the originals, which it sets aside.
+    const isReadOnly = isReading || (side === 'from' && operation !== 'publish');
+    return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
   });
   const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
   // An image that Compose built has the project's label, with which this container would count as a service.
@@ -55,6 +59,7 @@ function printedCommand(host: Host, container: StorageContainer, steps: readonly
   return `${shellWords([...run, container.imageName])} -ec ${quote(steps.join('; '))}${operands}`;
 }
 
+/** The command with which the operator deletes the copies that earlier role changes have set aside. */
 export function reclaimCommand(host: Host, container: StorageContainer): string {
   const copies = mountedSides(container).map(
     (side) => `${shellWords([directoryOf(container, side)])}/${RETIRED_STORAGE}*`,
@@ -63,8 +68,8 @@ export function reclaimCommand(host: Host, container: StorageContainer): string 
 }
 
 /**
- * Sets these volumes aside in `from`. With `restores`, it first copies them to `to`, where each appears only once it is
- * complete, and replaces nothing but an empty directory.
+ * The command with which the operator sets these volumes aside in `from`. With `restores`, it first copies them to
+ * `to`, where each appears only once it is complete, and replaces nothing but an empty directory.
  */
 export function leftoverCommand(
   host: Host,

@@ -46,7 +46,10 @@ export async function protectSecrets(machine: Machine): Promise<void> {
   await ensureFiles(machine, [CHECKED]);
 }
 
-/** The file that keeps a role change by this release from looking like an earlier one's. None while a repair is due. */
+/**
+ * The marker to write with a new role file, so that this release's role change is not taken for an earlier release's.
+ * While an earlier one's files still need the repair, no marker is returned.
+ */
 export async function secretsCheckedFile(machine: Machine): Promise<readonly TextFile[]> {
   return (await readableSecrets(machine)).length === 0 ? [CHECKED] : [];
 }

@@ -2,7 +2,7 @@
 //
 // A bbolt file begins with two meta pages, which transactions overwrite in turn. bbolt uses the valid one with the
 // later transaction, so one torn page does no harm. That page gives the number of pages in use and the root of the
-// tree. Damage further down the tree, or in etcd's write-ahead log, does not show here.
+// tree. Corruption further down the tree, or in etcd's write-ahead log, does not show here.
 //
 // The layout is that of `Page` and `Meta` in bbolt's internal/common, in the byte order of the machine.
 
@@ -26,7 +26,7 @@ interface Meta {
   readonly hasRoot: boolean;
 }
 
-export function isDamagedDatabase(samples: readonly MetaSample[], fileBytes: number): boolean {
+export function isCorruptDatabase(samples: readonly MetaSample[], fileBytes: number): boolean {
   const [latest] = samples
     .flatMap((sample) => parseMeta(sample) ?? [])
     .toSorted((a, b) => Number(b.transaction - a.transaction));

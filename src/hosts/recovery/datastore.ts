@@ -7,7 +7,7 @@ import { quote } from '../../text/quoting.js';
 import { relevantLines } from '../logs.js';
 import { describeFailure } from '../remote-command.js';
 import type { Connection, Result } from '../ssh/connection.js';
-import { isDamagedDatabase, type MetaSample } from './bbolt.js';
+import { isCorruptDatabase, type MetaSample } from './bbolt.js';
 
 // Calls node/recover-datastore.sh and reads its output, for both runtimes.
 
@@ -46,6 +46,7 @@ export function copyArguments(dataDir: string, { action, id, snapshot }: Datasto
 /** etcd preallocates two segments of its write-ahead log. */
 const WAL_BYTES = 128_000_000;
 
+/** Parses the `KEY VALUE` lines that the script prints for `inspect`. */
 export function parseInspection(result: Result): Known<SourceEvidence> {
   if (result.kind !== 'done') return unknown(describeFailure(result));
   const all = (key: string): readonly string[] =>
@@ -60,11 +61,13 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
   if (source === undefined || token === undefined || !Number.isFinite(freeBytes + neededBytes))
     return unknown('its size and the free space could not be read');
   // k3s puts the time into a snapshot's name. That time stays right when the file is copied.
-  const modified = Number(/-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1] ?? /^\d{1,11}$/.exec(field('modified'))?.[0]);
+  const timeInName = /-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1];
+  const timeOfFile = /^\d{1,11}$/.exec(field('modified'))?.[0];
+  const modified = Number(timeInName ?? timeOfFile);
   return known({
     path: field('path'),
     source,
-    hasDamagedDatabase: showsDamage(all('meta'), Number.parseInt(field('database-bytes'), 10)),
+    hasDamagedDatabase: showsCorruptDatabase(all('meta'), Number.parseInt(field('database-bytes'), 10)),
     token,
     modified: modified || null,
     isForeign: field('foreign') !== '',
@@ -76,14 +79,15 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
   });
 }
 
-function showsDamage(lines: readonly string[], fileBytes: number): boolean {
+/** Each line has the position of a possible meta page, and that page and its root's header in hexadecimal. */
+function showsCorruptDatabase(lines: readonly string[], fileBytes: number): boolean {
   const samples = lines.map((line): MetaSample => {
     const [position, page = '', root = ''] = line.split(' ');
     return { position: Number(position), page: Buffer.from(page, 'hex'), root: Buffer.from(root, 'hex') };
   });
   // A host whose `od` prints nothing must still be able to recover.
   const wasRead = fileBytes === 0 || samples.some(({ page }) => page.length > 0);
-  return wasRead && isDamagedDatabase(samples, fileBytes);
+  return wasRead && isCorruptDatabase(samples, fileBytes);
 }
 
 function hashIn(output: string): string | null {

@@ -1,8 +1,9 @@
+// The two files that a recovery keeps in a host's role directory. The marker shows that a recovery is in progress, and
+// the record that one has finished. Each is one line of JSON.
+
 import type { RecoveryMarker, RecoveryRecord } from '../../operations/host-files.js';
 import type { RecoveryFileAction } from '../../operations/step.js';
 import { type Known, known, type RecoveryFiles, unknown } from '../../state/observation.js';
-
-// The marker and the record of a recovery: one line of JSON each, in the role directory.
 
 const MARKER = 'recovering';
 const RECORD = 'recovered';
@@ -12,7 +13,7 @@ export const RECOVERY_FILES: readonly string[] = [MARKER, RECORD];
 export function recoveryFileOf(step: RecoveryFileAction): { readonly name: string; readonly text: string | null } {
   if (step.action === 'unmark-recovery') return { name: MARKER, text: null };
   const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
-  // The role files of a Compose host are read with their whitespace collapsed.
+  // The role files of a Compose host are read with their whitespace collapsed, so a repeated space is escaped.
   return { name, text: value && JSON.stringify(value).replace(/(?<= ) /g, '\\u0020') };
 }
 
@@ -31,9 +32,10 @@ function asRecord({ run: _run, previous: _previous, ...record }: RecoveryMarker)
   return record;
 }
 
-/** The year 5138. Later values would not format as dates. */
+/** An ID is a time in seconds since 1970. This one is in the year 5138, and later ones would not format as dates. */
 const MAX_ID = 1e11;
 
+/** Parses either file. A record has the same fields as a marker, except `run` and `previous`. */
 function parse(text: string | undefined): RecoveryMarker | 'damaged' | null {
   if (text === undefined) return null;
   try {
@@ -46,7 +48,8 @@ function parse(text: string | undefined): RecoveryMarker | 'damaged' | null {
       [host, run].every((value) => typeof value === 'string') &&
       [snapshot, identity, formerMember, member].every((value) => value === null || typeof value === 'string');
     if (!isValid || earlier === 'damaged') return 'damaged';
-    return { id, host, snapshot, identity, formerMember, member, run, ...(earlier && { previous: asRecord(earlier) }) };
+    const marker = { id, host, snapshot, identity, formerMember, member, run };
+    return earlier === null ? marker : { ...marker, previous: asRecord(earlier) };
   } catch {
     return 'damaged';
   }

@@ -1,3 +1,5 @@
+// Drives the OpenSSH client: its files, its arguments, and one shared login per host.
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UserError } from '../../errors.js';
@@ -9,7 +11,7 @@ import { sshConfig } from './config.js';
 import { hostKeyFailure, isNotFound, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { isKeyFor } from './private-key.js';
-import { execute } from './shell.js';
+import { execute } from './process.js';
 
 /**
  * Writes the configuration (`ssh -F`), host keys and private keys. ssh runs in `directory`, so that paths need no
@@ -46,16 +48,11 @@ export function sshArguments(name: string, connection: HostConnection, options: 
     isKeyFor(key, [name, host]) ? [`-oIdentityFile=${keyName(index)}`] : [],
   );
   const ownFile = options.useInventoryKeyFiles && options.privateKeys.length === 0 ? keyFile : null;
-  return [
-    '-F',
-    'config',
-    ...(port === null ? [] : ['-p', String(port)]),
-    ...(user === null ? [] : ['-l', user]),
-    ...(ownFile === null ? [] : ['-i', ownFile.startsWith('~') ? ownFile : resolve(ownFile)]),
-    ...settings,
-    ...named,
-    host,
-  ];
+  const args = ['-F', 'config'];
+  if (port !== null) args.push('-p', String(port));
+  if (user !== null) args.push('-l', user);
+  if (ownFile !== null) args.push('-i', ownFile.startsWith('~') ? ownFile : resolve(ownFile));
+  return [...args, ...settings, ...named, host];
 }
 
 /** Allows for jump hosts and for a login that needs manual approval. */
@@ -102,11 +99,15 @@ export function sshLogin(
   const logIn = async (): Promise<Unreachable | null> => {
     let last: StepResult | undefined;
     const attempt = async (): Promise<StepResult> => {
-      if (last === undefined || !signal.aborted) last = await ssh(['-vfNM'], signal);
+      // `waitFor` checks once more after a pause that was cancelled. That check keeps the earlier failure.
+      if (last !== undefined && signal.aborted) return last;
+      // The flags log verbosely, go to the background, run no command and share the connection.
+      last = await ssh(['-vfNM'], signal);
       return last;
     };
-    const until = (each: StepResult): boolean =>
-      each.ok || !isFirst || !isNotFound(each.reason) || Date.now() + LOGIN_RETRY_SECONDS * 1000 >= retriesUntil;
+    const mayRetry = (log: string): boolean =>
+      isFirst && isNotFound(log) && Date.now() + LOGIN_RETRY_SECONDS * 1000 < retriesUntil;
+    const until = (each: StepResult): boolean => each.ok || !mayRetry(each.reason);
     const result = await waitFor(attempt, {
       sleep: realSleep(signal),
       signal,

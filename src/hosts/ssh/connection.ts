@@ -1,3 +1,9 @@
+// Runs scripts on a host, over SSH or locally.
+//
+// Each script passes through three layers. The login is opened if necessary (client.ts). A shell is chosen, with sudo
+// if the host needs it (sudo.ts). That shell then gets the script on its input, wrapped so that it is killed on a
+// timeout or a disconnect, and so that its output can be told from that of the login shell (shell.ts).
+
 import { randomUUID } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../errors.js';
@@ -8,8 +14,9 @@ import { redactSecrets } from '../redact.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { answered, loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
+import { Process, type ProcessResult } from './process.js';
 import { type Question, Session } from './session.js';
-import { frame, Process, type ProcessResult } from './shell.js';
+import { frame } from './shell.js';
 import {
   CHECK_PASSWORD,
   missingPassword,
@@ -81,9 +88,10 @@ export function createConnector(options: ConnectorOptions): Connector {
           : { cwd: directory, detached: true, inheritsEnvironment: usesUserSshConfig };
       const start: StartCommand = (command) =>
         new Process([...(login?.command ?? ['sh', '-c']), command], { signal, ...location });
-      const inShell = shellSelector(start, connection, options);
+      const inShell = createShellSelector(start, connection, options);
       const afterLogin = async (work: () => Promise<Result>): Promise<Result> => {
-        const result = signal.aborted ? SHUTTING_DOWN : ((await login?.open()) ?? (await work()));
+        const loginError = signal.aborted ? SHUTTING_DOWN : await login?.open();
+        const result = loginError ?? (await work());
         if (result.kind !== 'unreachable') return result;
         const failure = signal.aborted ? SHUTTING_DOWN : result;
         return { ...failure, message: `${name}: ${failure.message}` };
@@ -93,12 +101,12 @@ export function createConnector(options: ConnectorOptions): Connector {
           inShell(async (shell, prefix) => {
             const mark = `fleet-role-${randomUUID()}`;
             const result = await start(shell).exchange(prefix + frame(script, stdin, seconds, mark), seconds);
-            return resultOf(result, mark, seconds);
+            return parseFramedResult(result, mark, seconds);
           }),
         );
       return {
         run,
-        ask: sessionKeeper(start, (attempt) => afterLogin(() => inShell(attempt)), run),
+        ask: createSessionKeeper(start, (attempt) => afterLogin(() => inShell(attempt)), run),
         send: (...args) => afterLogin(() => sendFile(start, ...args)),
       };
     },
@@ -123,6 +131,11 @@ const OVERFLOWED = answered(
   ),
 );
 
+/** ssh exits with 255 for its own errors, and a process that was killed has no status. */
+function isConnectionFailure(code: number | null): code is 255 | null {
+  return code === null || code === 255;
+}
+
 /** Starts a command in the host's login shell. */
 type StartCommand = (command: string) => Process;
 
@@ -132,7 +145,7 @@ async function sendFile(start: StartCommand, path: string, content: Buffer, seco
   const { code, stdout, stderr, timedOut, overflowed } = await receiver.exchange(content, seconds);
   if (overflowed) return OVERFLOWED;
   if (timedOut) return { kind: 'timed-out', seconds };
-  if (code === null || code === 255) return LOST;
+  if (isConnectionFailure(code)) return LOST;
   return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: redactSecrets(stderr) };
 }
 
@@ -149,14 +162,16 @@ type Attempt = (shell: string, prefix: string) => Promise<Result | SudoFailure>;
 type InShell = (attempt: Attempt) => Promise<Result>;
 
 /** Runs scripts as the user or as root. A password is sent only if sudo needs it, and never again once rejected. */
-function shellSelector(start: StartCommand, connection: HostConnection, options: ConnectorOptions): InShell {
+function createShellSelector(start: StartCommand, connection: HostConnection, options: ConnectorOptions): InShell {
+  // Null until sudo has needed a password. From then on, the password that it accepted, or the failure to return.
   let verified: Promise<string | Unreachable> | null = null;
   let isFromInventory = false;
   const verify = async (password: string): Promise<string | Unreachable> => {
     options.mask?.(password);
     const { code, stderr } = await start(CHECK_PASSWORD).exchange(`${password}\n`, PASSWORD_CHECK_SECONDS);
     if (code === 0) return password;
-    if (code !== null && code !== 255) return answered(rejectedPassword(oneLine(stderr), isFromInventory));
+    if (!isConnectionFailure(code)) return answered(rejectedPassword(oneLine(stderr), isFromInventory));
+    // The password was not judged, so the next script starts over.
     verified = null;
     return LOST;
   };
@@ -183,19 +198,23 @@ function shellSelector(start: StartCommand, connection: HostConnection, options:
 }
 
 /** Keeps one session open. While it is busy, further questions get a command of their own, so that none has to wait. */
-function sessionKeeper(start: StartCommand, inShell: InShell, run: Connection['run']): Required<Connection>['ask'] {
+function createSessionKeeper(
+  start: StartCommand,
+  inShell: InShell,
+  run: Connection['run'],
+): Required<Connection>['ask'] {
   let session: Session | null = null;
   let isBusy = false;
   const askInSession = async (script: string, question: Question): Promise<Result> => {
     if (session?.canAnswer(script, question)) {
-      const result = resultOf(await session.ask(question), session.mark, question.seconds);
+      const result = parseFramedResult(await session.ask(question), session.mark, question.seconds);
       // A reboot or a new container may have ended the session a moment ago, which says nothing about the host now.
       if (result.kind === 'done' || result.kind === 'timed-out') return result;
     }
     session?.close();
     return inShell(async (shell, prefix) => {
       session = new Session(start(shell), script);
-      return resultOf(await session.open(prefix, question), session.mark, question.seconds);
+      return parseFramedResult(await session.open(prefix, question), session.mark, question.seconds);
     });
   };
   return (script, question) => {
@@ -208,12 +227,13 @@ function sessionKeeper(start: StartCommand, inShell: InShell, run: Connection['r
 }
 
 /** Parses the output of a framed script. Anything before the mark comes from the login shell. */
-function resultOf({ code, ...output }: ProcessResult, mark: string, seconds: number): Result | SudoFailure {
+function parseFramedResult({ code, ...output }: ProcessResult, mark: string, seconds: number): Result | SudoFailure {
   if (output.timedOut) return { kind: 'timed-out', seconds };
   if (output.overflowed) return OVERFLOWED;
   const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
   const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
-  if (code === null || code === 255) return stdout === undefined ? loginFailure(errorsBefore) : LOST;
+  // Without the mark, `stdout` is undefined, and the script never started.
+  if (isConnectionFailure(code)) return stdout === undefined ? loginFailure(errorsBefore) : LOST;
   if (stdout !== undefined)
     return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: redactSecrets(stderr) };
   const detail = oneLine(errorsBefore) || oneLine(before) || `exit status ${code}`;

@@ -1,3 +1,6 @@
+// Explains a failed SSH login from the log of `ssh -v`, and decides whether the host answered at all. A host that
+// answers is up, so a run must not treat it as powered off.
+
 import { createHash } from 'node:crypto';
 import { bareOption } from '../../options.js';
 import type { Unreachable } from '../../state/observation.js';
@@ -80,12 +83,11 @@ export function loginFailure(log: string, usesUserSshConfig = false): Unreachabl
   const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
   const keys = tried > 0 ? ` Keys tried: ${tried}.` : '';
   const output = oneLine(login.replace(/^(?:debug1: |OpenSSH_).*$/gm, '')) || '(none)';
-  const failure: Unreachable = {
-    ...unreachable(`${message ?? OTHER_CAUSE}${keys} SSH output: ${output}`),
-    ...(message === undefined && { sshOutput: output }),
-    ...(BOOTING.test(login) && { isBooting: true }),
-  };
-  return THROTTLED.test(login) || (REPLY.test(log) && !NO_GREETING.test(log)) ? answered(failure) : failure;
+  let failure = unreachable(`${message ?? OTHER_CAUSE}${keys} SSH output: ${output}`);
+  if (message === undefined) failure = { ...failure, sshOutput: output };
+  if (BOOTING.test(login)) failure = { ...failure, isBooting: true };
+  const hasAnswered = THROTTLED.test(login) || (REPLY.test(log) && !NO_GREETING.test(log));
+  return hasAnswered ? answered(failure) : failure;
 }
 
 /** Whether a login's packets were dropped or its name did not resolve, as before a tailnet has learnt of a new node. */

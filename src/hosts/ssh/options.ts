@@ -27,6 +27,7 @@ export interface ConnectorOptions {
   readonly sshUser: string | null;
   /** Whether to use `ansible_ssh_private_key_file`. Must be false for an untrusted inventory. */
   readonly useInventoryKeyFiles: boolean;
+  /** Set if the CLI runs outside a workflow. The user's own SSH configuration and environment then apply. */
   readonly workstation?: Workstation | undefined;
   /** The sudo password for hosts without one in the inventory. */
   readonly becomePassword?: string | null;

@@ -35,6 +35,7 @@ export function isKeyFor(key: string, names: readonly string[]): boolean {
   if (!text.startsWith('openssh-key')) return false;
   // The comment is the key's last string. It follows a four-byte length whose first three bytes are zero.
   const words = text.slice(text.lastIndexOf('\0') + 2).split(/[^\w.-]+/);
+  // A word and a name match if they are equal, or if one of them only adds a domain to the other.
   return words.some((word) =>
     names.some((name) => `${word}.`.startsWith(`${name}.`) || `${name}.`.startsWith(`${word}.`)),
   );

@@ -1,12 +1,13 @@
+// The commands that start `sh` on a host, as the user or through sudo, and the errors of sudo. The user's login shell
+// parses these commands, so their syntax works in bash, dash, zsh, fish and csh.
+
 import { bareOption, byFrontEnd, optionNamed } from '../../options.js';
 import type { Unreachable } from '../../state/observation.js';
 import { unreachable } from './failures.js';
 
-// The login shell parses these commands. Their syntax works in bash, dash, zsh, fish and csh.
-
 export const USER_SHELL = 'exec sh -s "$HOME"';
 
-/** Takes the path as its argument. */
+/** Writes its input to a new private file, whose path is the argument. A failed write removes the file. */
 export const RECEIVE_FILE = `exec sh -c 'umask 077; set -C; cat >"$0" && exit; rm -f "$0"; exit 1'`;
 
 /** Root skips sudo, which may not be installed. */

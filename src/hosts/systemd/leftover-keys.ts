@@ -4,13 +4,13 @@ import type { LeftoverKeys } from '../../state/leftover-keys.js';
 import { type Known, unknown } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
-import type { Peer } from '../runtime.js';
+import type { ConnectedHost } from '../runtime.js';
 import { HostError, run } from './commands.js';
 import { inspectMachine } from './inspect.js';
 import { CONFIG_DIRECTORY, type Machine } from './machine.js';
 import { valueOfFlag } from './service-settings.js';
 
-export async function listKeys({ connection, host }: Peer): Promise<Known<LeftoverKeys>> {
+export async function listKeys({ connection, host }: ConnectedHost): Promise<Known<LeftoverKeys>> {
   const list = async (script: string): Promise<Known<LeftoverKeys>> =>
     parseKeys(await connection.run(script, '', LIST_SECONDS));
   // Most agents have never been servers, and one command shows that.

@@ -67,7 +67,9 @@ export async function planNamedFiles(
   if (followsAgent) {
     const onlyOnAgent = pending.filter((reference) => !isNamedByHost(machine, reference));
     pending = pending.filter((reference) => !onlyOnAgent.includes(reference));
-    for (const reference of onlyOnAgent) await addAgentFile(search, peer, reference);
+    for (const reference of onlyOnAgent) {
+      if (!isInRuntimeDirectory(service, posix.normalize(reference.path))) await addAgentFile(search, peer, reference);
+    }
   }
 
   // Each round reads the pending files from both hosts, and continues with the paths that those files name.
@@ -107,9 +109,8 @@ interface Search {
 
 /** Handles a path that the agent peer names and this host does not. Throws a ConfigError if it is not safe to use. */
 async function addAgentFile(search: Search, agent: Machine, reference: Reference): Promise<void> {
-  const { service, machine, usedByPeer, found } = search;
+  const { machine, usedByPeer, found } = search;
   const { path, isSecret } = reference;
-  if (isInRuntimeDirectory(service, posix.normalize(path))) return;
   const theirs = usedByPeer.has(path) ? (await readFiles(agent.connection, [path])).get(path) : undefined;
   const { state, warnings } = await admitAgentFile(machine, agent, reference, theirs ? [theirs.text] : []);
   found.problems.push(...warnings);

@@ -16,7 +16,7 @@ import {
 } from '../../state/observation.js';
 import { hasRoleKey } from '../../state/taint.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
-import { stabilityOf } from '../crash-loop.js';
+import { assessStability } from '../crash-loop.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/systemd.js';
 import { type NodeFacts, parseNodeFacts } from '../node-facts.js';
 import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../paths.js';
@@ -200,7 +200,7 @@ export function observeService(machine: Machine, role: Role): ServiceObservation
   const awaitsRestart = properties.get('SubState')?.startsWith('auto-restart') === true;
   return {
     state,
-    ...stabilityOf({ state, awaitsRestart, restarts, ageSeconds }),
+    ...assessStability({ state, awaitsRestart, restarts, ageSeconds }),
     name: unit.unit,
     guarded: isGuarded(unit),
     restarts,

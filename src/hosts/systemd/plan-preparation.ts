@@ -52,10 +52,17 @@ export async function planPreparation(
   peer: Machine | null,
   joins: boolean,
 ): Promise<Preparation> {
-  const { role, joinUrl } = step;
+  const { role, joinUrl, position } = step;
   const former = persistentUnits(machine).find((unit) => unit.role !== role) ?? null;
-  const base = await chooseBaseService(machine, step, former, peer);
-  const adjusted = await applyStepSettings(base, machine, step, former, peer, joins);
+  const base: BaseService = findBaseService(machine, step, former, peer) ?? {
+    service: await deriveWithoutPeer(machine, role, joinUrl, former),
+    source: 'former server',
+  };
+
+  // What the inventory says of the host: the flags of its role, its position among the servers, and its join URL.
+  let adjusted = former === null ? base.service : withRoleFlags(base.service, step.flags);
+  if (position && joins) adjusted = await inPosition(machine, adjusted, position, joinUrl, peer ?? machine);
+  adjusted = withJoinUrlAndSans(adjusted, base.source, machine, step);
 
   // The files that the service's flags name, such as a token file.
   const named = await planNamedFiles(adjusted, machine, peer, true);
@@ -106,13 +113,13 @@ interface BaseService {
   readonly source: 'own unit' | 'peer' | 'former server';
 }
 
-/** `former` is the host's unit for the other role, if it has one. */
-async function chooseBaseService(
+/** Null if neither the host nor the peer has a unit for the role. `former` is the host's unit for the other role. */
+function findBaseService(
   machine: Machine,
   { role, joinUrl }: PrepareAction,
   former: K3sService | null,
   peer: Machine | null,
-): Promise<BaseService> {
+): BaseService | null {
   const existing = persistentUnits(machine).find((unit) => unit.role === role && hasConfigFile(unit));
   const fromPeer = deriveFromPeer(machine, former, role, peer);
   // A host that keeps its role is already configured. A unit next to the other role's unit may be stale, so a peer is
@@ -123,25 +130,20 @@ async function chooseBaseService(
   }
   if (fromPeer !== null && peer !== null)
     return { service: withoutPeerIdentity(fromPeer, machine, former, peer, joinUrl), source: 'peer' };
-  return { service: await deriveWithoutPeer(machine, role, joinUrl, former), source: 'former server' };
+  return null;
 }
 
-/** Applies what the inventory says of the host: the role's flags, its position, its join URL and its TLS SANs. */
-async function applyStepSettings(
-  base: BaseService,
+/** Only the collection's servers get their TLS SANs from the step. */
+function withJoinUrlAndSans(
+  service: K3sService,
+  source: BaseService['source'],
   machine: Machine,
-  { joinUrl, tlsSans, flags, position }: PrepareAction,
-  former: K3sService | null,
-  peer: Machine | null,
-  joins: boolean,
-): Promise<K3sService> {
-  let { service } = base;
-  if (former !== null) service = withRoleFlags(service, flags);
-  if (position && joins) service = await inPosition(machine, service, position, joinUrl, peer ?? machine);
+  { joinUrl, tlsSans }: PrepareAction,
+): K3sService {
   // The first server may keep its tool's cluster-init flag, because the join file supplies the join URL.
-  const replacesClusterInit = machine.hasCollectionGuards || (base.source !== 'own unit' && !machine.host.bootstrap);
-  service = inToolOrder(machine, withJoinUrl(service, joinUrl, replacesClusterInit) ?? service);
-  return machine.hasCollectionGuards ? withSans(service, tlsSans) : service;
+  const replacesClusterInit = machine.hasCollectionGuards || (source !== 'own unit' && !machine.host.bootstrap);
+  const joining = inToolOrder(machine, withJoinUrl(service, joinUrl, replacesClusterInit) ?? service);
+  return machine.hasCollectionGuards ? withSans(joining, tlsSans) : joining;
 }
 
 /** The deletions of those files of the former role that the provisioning tool would not leave in place. */

@@ -12,7 +12,7 @@ import { protectSecrets, readableSecrets, secretsCheckedFile } from '../format-m
 import type { Inspections } from '../inspections.js';
 import type { DatastoreQuery } from '../recovery/datastore.js';
 import { recoveryFileOf } from '../recovery/files.js';
-import type { Peer, PrepareStep, StartRequest } from '../runtime.js';
+import type { ConnectedHost, PrepareStep, StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
 import { type Installation, inspectBinary, installBinary } from './binary.js';
@@ -43,7 +43,7 @@ export const systemd = {
     host: Host,
     step: Step & HostAction,
     observed: ReachedHost,
-    peer: Peer | null,
+    peer: ConnectedHost | null,
   ): Promise<StepResult> {
     try {
       const templateFor = (role: Role): Promise<Machine | null> => inspectTemplate(peer, role);
@@ -55,7 +55,11 @@ export const systemd = {
     }
   },
 
-  async inspectStart(own: Peer, request: StartRequest, peer: Peer | null): Promise<Known<StartEvidence>> {
+  async inspectStart(
+    own: ConnectedHost,
+    request: StartRequest,
+    peer: ConnectedHost | null,
+  ): Promise<Known<StartEvidence>> {
     const { step } = request;
     try {
       if (step.action !== 'prepare-service') {
@@ -71,7 +75,11 @@ export const systemd = {
     }
   },
 
-  async checkConfig(own: Peer, step: PrepareStep, peer: Peer | null): Promise<Known<readonly ConfigProblem[]>> {
+  async checkConfig(
+    own: ConnectedHost,
+    step: PrepareStep,
+    peer: ConnectedHost | null,
+  ): Promise<Known<readonly ConfigProblem[]>> {
     try {
       const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
       return known(await checkPreparation(machine, step, template));
@@ -114,7 +122,7 @@ async function observe(connection: Connection, host: Host, inspections?: Inspect
   }
 }
 
-function inspectForChecks({ connection, host, inspections }: Peer): Promise<Machine> {
+function inspectForChecks({ connection, host, inspections }: ConnectedHost): Promise<Machine> {
   const inspect = (): Promise<Machine> => inspectMachine(connection, host);
   return inspections?.machineForChecks(host, inspect) ?? inspect();
 }
@@ -126,7 +134,7 @@ function installationOf(machine: Machine, role: Role): Installation {
 }
 
 /** The peer from which a host copies its configuration for `role`. Null unless that peer runs under systemd too. */
-async function inspectTemplate(peer: Peer | null, role: Role): Promise<Machine | null> {
+async function inspectTemplate(peer: ConnectedHost | null, role: Role): Promise<Machine | null> {
   if (peer?.host.runtime !== 'native') return null;
   return peer.inspections?.template(role) ?? inspectMachine(peer.connection, peer.host);
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Host } from '../../../src/fleet/fleet.js';
-import { guardsOf, serverLeftovers } from '../../../src/hosts/compose/differences.js';
-import { parseProject, ROLE_MOUNT } from '../../../src/hosts/compose/project.js';
+import { observeGuards, serverLeftovers } from '../../../src/hosts/compose/differences.js';
+import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
+import { ROLE_MOUNT } from '../../../src/hosts/compose/project.js';
 
 const RELEASED = readFileSync('test/upgrade/format-2/node-entrypoint.sh', 'utf8').trimEnd();
 
@@ -26,7 +27,7 @@ test.each([
     differences: ['the service k3s does not mount fleet-role.d'],
   },
 ])("an earlier release's guards are $name", ({ script, target, differences }) => {
-  expect(guardsOf(projectOf(script.replace(/^/gm, 'format-1 node-entrypoint.sh '), target))).toEqual({
+  expect(observeGuards(projectOf(script.replace(/^/gm, 'format-1 node-entrypoint.sh '), target))).toEqual({
     hasGuards: false,
     hasEarlierGuards: differences.length === 0,
     guardDifferences: differences,

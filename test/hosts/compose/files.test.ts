@@ -5,12 +5,12 @@ import { assert, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { OVERRIDE } from '../../../src/fleet/collection-override.js';
 import {
+  classifyManagedFiles,
   installOverrideScript,
-  managedFilesOf,
   removeManagedFilesScript,
   writeRoleFilesScript,
 } from '../../../src/hosts/compose/files.js';
-import { inspectScript, parseProject } from '../../../src/hosts/compose/project.js';
+import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
@@ -60,13 +60,13 @@ test.each([
   async ({ variables, keepsOverride, files }) => {
     const { dir, host, sh, inspect, read } = await adoptedProject(variables);
     const listed = read('.env');
-    expect(managedFilesOf(host, inspect())).toBe('own');
+    expect(classifyManagedFiles(host, inspect())).toBe('own');
     sh(removeManagedFilesScript(host, inspect()));
     expect(read('.env')).toBe(keepsOverride ? listed : ENV);
     expect(statSync(join(dir, '.env')).mode & 0o777).toBe(0o600);
     expect(existsSync(join(dir, OVERRIDE))).toBe(keepsOverride);
     expect(readdirSync(join(dir, 'fleet-role.d')).sort()).toEqual(files);
-    expect(managedFilesOf(host, inspect())).toBe('none');
+    expect(classifyManagedFiles(host, inspect())).toBe('none');
   },
 );
 
@@ -99,7 +99,7 @@ test.each([
   const project = () => ({ ...inspect(), containers: { server, agent: null } });
   sh(removeManagedFilesScript(host, project()));
   expect(readdirSync(join(dir, 'fleet-role.d'))).toEqual(kept);
-  expect(managedFilesOf(host, project())).toBe('none');
+  expect(classifyManagedFiles(host, project())).toBe('none');
 });
 
 test("in the collection's project, the mount is written as its playbook will write it", async () => {

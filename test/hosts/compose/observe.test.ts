@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
 import { observe } from '../../../src/hosts/compose/observe.js';
-import { inspectScript, parseProject } from '../../../src/hosts/compose/project.js';
 import { staleServerSettings } from '../../../src/hosts/compose/server-settings.js';
 import { createHosts } from '../../../src/hosts/hosts.js';
 import { issue } from '../../helpers/certificates.js';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { inspectProject } from '../../../src/hosts/compose/observe.js';
+import { inspectProject } from '../../../src/hosts/compose/inspect-project.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { missingPeerAddress } from '../../../src/hosts/compose/server-settings.js';
 import { known } from '../../../src/state/observation.js';

@@ -2,9 +2,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { mountChange, storagePlaces, survives } from '../../../src/hosts/compose/mounts.js';
-import { DATA } from '../../../src/hosts/compose/project.js';
+import { CONTAINER_DATA_DIR } from '../../../src/hosts/compose/project.js';
 import { NO_SPACE, STORAGE_SCRIPT } from '../../../src/hosts/compose/storage-container.js';
-import { storageOf } from '../../../src/hosts/compose/storage-holder.js';
+import { observeStorage } from '../../../src/hosts/compose/storage-holder.js';
 import { STORAGE } from '../../../src/state/node-storage.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
@@ -69,7 +69,7 @@ test.each([
 /** An agent with a container and a server without one. Mounts are `{ target: source }`. */
 function projectOf(agent: object, server: object, files = {}) {
   const definition = (mounts) => ({ volumes: Object.entries(mounts).map(([target, source]) => ({ target, source })) });
-  const mounts = Object.entries({ [DATA]: 'a', ...agent }).map(([Destination, source]) =>
+  const mounts = Object.entries({ [CONTAINER_DATA_DIR]: 'a', ...agent }).map(([Destination, source]) =>
     /^[/$]/.test(source)
       ? { Destination, Source: `/host_mnt${source.replace('$HOME', '/Users/u')}` }
       : { Destination, Name: `p_${source}` },
@@ -77,7 +77,10 @@ function projectOf(agent: object, server: object, files = {}) {
   return {
     files: new Map(Object.entries(files)),
     containers: { agent: { mounts, state: 'exited' }, server: null },
-    definitions: { agent: definition({ [DATA]: 'a', ...agent }), server: definition({ [DATA]: 's', ...server }) },
+    definitions: {
+      agent: definition({ [CONTAINER_DATA_DIR]: 'a', ...agent }),
+      server: definition({ [CONTAINER_DATA_DIR]: 's', ...server }),
+    },
     volumes: new Map(['a', 'x'].map((name) => [name, `p_${name}`])),
   };
 }
@@ -87,8 +90,8 @@ test.each([
   ['in storage', {}, {}, PV, true, true],
   ['beside storage', {}, {}, `${STORAGE}2/pv`, true, false],
   ['that leads out of storage', {}, {}, `${STORAGE}/../pv`, true, false],
-  ["in the container's layer", {}, { [DATA]: 'a' }, '/opt/pv', false, false],
-  ['in a shared data directory', {}, { [DATA]: 'a' }, `${DATA}/pv`, false, true],
+  ["in the container's layer", {}, { [CONTAINER_DATA_DIR]: 'a' }, '/opt/pv', false, false],
+  ['in a shared data directory', {}, { [CONTAINER_DATA_DIR]: 'a' }, `${CONTAINER_DATA_DIR}/pv`, false, true],
   ['in a shared storage', { [STORAGE]: '/disk' }, { [`${STORAGE}/`]: '/disk' }, PV, false, true],
   ['in a storage that one service mounts', {}, { [STORAGE]: 'x' }, PV, false, false],
   ['that contains a mount of one service', { [`${PV}/wal`]: 'x' }, {}, PV, true, false],
@@ -105,10 +108,10 @@ test.each([
   [{ role: '' }, 'agent', null],
 ])('the holder file counts only behind the fence: %j', (files, holder, phase) => {
   const services = { server: { state: 'stopped' }, agent: { state: 'stopped' } };
-  expect(storageOf(projectOf({}, {}, files), services)).toEqual({ holder, phase, isSeparate: true });
+  expect(observeStorage(projectOf({}, {}, files), services)).toEqual({ holder, phase, isSeparate: true });
 });
 
 test('a role without a container may still have the newer data in its volume', () => {
   const services = { server: { state: 'stopped' }, agent: { state: 'stopped' } };
-  expect(storageOf(projectOf({}, { [DATA]: 'x' }, { role: '' }), services).holder).toBeNull();
+  expect(observeStorage(projectOf({}, { [CONTAINER_DATA_DIR]: 'x' }, { role: '' }), services).holder).toBeNull();
 });

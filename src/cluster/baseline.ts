@@ -1,6 +1,5 @@
 // Records how ready a node's workloads are before its drain (the baseline), and waits afterwards until they are as
-// ready again. For example, if a Deployment had two ready pods and one was on the node, the wait ends when it has two
-// again.
+// ready again. If a Deployment had two ready pods, one of them on the node, the wait ends when it has two once more.
 //
 // The baseline is an annotation of the Node, so that a run that resumes an interrupted one still waits for it.
 

@@ -109,10 +109,7 @@ export async function observeServer(
   return url.kind === 'known' ? server : { ...server, kubectlError: url.why };
 }
 
-/**
- * Parses `/db/info`. An empty or partly invalid list is unknown, because skipped entries would look like removed
- * members.
- */
+/** Parses `/db/info`. An empty or partly invalid list is unknown, since a skipped entry would look removed. */
 function parseMembers(result: KubectlResult | undefined): Known<readonly Member[]> {
   if (result?.kind !== 'ok') return unknown(result?.why ?? 'the query was not sent');
   let listed: unknown;

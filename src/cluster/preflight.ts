@@ -29,6 +29,7 @@ interface PlanObject {
   readonly status?: { readonly applying?: readonly string[] };
 }
 
+/** Lists the Plans of Rancher's system-upgrade-controller, which restarts k3s on nodes by itself. */
 async function readUpgrades(kubectl: Kubectl): Promise<Known<readonly UpgradePlan[]>> {
   // A raw request needs no API discovery, and returns NotFound if the controller is not installed.
   const [result] = await kubectl.run([{ args: ['get', '--raw', '/apis/upgrade.cattle.io/v1/plans'] }]);

@@ -9,7 +9,10 @@ export interface Query<T> extends KubectlCall {
   parse(result: KubectlResult | undefined): Known<readonly T[]>;
 }
 
-/** `fields` gives a JSONPath for each cell that `convert` receives. A missing field is "". */
+/**
+ * Builds a query. `fields` gives a JSONPath for each cell that `convert` receives, and a missing field is "". For
+ * example, `query(['nodes'], { name: '.metadata.name' }, ({ name }) => name)` lists the names of the Nodes.
+ */
 export function query<Name extends string, T>(
   args: readonly [resource: string, ...options: string[]],
   fields: Readonly<Record<Name, string>>,

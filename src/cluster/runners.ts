@@ -1,4 +1,5 @@
-// Runner jobs on a node that is being drained.
+// Tells busy runners from idle ones on a node that is being drained. Actions Runner Controller keeps that state in an
+// EphemeralRunner object for each runner pod.
 
 import { valueOr } from '../state/observation.js';
 import { isWorkflowPod, keyOf, type Pod } from '../state/workloads.js';
@@ -31,6 +32,7 @@ export interface Runner {
   readonly state: keyof typeof DESCRIPTIONS;
 }
 
+/** The state of each runner, by `namespace/name`. */
 const STATES = query([RESOURCE, '--all-namespaces'], FIELDS, (cells): readonly [string, Runner['state']] => {
   if (cells.job || cells.request) return [keyOf(cells), 'busy'];
   if (cells.deleted) return [keyOf(cells), 'deregistering'];
@@ -39,6 +41,7 @@ const STATES = query([RESOURCE, '--all-namespaces'], FIELDS, (cells): readonly [
 
 /** `pods` are unfinished runner and workflow pods. */
 export async function observeRunners(servers: Servers, pods: readonly Pod[]): Promise<readonly Runner[]> {
+  // A workflow pod has no EphemeralRunner. If the query fails, every runner is presumed busy.
   const states = new Map(pods.every(isWorkflowPod) ? [] : valueOr(await runQuery(servers, STATES), []));
   return pods.map((pod) => ({ pod, state: isWorkflowPod(pod) ? 'workflow' : (states.get(keyOf(pod)) ?? 'unknown') }));
 }

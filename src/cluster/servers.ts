@@ -27,8 +27,8 @@ export class Servers implements Kubectl {
       const results = await server.run(calls, seconds);
       const failure = results.find((result) => result.kind !== 'ok');
       this.#unresponsive.delete(server.host);
-      if (failure === undefined || (failure.kind === 'refused' && (await isLive(server, failure.why, results))))
-        return results;
+      if (failure === undefined) return results;
+      if (failure.kind === 'refused' && (await isLive(server, failure.why, results))) return results;
       this.#unresponsive.add(server.host);
       if (failure.kind === 'timed-out') return results;
       reasons.push(failure.why);
@@ -54,8 +54,8 @@ export class Servers implements Kubectl {
 }
 
 /**
- * Only a running API server reports that an object does not exist. Other errors can come from k3s or from kubectl, and
- * the API is asked whether it runs.
+ * Whether a server that has refused a call has a running API. Only a running API server reports that an object does not
+ * exist. Other errors can also come from k3s or from kubectl, so the API is then asked whether it runs.
  */
 async function isLive(server: Kubectl, error: string, results: readonly KubectlResult[]): Promise<boolean> {
   if (error.includes('Error from server (NotFound)')) return true;

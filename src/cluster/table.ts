@@ -9,7 +9,7 @@ export function table(fields: readonly string[]): string {
   return `--output=jsonpath=${range('*', fields)}`;
 }
 
-/** Like `table`, for a list of several kinds of object. Each kind has its own fields, and its lines start with the kind. */
+/** Like `table`, for several kinds of object. Each kind has its own fields, and its lines start with the kind. */
 export function tableByKind(fields: ReadonlyMap<string, readonly string[]>): string {
   const ranges = [...fields].map(([kind, own]) => range(`?(@.kind=="${kind}")`, ['.kind', ...own]));
   return `--output=jsonpath=${ranges.join('')}`;

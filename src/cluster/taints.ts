@@ -17,7 +17,10 @@ export function parseTaints(text: string | undefined): readonly Taint[] | null {
   }
 }
 
-/** A patch replaces the whole list, which controllers edit too, so it is conditional on the version that was read. */
+/**
+ * Adds and removes taints. A patch replaces the whole list, which controllers edit too, so it is conditional on the
+ * version that was read, and is repeated after a conflict.
+ */
 export async function syncTaints(
   servers: Servers,
   node: string,

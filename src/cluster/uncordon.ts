@@ -22,6 +22,7 @@ export async function returnToService(
     options.signal.aborted
       ? servers.race((server) => uncordon(server, node, keepsBaseline))
       : uncordon(servers, node, keepsBaseline);
+  // Only a webhook that is down makes the poll go on. Any other outcome ends it, and is returned as it is.
   let result: StepResult = OK;
   await poll(options.stepTimeoutSeconds, options, async () => {
     result = await attempt();

@@ -9,12 +9,16 @@ import type { Connection } from './ssh/connection.js';
 const MARKER_SECONDS = 30;
 
 /**
- * A runner's own temporary directory may be closed to the login user, or shared with other hosts over NFS. These are
- * neither. A systemd service may have a private /tmp, and macOS has no /dev/shm.
+ * Where the marker directories are created. A runner's own temporary directory may be closed to the login user, or
+ * shared with other hosts over NFS, and these two are neither. Both are tried, because a systemd service may have a
+ * private /tmp, and macOS has no /dev/shm.
  */
 const PUBLIC_DIRECTORIES = ['/tmp', '/dev/shm'];
 
-/** Whether a connection leads to the machine that fleet-role runs on, which sees a directory that was just created here. */
+/**
+ * Whether a connection leads to the machine that fleet-role runs on. That is the case if the host sees a directory that
+ * was just created here.
+ */
 export async function isOwnMachine(connection: Connection): Promise<Known<boolean>> {
   const markers = PUBLIC_DIRECTORIES.flatMap((parent) => {
     const path = resolve(parent, `fleet-role-${randomUUID()}`);

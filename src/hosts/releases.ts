@@ -12,7 +12,7 @@ const BINARIES = { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf' } as const
 export type Architecture = keyof typeof BINARIES;
 
 /** Maps the output of `uname -m` as k3s's installer does. */
-export function architectureOf(machine: string): Architecture | null {
+export function parseArchitecture(machine: string): Architecture | null {
   if (machine === 'x86_64' || machine === 'amd64') return 'amd64';
   if (machine === 'aarch64' || machine === 'arm64') return 'arm64';
   return machine.startsWith('arm') ? 'arm' : null;

@@ -1,3 +1,6 @@
+// Lets k3s tokens be compared without being revealed. A digest has the hash of a token's password, its kind, and the
+// hash of the CA that it pins.
+
 import { asset } from '../assets.js';
 import { type Known, known, unknown } from '../state/observation.js';
 import type { TokenDigest } from '../state/preflight-evidence.js';

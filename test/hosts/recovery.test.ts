@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { datastoreResult, parseInspection } from '../../src/hosts/recovery/datastore.js';
-import { parseRecoveryFiles, recoveryFileOf } from '../../src/hosts/recovery/files.js';
+import { buildRecoveryFile, parseRecoveryFiles } from '../../src/hosts/recovery/files.js';
 import { parseService } from '../../src/hosts/systemd/inspect.js';
 import { resetUnit } from '../../src/hosts/systemd/recovery.js';
 import { known, unknown } from '../../src/state/observation.js';
@@ -12,8 +12,8 @@ const parse = (files) => parseRecoveryFiles('dir', (name) => files[name]);
 test('the stored record and marker are read back whole, even with their whitespace collapsed', () => {
   const record = JSON.parse(RECORD);
   const marker = { ...record, snapshot: 'a   "b"', run: 'one' };
-  expect(recoveryFileOf({ action: 'record-recovery', record })).toEqual({ name: 'recovered', text: RECORD });
-  const recovering = recoveryFileOf({ action: 'mark-recovery', marker }).text.replace(/\s+/g, ' ');
+  expect(buildRecoveryFile({ action: 'record-recovery', record })).toEqual({ name: 'recovered', text: RECORD });
+  const recovering = buildRecoveryFile({ action: 'mark-recovery', marker }).text.replace(/\s+/g, ' ');
   expect(parse({ recovered: RECORD, recovering })).toEqual(known({ marker, record }));
   expect(parse({})).toBeUndefined();
 });

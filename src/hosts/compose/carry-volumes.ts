@@ -32,44 +32,44 @@ const JOB_FUNCTIONS = remoteScript('hosts/compose/storage-job.sh');
 const notCopied = (why: string): StepResult => failed(`The local-path volumes could not be copied: ${why}.`);
 
 /** Leaves the node's current local-path volumes with `role`. Does nothing if they are there. */
-export async function carryVolumes(peer: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
+export async function carryVolumes(own: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
   const { storage, services, roleFile } = observed;
   if (services.kind === 'unknown') return notCopied(services.why);
   if (!storage?.isSeparate || (storage.holder === role && storage.phase === null)) return IDLE;
   if (roleFile !== 'nobody') return notCopied('the host is no longer fenced. Run this again');
   const { holder, phase } = storage;
-  if (holder === null) return carryFromUnknown(peer, role, observed);
+  if (holder === null) return carryFromUnknown(own, role, observed);
   // The change was rolled back during its copy, so the data is still in the right place.
   if (holder === role && phase === 'copying') {
-    return withContainer(peer, otherRole(role), (container) =>
-      run(peer, container, job(container, 'discard') + writeHolderScript(role, null)),
+    return withContainer(own, otherRole(role), (container) =>
+      run(own, container, job(container, 'discard') + writeHolderScript(role, null)),
     );
   }
-  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(peer, phase === 'copied' ? holder : role);
-  if (phase !== 'copied') return copy(peer, role, observed);
+  if (ROLES.some((each) => mayWrite(observed, each))) return refuseRunning(own, phase === 'copied' ? holder : role);
+  if (phase !== 'copied') return copy(own, role, observed);
   // An earlier run has completed its copy. If that was for the other role, the data is copied back afterwards.
-  const published = await withContainer(peer, holder, (container) => publish(peer, holder, container));
-  return published.ok && holder !== role ? copy(peer, role, observed) : published;
+  const published = await withContainer(own, holder, (container) => publish(own, holder, container));
+  return published.ok && holder !== role ? copy(own, role, observed) : published;
 }
 
 /** Copies the volumes to `role`. The copy is put in place only if k3s cannot have changed the originals meanwhile. */
-async function copy(peer: ConnectedHost, role: Role, before: ReachedHost): Promise<StepResult> {
-  return withContainer(peer, role, async (container) => {
-    const staged = await run(peer, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
+async function copy(own: ConnectedHost, role: Role, before: ReachedHost): Promise<StepResult> {
+  return withContainer(own, role, async (container) => {
+    const staged = await run(own, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
     if (!staged.ok) return staged;
-    const after = await observe(peer.connection, peer.host, peer.inspections);
+    const after = await observe(own.connection, own.host, own.inspections);
     if (after.kind !== 'reached') return failed(after.message);
     if (after.services.kind === 'unknown') return notCopied(after.services.why);
     if (after.roleFile !== 'nobody' || ROLES.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))
       return notCopied('k3s was started meanwhile. Run this again');
-    return publish(peer, role, container);
+    return publish(own, role, container);
   });
 }
 
 /** Puts a complete copy in place, and sets the originals aside. */
-function publish(peer: ConnectedHost, role: Role, container: StorageContainer): Promise<StepResult> {
+function publish(own: ConnectedHost, role: Role, container: StorageContainer): Promise<StepResult> {
   const script = writeHolderScript(role, 'copied') + job(container, 'publish') + writeHolderScript(role, null);
-  return run(peer, container, script);
+  return run(own, container, script);
 }
 
 /** Whether pods of this role may be running. Pods end with their container, and one that its guards hold has none. */
@@ -84,30 +84,30 @@ function mayHaveRun(before: ReachedHost, after: ReachedHost, role: Role): boolea
 }
 
 /** Something has started k3s despite the fence. Its pods may have written data that is newer than the holder's. */
-function refuseRunning(peer: ConnectedHost, role: Role): Promise<StepResult> {
-  return withContainer(peer, role, async (container) => {
-    const stored = await readStorage(peer, container, 'list');
+function refuseRunning(own: ConnectedHost, role: Role): Promise<StepResult> {
+  return withContainer(own, role, async (container) => {
+    const stored = await readStorage(own, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
     if (stored.value('from-volume').length === 0) return IDLE;
     return notCopied(
-      `k3s was started despite the fence. Delete ${holderPath(peer)} on the host and run this again. "fleet-role status" then shows how to restore what is left in ${container.from.source}`,
+      `k3s was started despite the fence. Delete ${holderPath(own)} on the host and run this again. "fleet-role status" then shows how to restore what is left in ${container.from.source}`,
     );
   });
 }
 
 /** An earlier release has fenced and stopped the host. Only the data itself can show which role has it. */
-function carryFromUnknown(peer: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
-  return withContainer(peer, role, async (container) => {
-    const stored = await readStorage(peer, container, 'list');
+function carryFromUnknown(own: ConnectedHost, role: Role, observed: ReachedHost): Promise<StepResult> {
+  return withContainer(own, role, async (container) => {
+    const stored = await readStorage(own, container, 'list');
     if (stored.kind === 'unknown') return notCopied(stored.why);
     if (stored.value('from-volume').length === 0) return IDLE;
     if (stored.value('to-volume').length === 0)
-      return carryVolumes(peer, role, {
+      return carryVolumes(own, role, {
         ...observed,
         storage: { holder: otherRole(role), isSeparate: true, phase: null },
       });
     return notCopied(
-      `${container.from.source} and ${container.to.source} both have some, and nothing shows which are newer. Write the role that last ran pods, server or agent, to ${holderPath(peer)} on the host, then run this again`,
+      `${container.from.source} and ${container.to.source} both have some, and nothing shows which are newer. Write the role that last ran pods, server or agent, to ${holderPath(own)} on the host, then run this again`,
     );
   });
 }
@@ -119,20 +119,20 @@ const holderPath = ({ host }: ConnectedHost): string => `${host.directory}/fleet
  * `mayCreate` is false in the one retry that follows.
  */
 async function withContainer(
-  peer: ConnectedHost,
+  own: ConnectedHost,
   role: Role,
   work: (container: StorageContainer) => Promise<StepResult>,
   mayCreate = true,
 ): Promise<StepResult> {
-  const layout = await readLayout(peer, role);
+  const layout = await readLayout(own, role);
   if (layout.kind === 'unknown') return notCopied(layout.why);
   const { container, project } = layout.value;
   if (container === null) return IDLE;
   if (container.to.state === 'known') return work(container);
   if (!mayCreate) return notCopied(`Compose did not create the volume ${container.to.source}`);
   const create = `compose up --no-start --no-deps ${quote(project.definitions[role]?.service ?? '')}`;
-  const created = await run(peer, container, create, BUILD_SECONDS);
-  return created.ok ? withContainer(peer, role, work, false) : created;
+  const created = await run(own, container, create, BUILD_SECONDS);
+  return created.ok ? withContainer(own, role, work, false) : created;
 }
 
 function job(container: StorageContainer, operation: 'stage' | 'publish' | 'discard'): string {

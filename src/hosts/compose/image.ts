@@ -23,24 +23,22 @@ const IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s --versi
 type Inspection = StartEvidence & { readonly image: ImageEvidence };
 
 /** Reads the image and the token that a service will start with. No node container is touched. */
-export async function inspectStart(peer: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
-  const project = await inspectProject(peer);
+export async function inspectStart(own: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
+  const project = await inspectProject(own);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const service = project.definitions[request.step.role]?.service;
   // The configuration check reports a missing service.
   if (service === undefined) return known({ image: null, token: null });
-  const found = await inspectImage(peer, project, service, request);
+  const found = await inspectImage(own, project, service, request);
   if (found.kind === 'unknown' || found.value.image.state === 'ready' || !request.builds) return found;
 
   const { image } = found.value;
-  request.progress(
-    `${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${peer.host.name}.`,
-  );
-  const script = `${projectPreamble(peer.host)}compose ${image.source} ${quote(service)} >&2`;
-  const result = await peer.connection.run(script, '', BUILD_SECONDS);
-  peer.inspections?.memory.forget();
+  request.progress(`${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${own.host.name}.`);
+  const script = `${projectPreamble(own.host)}compose ${image.source} ${quote(service)} >&2`;
+  const result = await own.connection.run(script, '', BUILD_SECONDS);
+  own.inspections?.memory.forget();
   if (result.kind !== 'done') return known({ ...found.value, image: { ...image, error: describeFailure(result) } });
-  const built = await inspectImage(peer, project, service, { ...request, versions: [] });
+  const built = await inspectImage(own, project, service, { ...request, versions: [] });
   const isMissing = built.kind === 'known' && built.value.image.state === 'missing';
   return isMissing ? unknown(`the image ${image.name} does not exist after "docker compose ${image.source}"`) : built;
 }

@@ -28,8 +28,8 @@ import {
 export const PROJECT_SECONDS = 60;
 
 /** Like `readProject`, except that a status reuses the project that it has observed. */
-export async function inspectProject(peer: ConnectedHost): Promise<Project | Unreachable> {
-  return peer.inspections?.project ?? readProject(peer);
+export async function inspectProject(own: ConnectedHost): Promise<Project | Unreachable> {
+  return own.inspections?.project ?? readProject(own);
 }
 
 /** Always asks the host. Only an `Unreachable` has the key `kind`, by which callers tell the two results apart. */

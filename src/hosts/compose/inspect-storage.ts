@@ -33,8 +33,8 @@ interface Layout {
 }
 
 /** The host's mounts for a change to `role`, or for a restart in it. */
-export async function readLayout(peer: ConnectedHost, role: Role, isRestart = false): Promise<Known<Layout>> {
-  const project = await inspectProject(peer);
+export async function readLayout(own: ConnectedHost, role: Role, isRestart = false): Promise<Known<Layout>> {
+  const project = await inspectProject(own);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const error = project.dockerError ?? project.composeError;
   const node = project.containers[otherRole(role)] ?? project.containers[role];
@@ -43,7 +43,7 @@ export async function readLayout(peer: ConnectedHost, role: Role, isRestart = fa
   const places = storagePlaces(change);
   if (places?.from.state === 'variable') {
     const service = project.definitions[otherRole(role)]?.service ?? '';
-    const create = composeCommand(peer.host, project, 'up', '--no-start', service);
+    const create = composeCommand(own.host, project, 'up', '--no-start', service);
     return unknown(`the volume ${places.from.source} cannot be found without a container. Run "${create}" there`);
   }
   return known({ project, change, container: places && { ...places, image: node.image, imageName: node.imageName } });
@@ -62,28 +62,28 @@ async function readRecords(
 }
 
 export async function readStorage(
-  peer: ConnectedHost,
+  own: ConnectedHost,
   container: StorageContainer,
   operation: keyof typeof SECONDS,
 ): Promise<Known<Records>> {
   const { to } = container;
-  const found = await readRecords(peer, `docker run --rm ${runArguments(container, operation)}`, SECONDS[operation]);
+  const found = await readRecords(own, `docker run --rm ${runArguments(container, operation)}`, SECONDS[operation]);
   if (found.kind === 'known' || to.state !== 'known' || !to.source.startsWith('/')) return found;
   // Docker creates the directory of a bind mount only when the role first starts. If the listing has failed because
   // that directory is missing, it is repeated without that mount.
-  const directory = await peer.connection.run(`test ! -e ${quote(to.source)}`, '', SECONDS.list);
+  const directory = await own.connection.run(`test ! -e ${quote(to.source)}`, '', SECONDS.list);
   if (directory.kind !== 'done') return found;
-  return readStorage(peer, { ...container, to: { ...to, state: 'missing' } }, operation);
+  return readStorage(own, { ...container, to: { ...to, state: 'missing' } }, operation);
 }
 
 /** The local-path volumes that are in the other role's mount, on a host that runs `role`. */
-export async function listLeftoverVolumes(peer: ConnectedHost, role: Role): Promise<Known<readonly LeftoverVolumes[]>> {
-  const layout = await readLayout(peer, otherRole(role));
+export async function listLeftoverVolumes(own: ConnectedHost, role: Role): Promise<Known<readonly LeftoverVolumes[]>> {
+  const layout = await readLayout(own, otherRole(role));
   if (layout.kind === 'unknown') return layout;
   const { container } = layout.value;
   if (container?.to.state !== 'known') return known([]);
-  const stored = await readStorage(peer, container, 'list');
-  return stored.kind === 'unknown' ? stored : known(groupLeftoverVolumes(peer.host, container, stored.value));
+  const stored = await readStorage(own, container, 'list');
+  return stored.kind === 'unknown' ? stored : known(groupLeftoverVolumes(own.host, container, stored.value));
 }
 
 /**
@@ -103,17 +103,17 @@ function groupLeftoverVolumes(host: Host, container: StorageContainer, stored: R
 
 /** What a new container does to the local-path volumes, to the files under `paths` and to imported images. */
 export async function inspectStorage(
-  peer: ConnectedHost,
+  own: ConnectedHost,
   { role, isRestart, paths, isBrief }: StorageRequest,
 ): Promise<Known<StorageEvidence>> {
-  const layout = await readLayout(peer, role, isRestart);
+  const layout = await readLayout(own, role, isRestart);
   if (layout.kind === 'unknown') return layout;
   const { project, change, container } = layout.value;
   const node = project.containers[isRestart ? role : otherRole(role)];
   const probe = `docker exec ${node?.id} /bin/sh -c ${[PROBE_PATHS, 'sh', ...paths].map(quote).join(' ')}`;
   const [stored, probed] = await Promise.all([
-    container === null ? NO_RECORDS : readStorage(peer, container, isBrief ? 'measure-briefly' : 'measure'),
-    node?.state === 'running' ? readRecords(peer, probe, SECONDS.list) : NO_RECORDS,
+    container === null ? NO_RECORDS : readStorage(own, container, isBrief ? 'measure-briefly' : 'measure'),
+    node?.state === 'running' ? readRecords(own, probe, SECONDS.list) : NO_RECORDS,
   ]);
   if (stored.kind === 'unknown') return stored;
   if (probed.kind === 'unknown') return probed;
@@ -125,8 +125,8 @@ export async function inspectStorage(
     return { path, isEmpty: states[index] === 'empty' };
   });
   return known({
-    copy: container && measureCopy(peer.host, container, stored.value),
-    leftovers: container === null ? [] : groupLeftoverVolumes(peer.host, container, stored.value),
+    copy: container && measureCopy(own.host, container, stored.value),
+    leftovers: container === null ? [] : groupLeftoverVolumes(own.host, container, stored.value),
     lostPaths,
     lostImages: listLostImages(change, stored.value, probed.value('image')),
   });

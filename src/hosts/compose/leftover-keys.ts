@@ -14,10 +14,10 @@ import { CONTAINER_DATA_DIR, instanceOf, isUp, type Project, projectPreamble } f
 
 const FUNCTIONS = remoteScript('hosts/compose/leftover-keys.sh', { ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
 
-export async function listKeys(peer: ConnectedHost): Promise<Known<LeftoverKeys>> {
-  const project = await inspectProject(peer);
+export async function listKeys(own: ConnectedHost): Promise<Known<LeftoverKeys>> {
+  const project = await inspectProject(own);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
-  const found = await runOnServerFiles(peer, project, null);
+  const found = await runOnServerFiles(own, project, null);
   if (found.kind === 'unknown' || found.value.paths.length === 0) return found;
   // The server's service stays in the project, and takes its token from there.
   const hasToken = (project.containers.server ?? project.containers.agent)?.token === true;
@@ -26,11 +26,11 @@ export async function listKeys(peer: ConnectedHost): Promise<Known<LeftoverKeys>
 }
 
 export async function purgeKeys(
-  peer: ConnectedHost,
+  own: ConnectedHost,
   confirmed: readonly string[],
   observed: ReachedHost,
 ): Promise<StepResult> {
-  const project = await inspectProject(peer);
+  const project = await inspectProject(own);
   if ('kind' in project) return failed(project.message);
   const { server } = project.containers;
   const before = valueOr(observed.services, null)?.server;
@@ -39,7 +39,7 @@ export async function purgeKeys(
     const isStillHeld = before?.state === 'held' && before.instance === instanceOf(server);
     if (!isStillHeld) return failed(`The server container ${server.name} is running, so nothing was deleted.`);
   }
-  const result = await runOnServerFiles(peer, project, confirmed);
+  const result = await runOnServerFiles(own, project, confirmed);
   return result.kind === 'known' ? OK : failed(`${result.why}.`);
 }
 

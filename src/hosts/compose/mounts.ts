@@ -49,7 +49,7 @@ export function unchangedMounts(project: Project, role: Role): MountChange {
   return { from, to: from };
 }
 
-const declarationOf = ({ definitions }: Project, role: Role, target: string) =>
+const findDeclaration = ({ definitions }: Project, role: Role, target: string) =>
   definitions[role]?.volumes.find((each) => each.target !== undefined && posix.resolve('/', each.target) === target);
 
 function containerMounts(project: Project, role: Role): readonly Mount[] {
@@ -57,7 +57,7 @@ function containerMounts(project: Project, role: Role): readonly Mount[] {
     target: Destination,
     // Docker Desktop reports a Mac's directory by its path in the virtual machine.
     source: Name ?? Source.replace(/^\/host_mnt(?=\/)/, ''),
-    subpath: declarationOf(project, role, Destination)?.volume?.subpath ?? '',
+    subpath: findDeclaration(project, role, Destination)?.volume?.subpath ?? '',
     state: Type === 'tmpfs' ? 'temporary' : 'known',
   }));
 }
@@ -88,7 +88,7 @@ function resolveMount(project: Project, role: Role, declaration: Definition['vol
   const name = isPathOrVariable ? source : project.volumes.get(source);
   if (name !== undefined && !name.includes('$')) return { ...mount, source: name, state: 'known' };
   // Only a container can show the source: that of the other service if it declares the same one, or else this one's.
-  const isSameInBoth = declarationOf(project, otherRole(role), target)?.source === source;
+  const isSameInBoth = findDeclaration(project, otherRole(role), target)?.source === source;
   const resolved = (isSameInBoth ? inContainer(otherRole(role)) : undefined) ?? inContainer(role);
   if (resolved !== undefined) return { ...resolved, subpath: mount.subpath };
   return { ...mount, state: name === undefined ? 'missing' : 'variable' };

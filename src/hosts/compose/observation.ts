@@ -1,5 +1,4 @@
-// Converts an inspected project and the output of its probes into the observation that the planner reads. No host is
-// contacted.
+// Converts an inspected project and the output of its probes into the observation that the planner reads.
 
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';

@@ -1,3 +1,6 @@
+// Observes a Compose host: inspect-project.ts asks Docker, probe.ts looks inside the containers, and observation.ts
+// combines the answers.
+
 import type { Host } from '../../fleet/fleet.js';
 import type { HostObservation, ReachedHost } from '../../state/observation.js';
 import type { Inspections } from '../inspections.js';

@@ -34,8 +34,8 @@ interface Server {
   readonly container: Container;
 }
 
-async function findServer(peer: ConnectedHost): Promise<Known<Server>> {
-  const project = await inspectProject(peer);
+async function findServer(own: ConnectedHost): Promise<Known<Server>> {
+  const project = await inspectProject(own);
   if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
   const [definition, container] = [project.definitions.server, project.containers.server];
   if (definition === null || container === null)
@@ -57,24 +57,24 @@ function shellIn({ service }: Server, options = '--rm', files = ''): string {
   return `compose ${files} run ${options} --no-deps -T --entrypoint /bin/sh ${quote(service)}`;
 }
 
-export async function inspectDatastore(peer: ConnectedHost, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
-  const server = await findServer(peer);
+export async function inspectDatastore(own: ConnectedHost, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
+  const server = await findServer(own);
   if (server.kind === 'unknown') return server;
   return parseInspection(
     await runScript(
-      peer,
+      own,
       `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`,
       query.timeoutSeconds,
     ),
   );
 }
 
-export async function changeDatastore(peer: ConnectedHost, step: DatastoreAction): Promise<StepResult> {
-  const found = await findServer(peer);
+export async function changeDatastore(own: ConnectedHost, step: DatastoreAction): Promise<StepResult> {
+  const found = await findServer(own);
   if (found.kind === 'unknown') return failed(`The datastore cannot be reached: ${found.why}.`);
   const server = found.value;
   const run = async (script: string): Promise<StepResult> =>
-    datastoreResult(await runScript(peer, script, step.timeoutSeconds + GRACE_SECONDS));
+    datastoreResult(await runScript(own, script, step.timeoutSeconds + GRACE_SECONDS));
   if (isUp(server.container))
     return failed(`The container ${server.container.name} is still running. Stop it, then retry.`);
   if (step.action !== 'reset-cluster') {
@@ -88,7 +88,7 @@ export async function changeDatastore(peer: ConnectedHost, step: DatastoreAction
   }
   // The reset runs the server's own command line, so that k3s gets the same flags.
   const format = '[{{json .Config.Entrypoint}},{{json .Config.Cmd}}]';
-  const inspected = await runScript(peer, `docker inspect --format '${format}' ${server.container.id}`, 60);
+  const inspected = await runScript(own, `docker inspect --format '${format}' ${server.container.id}`, 60);
   if (inspected.kind !== 'done') return datastoreResult(inspected);
   const entrypointAndCommand: readonly (readonly string[] | null)[] = JSON.parse(inspected.stdout);
   const command = entrypointAndCommand.flatMap((words) => words ?? []);

@@ -4,7 +4,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type ReachedHost, valueOr } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
-import { recoveryFileOf } from '../recovery/files.js';
+import { buildRecoveryFile } from '../recovery/files.js';
 import { describeFailure } from '../remote-command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
@@ -53,7 +53,7 @@ export const compose: Runtime = {
       case 'mark-recovery':
       case 'unmark-recovery':
       case 'record-recovery': {
-        const { name, text } = recoveryFileOf(step);
+        const { name, text } = buildRecoveryFile(step);
         const sync = text === null ? 'sync fleet-role.d' : `sync fleet-role.d fleet-role.d/${name}`;
         return runInProject(own, writeRoleFilesScript({ [name]: text }) + sync);
       }

@@ -1,8 +1,7 @@
 // Tracks the holder: the role whose data directory has a node's current local-path volumes.
 //
 // That is the role which the node runs. A fenced and stopped host no longer shows which role that was, so the fence
-// records it in the holder file. That file counts only for as long as the fence stands. carry-volumes.ts lists its
-// contents.
+// records it in the holder file. That file counts only for as long as the fence stands. See carry-volumes.ts.
 
 import { ROLES, type Role } from '../../fleet/fleet.js';
 import type { NodeStorage } from '../../state/node-storage.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** The SHA-256 of each guard file that a release has installed. A drop-in is hashed with its `@DATA_DIR@` placeholder. */
+/** The SHA-256 of each guard file that a release has installed. A drop-in is hashed with `@DATA_DIR@` in it. */
 const RELEASED: Readonly<Record<string, readonly string[]>> = {
   'fleet-role-is.sh': [
     'c9a2a899c374715b285e69fb6865c19c14497707b2aec852c9d6b02ecb627c17',

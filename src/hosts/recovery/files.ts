@@ -10,7 +10,7 @@ const RECORD = 'recovered';
 export const RECOVERY_FILES: readonly string[] = [MARKER, RECORD];
 
 /** The file that a step writes, or removes if `text` is null. */
-export function recoveryFileOf(step: RecoveryFileAction): { readonly name: string; readonly text: string | null } {
+export function buildRecoveryFile(step: RecoveryFileAction): { readonly name: string; readonly text: string | null } {
   if (step.action === 'unmark-recovery') return { name: MARKER, text: null };
   const [name, value] = step.action === 'mark-recovery' ? [MARKER, step.marker] : [RECORD, step.record];
   // The role files of a Compose host are read with their whitespace collapsed, so a repeated space is escaped.

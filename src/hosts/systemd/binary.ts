@@ -11,7 +11,7 @@ import { valueOr } from '../../state/observation.js';
 import type { BinaryEvidence, BinaryObstacle } from '../../state/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../preflight.js';
-import { architectureOf } from '../releases.js';
+import { parseArchitecture } from '../releases.js';
 import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';
 import type { StartRequest } from '../runtime.js';
@@ -76,7 +76,7 @@ export async function inspectBinary(installation: Installation, request: StartRe
     const why = `${found.path} reports that release already, but does not match ${K3S_SHA256}`;
     return (await violatesPin(installation, version)) ? blocked('pin', why) : found;
   }
-  const architecture = architectureOf(field('machine'));
+  const architecture = parseArchitecture(field('machine'));
   if (architecture === null) return blocked('layout', `k3s has no release for ${field('machine')}`);
   const release = valueOr(found.installed, '').replace(/^v|\+.*/g, '');
   if (field('layout') === 'plain' && release !== '' && found.path.includes(release))

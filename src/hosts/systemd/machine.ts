@@ -3,6 +3,7 @@ import type { Connection } from '../ssh/connection.js';
 import { run } from './commands.js';
 import type { K3sService, TextFile } from './settings.js';
 
+/** Holds the role file and fleet-role's other state. The collection exadev.github_runner uses the same directory. */
 export const ROLE_DIRECTORY = '/etc/github-runner';
 export const CONFIG_DIRECTORY = '/etc/rancher/k3s';
 /** Holds the token until a server has joined, and the join URL if the provisioning tool does not store one. */

@@ -37,7 +37,7 @@ import { serverLeftovers } from './server-leftovers.js';
 import { hasConfigFile, isFlagOn, valueOfFlag, valuesOfFlag } from './service-settings.js';
 import { findProgram } from './settings.js';
 import { listedSans } from './tls-sans.js';
-import { serverFormOf } from './tool-layout.js';
+import { observeServerForm } from './tool-layout.js';
 
 export function buildObservation(machine: Machine): ReachedHost {
   const { files, dataDir, units, user, hostname } = machine;
@@ -77,7 +77,7 @@ export function buildObservation(machine: Machine): ReachedHost {
     hasAgentBackup: files.has(AGENT_BACKUP),
     needsServerPeer: !persistentUnits(machine).some((each) => each.role === 'server' && hasConfigFile(each)),
     joinUrl: maskTrailingText(flag('server') ?? join.url),
-    serverForm: serverFormOf(
+    serverForm: observeServerForm(
       machine,
       persistentUnits(machine).find((each) => each === unit),
     ),

@@ -253,8 +253,7 @@ function findConfiguredToken(service: K3sService, named: readonly TextFile[], ha
 /** A variable on a command line hides flags, which therefore cannot be divided between the role and the node. */
 function checkVariables({ host }: Machine, service: K3sService | null): readonly ConfigProblem[] {
   const settings = service?.files.at(-1)?.settings ?? [];
-  // In a unit, `$$` is a literal dollar sign. systemd expands `$NAME` only as a word of its own, and `${NAME}`
-  // anywhere.
+  // In a unit, `$$` is a dollar sign. systemd expands `$NAME` only as a word of its own, and `${NAME}` anywhere.
   const commandLine = settings.map(({ text }) => text.replaceAll('$$', '')).join('');
   const [variable] = /(?<=\s)\$\w+(?=\s|$)|\$\{\w+\}/.exec(commandLine) ?? [];
   if (variable === undefined) return [];

@@ -11,7 +11,7 @@ import type { SourceEvidence } from '../../state/recovery-request.js';
 import { protectSecrets, readableSecrets, secretsCheckedFile } from '../format-migration/readable-secrets.js';
 import type { Inspections } from '../inspections.js';
 import type { DatastoreQuery } from '../recovery/datastore.js';
-import { recoveryFileOf } from '../recovery/files.js';
+import { buildRecoveryFile } from '../recovery/files.js';
 import type { ConnectedHost, PrepareStep, StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { NO_AGENT_BACKUP } from './agent-backup.js';
@@ -64,7 +64,7 @@ export const systemd = {
     try {
       if (step.action !== 'prepare-service') {
         const machine = await inspectMachine(own.connection, own.host);
-        const binary = await inspectBinary(installationOf(machine, step.role), request);
+        const binary = await inspectBinary(describeInstallation(machine, step.role), request);
         return known({ image: null, ...(await restartToken(machine, step.role)), binary });
       }
       const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
@@ -122,12 +122,13 @@ async function observe(connection: Connection, host: Host, inspections?: Inspect
   }
 }
 
+/** Preflight checks that run at the same time share one inspection. */
 function inspectForChecks({ connection, host, inspections }: ConnectedHost): Promise<Machine> {
   const inspect = (): Promise<Machine> => inspectMachine(connection, host);
   return inspections?.machineForChecks(host, inspect) ?? inspect();
 }
 
-function installationOf(machine: Machine, role: Role): Installation {
+function describeInstallation(machine: Machine, role: Role): Installation {
   const { host, connection, dataDir } = machine;
   const pin = host.k3sVersion?.pin;
   return { name: host.name, connection, dataDir, pin, program: observeService(machine, role).program ?? 'k3s' };
@@ -151,7 +152,7 @@ async function executeAction(
     case 'install-guards':
       return installGuards(machine);
     case 'restart-service':
-      if (step.version !== undefined) await installBinary(installationOf(machine, step.role), step.version);
+      if (step.version !== undefined) await installBinary(describeInstallation(machine, step.role), step.version);
       return restartService(machine, step.role, observed);
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'), step.flags);
@@ -187,7 +188,7 @@ async function executeAction(
     case 'mark-recovery':
     case 'unmark-recovery':
     case 'record-recovery': {
-      const { name, text } = recoveryFileOf(step);
+      const { name, text } = buildRecoveryFile(step);
       return ensureFiles(machine, [{ path: `${ROLE_DIRECTORY}/${name}`, mode: '644', text: text && `${text}\n` }]);
     }
     case 'back-up-datastore':

@@ -48,7 +48,8 @@ function detectLayout({ host, hasCollectionGuards }: Machine, service: K3sServic
   return host.tool === 'pyratlabs' && isStock ? host.tool : null;
 }
 
-export function serverFormOf(machine: Machine, service: K3sService | undefined): ServerForm | undefined {
+/** Undefined unless the service is a server that `inPosition` can rewrite. */
+export function observeServerForm(machine: Machine, service: K3sService | undefined): ServerForm | undefined {
   if (service?.role !== 'server' || detectLayout(machine, service) === null) return undefined;
   return { joins: valueOfFlag(service, 'server') !== null, initsEtcd: isFlagOn(service, 'cluster-init') };
 }

@@ -7,10 +7,7 @@ import { sha256 } from '../sha256.js';
 import type { Machine } from './machine.js';
 import { type K3sService, textOf } from './settings.js';
 
-/**
- * What the k3s installer and the provisioning tools write. Hosts that were installed at different times differ in
- * these.
- */
+/** What the k3s installer and the provisioning tools write. Hosts installed at different times differ in these. */
 const STOCK_COMMANDS: readonly RegExp[] = [
   /^ExecStart=\/usr\/(?:local\/)?bin\/k3s(?: --debug)?$/,
   /^ExecStartPre=-?(?:\/usr)?\/sbin\/modprobe (?:br_netfilter|overlay)$/,
@@ -55,10 +52,7 @@ function listCommands({ files, others }: K3sService): readonly Command[] {
   );
 }
 
-/**
- * The digests of the commands in the host's agent units, for comparison with other agents. Undefined without such a
- * unit.
- */
+/** Digests of the commands in the host's agent units, to compare with other agents. Undefined without such a unit. */
 export function agentCommands({ units }: Machine): readonly string[] | undefined {
   const agents = units.filter(({ role }) => role === 'agent');
   return agents.length === 0 ? undefined : [...new Set(agents.flatMap(listCommands).map(({ line }) => sha256(line)))];

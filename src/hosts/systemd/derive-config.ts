@@ -117,8 +117,8 @@ export function deriveConfig(
 }
 
 /**
- * Only servers have `advertise-address`, so a promoted agent has no value of its own. It gets its equivalent of the
- * peer's address, or else one of its addresses of the same IP family. Without either, the setting is dropped.
+ * Only servers use `advertise-address`, so a promoted agent rarely has a value of its own. It gets its equivalent of
+ * the peer's address, or else one of its addresses of the same IP family. Without either, the setting is dropped.
  */
 function withOwnAdvertiseAddress(
   setting: Setting,

@@ -87,7 +87,7 @@ function moveSecret(service: K3sService, flag: string, variable: string): K3sSer
     const withEmptyFile = { ...service, files: [{ ...created, settings: [] }, ...service.files] };
     loading = addUnitLines(withEmptyFile, [`EnvironmentFile=-${path}`]);
   }
-  // The new file has the lowest precedence, so any other value of the setting would override it and is removed.
+  // A value in another file, which the unit has overridden so far, would override the moved one. All are removed.
   const files = loading.files.map((file) => ({
     ...file,
     settings: [...file.settings.filter((each) => !isSecret(each)), ...(file.path === path ? added : [])],

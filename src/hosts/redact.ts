@@ -83,7 +83,7 @@ function anyOf(...patterns: readonly string[]): string {
 /** The errors that Compose reports for a malformed `.env`. */
 const ENV_SYNTAX_ERROR = new RegExp(
   anyOf(
-    'unterminated quoted value',
+    /unterminated quoted value/.source,
     `${firstOnLine('unexpected character ')}.* in variable name`,
     'key cannot contain',
     'invalid template',
@@ -113,12 +113,12 @@ const UNSET_VARIABLE_WARNING = new RegExp(
 );
 /** The errors of the YAML parser and of Compose's schema that are followed by a key or a value of the file. */
 const YAML_ERROR = anyOf(
-  'yaml: (?:unknown anchor|cannot decode|invalid map key)',
-  'cannot unmarshal !!\\w+',
-  'mapping key',
-  'non-string key',
-  'additional propert(?:y|ies)',
-  'invalid (?:spec|containerPort|hostPort):',
+  /yaml: (?:unknown anchor|cannot decode|invalid map key)/.source,
+  /cannot unmarshal !!\w+/.source,
+  /mapping key/.source,
+  /non-string key/.source,
+  /additional propert(?:y|ies)/.source,
+  /invalid (?:spec|containerPort|hostPort):/.source,
 );
 const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
 
@@ -157,7 +157,7 @@ const SECRET_LABEL = anyOf(
   /\b(?:Bearer|Basic) /.source,
 );
 /** In `cat: /srv/token: No such file or directory`, the label is followed by an error and not by a secret. */
-const FILE_ERROR = 'no such file|permission denied';
+const FILE_ERROR = /no such file|permission denied/.source;
 const SECRET_VALUE = anyOf(
   // A value in double or single quotes.
   /\\?"[^"\n]*"/.source,

@@ -6,11 +6,19 @@
 
 import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
-import { type Known, known, type ReachedHost, SPLIT_FLAGS, type SplitFlag, unknown } from '../../state/observation.js';
+import {
+  type CaBundle,
+  type Certificate,
+  type Known,
+  known,
+  SPLIT_FLAGS,
+  type SplitFlag,
+  unknown,
+} from '../../state/observation.js';
 import { ROLE_KEYS } from '../../state/taint.js';
 import { quote } from '../../text/quoting.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
-import { type NodeFacts, nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
+import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
 import { firstLine } from '../output.js';
 import { DATASTORE_PATHS, NODE_PASSWORD } from '../paths.js';
 import { remoteScript } from '../remote-script.js';
@@ -77,9 +85,15 @@ export function volumeProbeScript(source: string, image: string | null, service:
 }
 
 /** What the probe has found in one container, or in the server's volume. */
-export interface Probe
-  extends Omit<NodeFacts, 'uptimeSeconds'>,
-    Pick<ReachedHost, 'trustedBundle' | 'serverBundle' | 'firstExpiry'> {
+export interface Probe {
+  // The first seven fields have the same meaning as in `ReachedHost`.
+  readonly trustedCa: string | undefined;
+  readonly serverCa: string | undefined;
+  readonly trustedBundle?: CaBundle | undefined;
+  readonly serverBundle?: CaBundle | undefined;
+  readonly firstExpiry: Certificate | undefined;
+  readonly time: number | undefined;
+  readonly apiPort: number | undefined;
   /** The age of the container's main process. NaN if it is not known. */
   readonly ageSeconds: number;
   /** The probe inside a running container ran to its end. */

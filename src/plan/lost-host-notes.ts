@@ -1,6 +1,6 @@
 import type { Note } from '../operations/refusal.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
-import { absenceOf } from '../state/absence.js';
+import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
@@ -16,7 +16,7 @@ export function lostHostNotes(facts: Facts): readonly Note[] {
 
 function describeLoss(facts: Facts, host: HostFacts): string | null {
   const { name } = host;
-  if (host.isMember && absenceOf(facts, host)?.reason === 'lost') {
+  if (host.isMember && isGivenUp(facts, host)) {
     const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
     return host.answersSsh ? order : `${order} If it is off, keep it off until the apply has finished.`;
   }

@@ -1,6 +1,6 @@
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
-import { absenceOf } from '../state/absence.js';
+import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
@@ -142,7 +142,7 @@ function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[
   const { desired, observed } = facts.state;
   const host = facts.host(change.host);
   if (host === undefined) return declaredGoal(change);
-  const demotesLostServer = change.kind === 'demotion' && host.isMember && absenceOf(facts, host)?.reason === 'lost';
+  const demotesLostServer = change.kind === 'demotion' && host.isMember && isGivenUp(facts, host);
   // A lost server that returns during the run is started as an agent, so its demotion is an ordinary one after all.
   if (demotesLostServer && !steps.some(({ action }) => action === 'start-service')) {
     return [{ kind: 'demote', hosts: [host.name], isLost: true }];

@@ -1,5 +1,5 @@
 import { displacesPods } from '../operations/step-properties.js';
-import { absenceOf } from '../state/absence.js';
+import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import { type HostFacts, isBareServer } from '../state/host-facts.js';
 import { maintenanceOf } from '../state/maintenance.js';
@@ -20,7 +20,7 @@ export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boo
   // The run is a `drain` or an `uncordon`. Only taking a node out is a new disruption.
   if (isMaintenance(intent)) return !plan.has(host, 'take-out');
   // Nothing can be repaired on an unreachable host, but a lost one can be removed.
-  if (host.current === null) return absenceOf(facts, host)?.reason === 'lost';
+  if (host.current === null) return isGivenUp(facts, host);
   return isRepairOfReachedHost(facts, plan, host);
 }
 

@@ -10,7 +10,7 @@ import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { planSteps } from '../plan/plan.js';
 import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
-import { absenceOf } from '../state/absence.js';
+import { isGivenUp } from '../state/absence.js';
 import { apiPortOf } from '../state/api-port.js';
 import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
@@ -136,7 +136,7 @@ export function refusedCandidate(host: string, { joining, refusals }: Scope): Ch
 
 /** The verdict that follows from the preflight checks of a promotion. */
 export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
-  const lost = namesOf(facts.hosts.filter((each) => absenceOf(facts, each)?.reason === 'lost'));
+  const lost = namesOf(facts.hosts.filter((each) => isGivenUp(facts, each)));
   const blocking = results.filter((result) => countsAgainstCandidate(result, lost));
   const findings = results
     .filter(({ status }) => status !== 'pass')

@@ -60,7 +60,7 @@ test.each(blocks('yaml', readme + read('docs/recovery.md')).filter((text) => /^j
 test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
   const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !path.startsWith('plan/preflight/'))
+    .filter((path) => path.endsWith('.ts') && !path.startsWith('preflight/'))
     .map((path) => read(`src/${path}`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);

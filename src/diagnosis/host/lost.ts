@@ -1,7 +1,7 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import { APPLY, advise, quoteCommands, withFallback } from '../../operations/remedy.js';
 import { inputHint } from '../../options.js';
-import { absenceOf } from '../../state/absence.js';
+import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { powerOff, reconnect } from '../advice/actions.js';
@@ -16,7 +16,7 @@ const FORCED_APPLY = { ...APPLY, forceUnreachable: true };
 
 /** The run can neither give the host up, nor work with it for an ordinary role change. */
 export const lossUnconfirmed: HostDetector = (facts, host) => {
-  if (!host.isDeclaredLost || !host.isMember || absenceOf(facts, host)?.reason === 'lost') return null;
+  if (!host.isDeclaredLost || !host.isMember || isGivenUp(facts, host)) return null;
   const fault = findAccessFault(facts, host);
   if (fault === null) return null;
   switch (host.memberActivity) {

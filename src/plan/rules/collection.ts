@@ -2,7 +2,7 @@ import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit } from '../../fleet/topology/role-edit.js';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { absenceOf } from '../../state/absence.js';
+import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
@@ -35,7 +35,7 @@ function checkHeadscalePlacement(facts: Facts): readonly Refusal[] {
   const currentHost = hosts.find(({ entry }) => entry.before?.name === nameAtBase);
   if (currentHost === newBootstrap || newBootstrap.current?.hostsHeadscale) return [];
   // The data on a lost machine is gone, whatever the edit does.
-  if (currentHost !== undefined && absenceOf(facts, currentHost)?.reason === 'lost') return [];
+  if (currentHost !== undefined && isGivenUp(facts, currentHost)) return [];
 
   const name = currentHost?.name ?? nameAtBase;
   const fix = after.isInCluster
@@ -53,8 +53,7 @@ function checkHeadscaleServer(facts: Facts): readonly Refusal[] {
     const wasDeclaredThere = entry.before?.hostsHeadscale === true;
     const runsHeadscale = wasDeclaredThere || current?.hostsHeadscale === true;
     // An unreachable host is assumed to be a server still, unless it has been given up.
-    const isServer =
-      current === null ? absenceOf(facts, host)?.reason !== 'lost' : host.isMember || host.isUp('server');
+    const isServer = current === null ? !isGivenUp(facts, host) : host.isMember || host.isUp('server');
     if (!runsHeadscale || !isServer || desiredRole === 'server') return [];
     const editMovesHeadscale =
       wasDeclaredThere && !state.desired.cluster.hosts.some(({ headscale }) => headscale?.isInCluster);

@@ -9,7 +9,7 @@ import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, advise, inline, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { absenceOf } from '../../state/absence.js';
+import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
@@ -69,7 +69,7 @@ const checkAdoption: HostCheck = (facts, host) => {
   if (needsNoRoleChange) return null;
   // A server that the operator has given up may be replaced at once.
   const replacesLostServer = desiredRole === 'server' && refillsCluster(facts);
-  const isLost = (each: HostFacts): boolean => absenceOf(facts, each)?.reason === 'lost';
+  const isLost = (each: HostFacts): boolean => isGivenUp(facts, each);
   if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost))) return null;
   return refuseBeforeAdoption(facts, host, replacesLostServer);
 };

@@ -13,7 +13,7 @@ import {
   withCause,
 } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
-import { absenceOf } from '../../state/absence.js';
+import { absenceOf, isGivenUp } from '../../state/absence.js';
 import { isDeadVoter, isFailedLeavingVoter } from '../../state/dead-servers.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -168,7 +168,7 @@ const requireLostServerGone: SafetyRule = (_facts, host) => {
 const requireFencing: SafetyRule = (facts, host) => {
   // A running server without a datastore joins again as soon as its old member is removed.
   const wouldJoin = host.isUp('server') && !host.hasEtcdDatastore;
-  if ((host.isFenceEnforced && !wouldJoin) || absenceOf(facts, host)?.reason === 'lost') return null;
+  if ((host.isFenceEnforced && !wouldJoin) || isGivenUp(facts, host)) return null;
   const message = `${host.name} cannot leave etcd because nothing prevents it from restarting as a server. Activate its guards with ${optionValue('rollout', true)}, then run this again.`;
   return refuse('guards', host, message, ROLLOUT);
 };

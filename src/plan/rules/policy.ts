@@ -1,6 +1,6 @@
 import type { Refusal } from '../../operations/refusal.js';
 import { bareOption, optionNoun, optionValue } from '../../options.js';
-import { absenceOf } from '../../state/absence.js';
+import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 
@@ -19,7 +19,7 @@ function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
   const { desired, intent } = facts.state;
   const { review } = intent;
   if (review === undefined) return null;
-  const reliesOnLoss = host.isMember && absenceOf(facts, host)?.reason === 'lost' && !intent.forceUnreachable;
+  const reliesOnLoss = host.isMember && isGivenUp(facts, host) && !intent.forceUnreachable;
   const wasShown = (what: HostFacts['desiredRole'] | 'lost'): boolean =>
     review.includes(desired.cluster.name, host.name, what);
   if (wasShown(host.desiredRole) && (!reliesOnLoss || wasShown('lost'))) return null;

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { runAction } from './action/main.js';
 import { runCli } from './cli/main.js';
-import { unsupportedNode } from './cli/node-version.js';
+import { describeUnsupportedNodeJs } from './cli/node-version.js';
 import { processLogger } from './github/logger.js';
 
 // A lost runner closes these pipes. Ignore the write errors so that a step in progress on a host can finish.
@@ -16,7 +16,7 @@ function isAtTerminal(): boolean {
 }
 
 const args = process.argv.slice(2);
-const unsupported = unsupportedNode();
+const unsupported = describeUnsupportedNodeJs();
 if (args.length > 0) {
   process.exitCode = await runCli(args);
 } else if (isAtTerminal()) {

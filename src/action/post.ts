@@ -4,12 +4,12 @@ import { closeAbandonedCheckRun } from '../github/check-run.js';
 import { connectGitHub } from '../github/client.js';
 import { maskSecret, processLogger } from '../github/logger.js';
 import { removeDirectory } from '../remove-directory.js';
-import { secretsOf } from '../settings/settings.js';
+import { listSecretInputs } from '../settings/settings.js';
 import { STATE } from './state.js';
 
 /** Removes key files and closes the check run in case the main step was killed. Never fails the job. */
 export async function cleanUp(): Promise<void> {
-  for (const secret of secretsOf(core.getInput)) maskSecret(secret);
+  for (const secret of listSecretInputs(core.getInput)) maskSecret(secret);
   const logger = processLogger();
   for (const path of JSON.parse(core.getState(STATE.secretFiles) || '[]') as string[]) {
     try {

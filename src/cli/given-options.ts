@@ -5,7 +5,7 @@
 import { join } from 'shlex';
 import { commandNamed } from '../operations/command-properties.js';
 import type { Retry } from '../report/block.js';
-import { visible } from '../report/escape.js';
+import { escapeInvisible } from '../report/escape.js';
 import { isFile } from './ansible-config.js';
 import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';
@@ -106,7 +106,8 @@ const PIPE = /^\/(?:dev\/(?:fd\/|stdin)|proc\/)/;
 
 /** Whether an option's value is safe to print, and would work in another command. */
 export function isRepeatable(name: string, value: string): boolean {
-  if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || visible(value) !== value) return false;
+  if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || escapeInvisible(value) !== value)
+    return false;
   if (!PATH_OPTIONS.includes(name)) return true;
   if (value === '/dev/null' || (name === 'ssh-config' && value === 'none')) return true;
   // A pipe has been read by now, and a value that names no file is the key's own text.

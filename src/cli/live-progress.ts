@@ -1,5 +1,5 @@
 import ora, { type Ora } from 'ora';
-import { type Activity, type ProgressView, plainWaits } from '../commands/progress.js';
+import { type Activity, createWaitLog, type ProgressView } from '../commands/progress.js';
 import type { Logger } from '../log.js';
 import { wrap } from '../report/paragraph.js';
 import { formatDuration } from '../report/phases.js';
@@ -11,7 +11,7 @@ const MAX_LIVE_LINES = 3;
 /** One line for each finished phase. On a terminal, a live line below them shows what is in progress. */
 export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.stderr): ProgressView {
   const isLive = stream.isTTY && stream.columns > 0 && process.env.TERM !== 'dumb' && !process.env.CI;
-  const { print, ...waits } = plainWaits(logger, stream.columns);
+  const { print, ...waits } = createWaitLog(logger, stream.columns);
   // The spinner leaves standard input alone, so that Ctrl-C reaches fleet-role as a signal.
   let spinner: Ora | undefined;
   const start = (): Ora =>
@@ -29,14 +29,14 @@ export function phaseView(logger: Logger, stream: NodeJS.WriteStream = process.s
     tick(activity) {
       if (activity === null) return void spinner?.stop();
       spinner ??= start();
-      spinner.text = liveText(activity, stream.columns);
+      spinner.text = formatLiveText(activity, stream.columns);
       if (!spinner.isSpinning) spinner.start();
     },
   };
 }
 
 /** The text after the spinner. It is wrapped here, because a terminal would break it in the middle of a word. */
-export function liveText({ text, time }: Activity, columns: number): string {
+export function formatLiveText({ text, time }: Activity, columns: number): string {
   const lines = wrap(text, columns - `⠋  …  ${time} `.length, '  ');
   return `${lines.slice(0, MAX_LIVE_LINES).join('\n')}${lines.length > MAX_LIVE_LINES ? ' …' : ''}  ${time}`;
 }

@@ -15,7 +15,7 @@ import { prepareFrontEnd } from './front-end.js';
 import { givenOptions } from './given-options.js';
 import { runInit } from './init/init.js';
 import { runMove } from './move/move.js';
-import { unsupportedNode } from './node-version.js';
+import { describeUnsupportedNodeJs } from './node-version.js';
 import { createOutput, reserveStdout } from './output.js';
 
 /** Runs a command line and returns the exit code. */
@@ -47,7 +47,7 @@ async function parseAndRun(args: readonly string[], logger: Logger): Promise<num
     return 0;
   }
 
-  const nodeVersionProblem = unsupportedNode();
+  const nodeVersionProblem = describeUnsupportedNodeJs();
   if (nodeVersionProblem !== null) throw new UserError(nodeVersionProblem);
 
   const usesShortOption = args.some((arg) => arg.startsWith('-i'));

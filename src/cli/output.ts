@@ -8,10 +8,10 @@ import { isOnRunner, terminalOptions } from '../github/logger.js';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Block, Retry } from '../report/block.js';
-import { briefOf } from '../report/brief.js';
-import { documentOf } from '../report/document.js';
-import { visible } from '../report/escape.js';
-import { paragraph } from '../report/paragraph.js';
+import { buildTerminalReport } from '../report/brief.js';
+import { buildDocument } from '../report/document.js';
+import { escapeInvisible } from '../report/escape.js';
+import { layOutParagraph } from '../report/paragraph.js';
 import type { RunReport } from '../report/run.js';
 import { toTerminal } from '../report/terminal.js';
 import type { Options } from './arguments.js';
@@ -46,7 +46,7 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
   const renderPrelude = (report: RunReport): string => {
     isPreludeShown = true;
     const plan = { ...report, dryRun: true, isFinished: true };
-    const blocks = isVerbose ? documentOf(plan) : briefOf(plan, { ...briefOptions, isPrelude: true });
+    const blocks = isVerbose ? buildDocument(plan) : buildTerminalReport(plan, { ...briefOptions, isPrelude: true });
     return `\n${render(blocks)}\n`;
   };
 
@@ -74,7 +74,7 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
   const blocksOf = (report: RunReport): readonly Block[] => {
     // A blank line separates the phases from the report.
     if (hasShownPhase) logger.info('');
-    return briefOf(report, briefOptions);
+    return buildTerminalReport(report, briefOptions);
   };
   return { confirm, terminal: { progress, blocksOf } };
 }
@@ -91,8 +91,8 @@ function createRepeatDetector(): (text: string) => boolean {
 
 /** The operator has to type `phrase` exactly, or if there is none, yes in any letter case. */
 async function askToContinue(question: string, signal: AbortSignal, phrase: string | undefined): Promise<boolean> {
-  const lines = paragraph(question, terminalOptions().columns, '');
-  const answer = await ask(`\n${lines.join('\n')}\nType ${visible(phrase ?? 'yes')} to continue: `, { signal });
+  const lines = layOutParagraph(question, terminalOptions().columns, '');
+  const answer = await ask(`\n${lines.join('\n')}\nType ${escapeInvisible(phrase ?? 'yes')} to continue: `, { signal });
   if (phrase === undefined) return answer?.trim().toLowerCase() === 'yes';
   return answer?.trim() === phrase;
 }

@@ -6,17 +6,17 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import {
   type Baseline,
-  baselineOf,
-  type Census,
+  computeBaseline,
   describeShortfall,
+  findShortfalls,
   isSystemDeployment,
-  type Recovery,
+  type PodSnapshot,
   type ReplicaSet,
-  shortfallsOf,
+  type WorkloadWait,
 } from '../state/baseline.js';
 import { hasServerLabel } from '../state/node-changes.js';
 import { type Known, known, valueOr } from '../state/observation.js';
-import { abbreviate } from '../state/workloads.js';
+import { listObjects } from '../state/workloads.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from './annotations.js';
 import { readDesiredReplicas } from './demand.js';
 import type { KubectlResult } from './kubectl.js';
@@ -41,7 +41,7 @@ const REPLICA_SETS = query(
 /** The ReplicaSets are listed too, because they link a pod to its Deployment. */
 const PODS_AND_NODES = combine({ Pod: PODS, ReplicaSet: REPLICA_SETS, Node: NODES });
 
-function parsePodsAndNodes(result: KubectlResult | undefined): Known<Census> {
+function parsePodsAndNodes(result: KubectlResult | undefined): Known<PodSnapshot> {
   const pods = PODS.parse(PODS_AND_NODES.resultFor('Pod', result));
   const replicaSets = REPLICA_SETS.parse(PODS_AND_NODES.resultFor('ReplicaSet', result));
   const nodes = NODES.parse(PODS_AND_NODES.resultFor('Node', result));
@@ -98,7 +98,7 @@ export async function recordBaseline(
     const runners = valueOr(selected.parse(results[2]), []);
     // Pods may have been evicted or have failed since an earlier count, so the new baseline never lowers one.
     const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
-    const baseline = baselineOf(census.value, { node, startsServer, runners }, floor);
+    const baseline = computeBaseline(census.value, { node, startsServer, runners }, floor);
     return Object.keys(baseline).length === 0 ? OK : storeBaseline(servers, node, baseline);
   });
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
@@ -114,7 +114,10 @@ export async function awaitWorkloads(
   { ifUnready, acceptsStranded, takenOut }: ClusterStep & { readonly action: 'await-workloads' },
   options: StepOptions,
 ): Promise<StepResult> {
-  const skips = { skipsShutOut: acceptsStranded ?? ifUnready === 'warns', skipsRejected: takenOut !== undefined };
+  const skips = {
+    skipsPodsNotAdmitted: acceptsStranded ?? ifUnready === 'warns',
+    skipsRejected: takenOut !== undefined,
+  };
   // Undefined until the Node has been read, and null if it has no baseline.
   let baseline: Baseline | null | undefined;
   const result = await poll(options.stepTimeoutSeconds, options, async () => {
@@ -127,8 +130,8 @@ export async function awaitWorkloads(
     const unready = await describeUnreadyWorkloads(servers, node, baseline, skips);
     if (unready.kind === 'unknown') return failed(`Could not list the pods: ${unready.why}`);
     if (unready.value.length === 0) return OK;
-    options.progress(`Waiting for ${abbreviate(unready.value)}.`);
-    return failed(`These workloads are less ready than before ${node} was changed: ${abbreviate(unready.value)}`);
+    options.progress(`Waiting for ${listObjects(unready.value)}.`);
+    return failed(`These workloads are less ready than before ${node} was changed: ${listObjects(unready.value)}`);
   });
 
   // The next node's baseline starts from the kube-system Deployments that this wait has seen ready.
@@ -149,12 +152,12 @@ async function describeUnreadyWorkloads(
   servers: Servers,
   node: string,
   baseline: Baseline,
-  skips: Pick<Recovery, 'skipsShutOut' | 'skipsRejected'>,
+  skips: Pick<WorkloadWait, 'skipsPodsNotAdmitted' | 'skipsRejected'>,
 ): Promise<Known<readonly string[]>> {
   const census = parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
   if (census.kind === 'unknown') return census;
   const recovery = { ...census.value, node, ...skips };
-  const workloads = await readDesiredReplicas(servers, shortfallsOf(baseline, node, census.value));
+  const workloads = await readDesiredReplicas(servers, findShortfalls(baseline, node, census.value));
   const descriptions = workloads.flatMap(([workload, desired]) => {
     if (desired.kind === 'unknown') return `${workload.key} (it could not be read: ${desired.why})`;
     return describeShortfall(workload, desired.value, recovery) ?? [];

@@ -1,7 +1,7 @@
 // Reads how many pods a workload wants, from its own object. A Deployment that was scaled down during a drain, for
 // example, will never have as many ready pods as before, so the run must not wait for them.
 
-import type { Demand, Workload } from '../state/baseline.js';
+import type { DesiredReplicas, Workload } from '../state/baseline.js';
 import { type Known, known } from '../state/observation.js';
 import type { NamespacedName } from '../state/workloads.js';
 import { type Query, query } from './query.js';
@@ -33,7 +33,7 @@ const FIELDS = {
 const parseCount = (cell: string): number | null => (/^\d+$/.test(cell) ? Number(cell) : null);
 
 /** Lists the objects of one kind. A custom resource's kind is `KIND.GROUP`, by which kubectl finds it as well. */
-function desiredReplicasQuery(kind: string): Query<Demand & NamespacedName> {
+function desiredReplicasQuery(kind: string): Query<DesiredReplicas & NamespacedName> {
   // Only a Deployment's status is used, and it has none until its controller has seen it.
   const hasStatus = ({ observed }: typeof FIELDS): boolean => kind === 'Deployment' && observed !== '';
   return query([RESOURCES.get(kind) ?? kind, '--all-namespaces'], FIELDS, (cells) => ({
@@ -51,13 +51,13 @@ function desiredReplicasQuery(kind: string): Query<Demand & NamespacedName> {
 export async function readDesiredReplicas<T extends Workload>(
   servers: Servers,
   workloads: readonly T[],
-): Promise<readonly (readonly [T, Known<Demand | null>])[]> {
+): Promise<readonly (readonly [T, Known<DesiredReplicas | null>])[]> {
   const byKind = Map.groupBy(workloads, ({ kind }) => kind);
   const lists = [...byKind].map(([kind, own]) => ({ ...desiredReplicasQuery(kind), own }));
   const results = lists.length === 0 ? [] : await servers.run(lists);
   return lists.flatMap(({ parse, own }, index) => {
     const listed = parse(results[index]);
-    return own.map((workload): readonly [T, Known<Demand | null>] => {
+    return own.map((workload): readonly [T, Known<DesiredReplicas | null>] => {
       if (listed.kind === 'unknown') return [workload, listed];
       // A pod's owner can be cluster-scoped, in which case it has no namespace.
       const object = listed.value.find(

@@ -11,7 +11,7 @@ import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from '../state/dns.js';
 import { type Known, known, valueOr } from '../state/observation.js';
 import { Placement } from '../state/scheduling.js';
-import { overrideOf } from '../state/turn-checks.js';
+import { formatIgnoreOption } from '../state/turn-checks.js';
 import { describeUnready, type Pod, type SchedulingNode } from '../state/workloads.js';
 import type { ClusterOptions } from './options.js';
 import { poll } from './poll.js';
@@ -53,7 +53,7 @@ export class DnsHandover {
     const result = await this.#untilReadyElsewhere((dns) => this.#startReplacement(dns));
     if (result.ok || !result.hasTimedOut) return result;
     return failed(
-      `${result.reason} No pod was evicted. Fix the cause, or add ${overrideOf('cluster-dns')} to leave the DNS pod on ${this.#node}. It outlives a restart of the systemd unit, but any other stop interrupts DNS for the jobs on all nodes.`,
+      `${result.reason} No pod was evicted. Fix the cause, or add ${formatIgnoreOption('cluster-dns')} to leave the DNS pod on ${this.#node}. It outlives a restart of the systemd unit, but any other stop interrupts DNS for the jobs on all nodes.`,
     );
   }
 

@@ -17,12 +17,12 @@ import { bareOption } from '../options.js';
 import { isDnsPod } from '../state/dns.js';
 import { type Known, known } from '../state/observation.js';
 import {
-  abbreviate,
   isEvictable,
   isFinished,
   isRunningHelm,
   isWorkflowPod,
   keyOf,
+  listObjects,
   type Pod,
   WORKFLOW_LABEL,
 } from '../state/workloads.js';
@@ -271,7 +271,7 @@ class NodeDrain {
   /** A chart may need other pods of the node, such as a webhook, so none is evicted meanwhile. */
   async #awaitHelm(pods: readonly Pod[], since: number): Promise<Round> {
     const { stepTimeoutSeconds } = this.#options;
-    const names = abbreviate(pods.map(keyOf));
+    const names = listObjects(pods.map(keyOf));
     if (this.#since(since) >= stepTimeoutSeconds) {
       return failed(
         `Helm was still running on ${this.#node} after ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')}): ${names}. An interruption could leave its chart half installed. Retry when it has finished. ${quoteWords('kubectl', 'logs', '-n', pods[0]?.namespace ?? '', pods[0]?.name ?? '')} shows what it waits for.`,
@@ -288,7 +288,7 @@ class NodeDrain {
     const remaining = eviction.remaining(pods);
     if (remaining.length === 0) return OK;
     const delays = (): readonly EvictionDelay[] => eviction.explainDelays(remaining, ready, clock());
-    const causes = (): string => abbreviate(delays().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
+    const causes = (): string => listObjects(delays().map(({ pod, cause }) => `${keyOf(pod)} (${cause})`));
     if (this.#since(eviction.startedAt) >= stepTimeoutSeconds) {
       const fixes = new Set(delays().flatMap(({ fix }) => fix || []));
       const summary = `Could not evict all pods from ${this.#node} within ${stepTimeoutSeconds} seconds (${bareOption('step-timeout')})`;
@@ -312,9 +312,9 @@ class NodeDrain {
 }
 
 function describeRunnerWait(runners: readonly Runner[], pending: readonly Pod[], { ready }: NodeState): string {
-  const sentences = [`${abbreviate(runners.map(describeRunner))}.`];
+  const sentences = [`${listObjects(runners.map(describeRunner))}.`];
   if (pending.length > 0)
-    sentences.push(`The cordon keeps these workflow pods Pending: ${abbreviate(pending.map(keyOf))}.`);
+    sentences.push(`The cordon keeps these workflow pods Pending: ${listObjects(pending.map(keyOf))}.`);
   if (!ready) {
     sentences.push(
       `The Node is not Ready, so the status of its pods may be outdated. If the machine is asleep or offline, wake or reconnect it. Otherwise the drain stops within ${formatMinutes(NOT_READY_SECONDS)}.`,

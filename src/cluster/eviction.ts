@@ -1,6 +1,6 @@
 import { bareOption, optionValue } from '../options.js';
 import { valueOr } from '../state/observation.js';
-import { budgetsOf } from '../state/scheduling.js';
+import { findBudgets } from '../state/scheduling.js';
 import { type DisruptionBudget, isEvictable, isFinished, isTerminating, keyOf, type Pod } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';
 import { runQuery } from './query.js';
@@ -61,7 +61,7 @@ export class Eviction {
     this.#budgets = valueOr(await runQuery(this.#servers, BUDGETS), this.#budgets);
     const first = waiting.filter((pod) => !this.#goesLast(pod));
     // Pods with a PodDisruptionBudget go first, so that a refusal is reported early on a full node.
-    const budgetCount = (pod: Pod): number => budgetsOf(pod, this.#budgets).length;
+    const budgetCount = (pod: Pod): number => findBudgets(pod, this.#budgets).length;
     const due = (first.length > 0 ? first : waiting).toSorted((a, b) => budgetCount(b) - budgetCount(a));
     for (let start = 0; start < due.length && !signal.aborted; start += BATCH_SIZE) {
       const batch = due.slice(start, start + BATCH_SIZE);
@@ -99,13 +99,13 @@ export class Eviction {
   #goesLast(pod: Pod): boolean {
     const isIrreplaceable = pod.controller === null || pod.controller.kind === 'Job';
     const hasVolumes = pod.claims.length + pod.ephemeralClaims.length > 0;
-    return isIrreplaceable && !hasVolumes && budgetsOf(pod, this.#budgets).length === 0;
+    return isIrreplaceable && !hasVolumes && findBudgets(pod, this.#budgets).length === 0;
   }
 
   #explainRefusal(pod: Pod): EvictionDelay {
     const error = this.#errors.get(pod.uid);
     if (error === undefined) return { pod, cause: 'not evicted yet', fix: '' };
-    const budgets = budgetsOf(pod, this.#budgets).map(keyOf);
+    const budgets = findBudgets(pod, this.#budgets).map(keyOf);
     if (budgets.length === 0 || !/disruption ?budget/i.test(error)) {
       return { pod, cause: `eviction failed: ${error}`, fix: 'Resolve the eviction error, or delete the pod.' };
     }

@@ -3,7 +3,7 @@
 import { versionsDiffer } from '../fleet/k3s-version.js';
 import type { NodeBeforeRestart } from '../operations/maintenance-record.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { overrideOf } from '../state/turn-checks.js';
+import { formatIgnoreOption } from '../state/turn-checks.js';
 import { BEFORE_RESTART } from './annotations.js';
 import { findNode, queryServer } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
@@ -86,7 +86,7 @@ async function awaitKubelet(servers: Servers, node: string, options: ClusterOpti
   const last = await reachKubelet(servers, node);
   if (last.ok || options.signal.aborted) return last;
   return failed(
-    `The API could reach the kubelet of ${node} before its restart, but cannot now: ${last.reason}. "kubectl logs" fails for its pods. Repair its address or certificate, or accept that with ${overrideOf('node-address')}.`,
+    `The API could reach the kubelet of ${node} before its restart, but cannot now: ${last.reason}. "kubectl logs" fails for its pods. Repair its address or certificate, or accept that with ${formatIgnoreOption('node-address')}.`,
   );
 }
 

@@ -1,7 +1,7 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
 import { type Known, known } from '../state/observation.js';
-import { abbreviate, isFinished, keyOf, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
+import { isFinished, keyOf, listObjects, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
 import { waitFor } from '../wait.js';
 import type { ClusterOptions } from './options.js';
 import { DRAIN_OUTAGE_SECONDS } from './outage.js';
@@ -42,14 +42,14 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
     const waited = (clock() - startedAt) / 1000;
     const jobs = `jobs that may use the API server on ${node}`;
     if (waited < drainTimeoutSeconds) {
-      progress(`Waiting for ${jobs} (${formatMinutes(waited)}): ${abbreviate(pods.value)}.`);
+      progress(`Waiting for ${jobs} (${formatMinutes(waited)}): ${listObjects(pods.value)}.`);
     } else if (first.length > 0) {
       return failed(
-        `After ${formatMinutes(waited)}, there were still ${jobs}: ${abbreviate(first)}. Retry when they have finished, cancel them, or increase ${bareOption('drain-timeout')}.`,
+        `After ${formatMinutes(waited)}, there were still ${jobs}: ${listObjects(first)}. Retry when they have finished, cancel them, or increase ${bareOption('drain-timeout')}.`,
       );
     } else {
       progress(
-        `Continuing after ${bareOption('drain-timeout')}, despite newer ${jobs}: ${abbreviate(pods.value)}. Check their results.`,
+        `Continuing after ${bareOption('drain-timeout')}, despite newer ${jobs}: ${listObjects(pods.value)}. Check their results.`,
       );
       return OK;
     }

@@ -12,10 +12,10 @@ import type { Block } from '../report/block.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { deprecationNotices } from '../settings/deprecated-inputs.js';
-import { readSettings, secretsOf } from '../settings/settings.js';
+import { listSecretInputs, readSettings } from '../settings/settings.js';
 import { INTERRUPTS } from './interrupts.js';
 import type { Operator } from './io.js';
-import { Progress, type ProgressView, stepLog } from './progress.js';
+import { createStepLog, Progress, type ProgressView } from './progress.js';
 import { run } from './run.js';
 
 /** The interface that the Action and the CLI implement. */
@@ -37,7 +37,7 @@ export interface FrontEnd {
 /** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
 export async function invoke(frontEnd: FrontEnd): Promise<number> {
   const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish, terminal } = frontEnd;
-  for (const secret of secretsOf(readInput)) maskSecret(secret);
+  for (const secret of listSecretInputs(readInput)) maskSecret(secret);
   const logger = processLogger();
   const signal = handleInterrupts(logger);
   let workflow: Workflow | null = null;
@@ -64,7 +64,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     if (changesHosts(event.mode) && !settings.dryRun) {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
     }
-    const progress = new Progress(terminal?.progress ?? stepLog(logger, process.stderr.columns), settings);
+    const progress = new Progress(terminal?.progress ?? createStepLog(logger, process.stderr.columns), settings);
     const report = await run(settings, event, {
       ...operator,
       env: process.env,

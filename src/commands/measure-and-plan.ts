@@ -1,9 +1,9 @@
 import type { Fitness } from '../fitness/fitness.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess.js';
-import { measure } from '../reconcile/measure.js';
+import { measureFitness } from '../reconcile/measure.js';
 import type { Clients } from '../reconcile/observe.js';
-import { withFitness } from '../report/fitness.js';
+import { withFitnessWarnings } from '../report/fitness.js';
 import type { RunReport } from '../report/run.js';
 import type { FleetAccess } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
@@ -21,9 +21,9 @@ export async function measureAndPlan(
   const plans: ClusterPlan[] = [];
   const fitness = new Map<string, readonly Fitness[]>();
   for (const assessment of assessments) {
-    const ratings = await measure(assessment, access.clients(), context.settings.measure);
+    const ratings = await measureFitness(assessment, access.clients(), context.settings.measure);
     const plan = await planCluster(assessment, access.clients());
-    plans.push(withFitness(plan, ratings));
+    plans.push(withFitnessWarnings(plan, ratings));
     fitness.set(assessment.input.desired.cluster.name, ratings);
   }
   return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };

@@ -198,13 +198,13 @@ const SILENCE_MILLISECONDS = 25_000;
 const WAIT_INDENT = '      ';
 
 /** The part of a view that shows waits as plain lines. */
-interface PlainWaits extends Required<Pick<ProgressView, 'wait' | 'tick'>> {
+interface WaitLog extends Required<Pick<ProgressView, 'wait' | 'tick'>> {
   /** The view writes its other lines through this, so that they count as the end of a silence. */
   print(write: () => void): void;
 }
 
 /** Logs what is awaited, and repeats the current activity during a long silence. Lines are wrapped to `columns`. */
-export function plainWaits(logger: Logger, columns?: number): PlainWaits {
+export function createWaitLog(logger: Logger, columns?: number): WaitLog {
   /** Null while nothing is in progress. */
   let silentSince: number | null = null;
   const print = (write: () => void): void => {
@@ -230,8 +230,8 @@ export function plainWaits(logger: Logger, columns?: number): PlainWaits {
 }
 
 /** The view that logs every step, for the Action and for --verbose. */
-export function stepLog(logger: Logger, columns?: number): ProgressView {
-  const { print, wait, tick } = plainWaits(logger, columns);
+export function createStepLog(logger: Logger, columns?: number): ProgressView {
+  const { print, wait, tick } = createWaitLog(logger, columns);
   return {
     wait,
     tick,

@@ -15,7 +15,7 @@ import { applyCluster } from '../reconcile/execute.js';
 import type { Clients } from '../reconcile/observe.js';
 import { isFullyBlocked, planWithPreflight } from '../reconcile/preflight.js';
 import type { RunReport } from '../report/run.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { currentMaintenance } from '../state/maintenance.js';
 import type { FleetAccess } from './clients.js';
 import { confirmPlans, limitToConfirmed } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
@@ -88,7 +88,7 @@ async function addPreflightResults({ context, access, assessments, plans }: Flee
 function findPlanThatStopsAll(run: FleetRun): ClusterPlan | undefined {
   if (!isAllOrNothing(run)) return undefined;
   // An unfinished restart or upgrade may have left a node down, which must not wait for another cluster.
-  const isResuming = run.assessments.some((assessment) => maintenanceOf(factsOf(assessment)) !== null);
+  const isResuming = run.assessments.some((assessment) => currentMaintenance(factsOf(assessment)) !== null);
   if (isResuming) return undefined;
   return run.plans.find(({ cluster, refusals }) => !cluster.valid || refusals.some(({ defers }) => !defers));
 }

@@ -22,8 +22,8 @@ import { skipLeaderless } from '../reconcile/leaderless.js';
 import type { Clients } from '../reconcile/observe.js';
 import { assessRecovery, type RecoveryAssessment, type RecoveryOptions } from '../reconcile/recovery.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/replication.js';
-import { documentOf } from '../report/document.js';
-import { EXPERIMENTAL } from '../report/recovery.js';
+import { buildDocument } from '../report/document.js';
+import { EXPERIMENTAL_RECOVERY_NOTICE } from '../report/recovery.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { toTerminal } from '../report/terminal.js';
 import { withClients } from './clients.js';
@@ -54,14 +54,14 @@ export async function recover(context: CommandContext): Promise<RunReport> {
       return { ...preview, cancelled: io.signal.aborted };
 
     if (settings.confirm === null) {
-      const question = `${EXPERIMENTAL} ${settings.abandon ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
+      const question = `${EXPERIMENTAL_RECOVERY_NOTICE} ${settings.abandon ? 'Abandon the recovery of' : 'Recover'} ${name}?`;
       const isConfirmed = await askForName(io, preview, question, name);
       if (!isConfirmed) return createPreview(context, [refuseAsUnconfirmed(plan)]);
       // Quorum may have returned while the prompt was waiting.
       assessment = await io.during(`Observing ${name}`, () => observe(declared, request));
     } else {
       // No prompt shows the plan, so it goes to the log.
-      io.logger.info(toTerminal(documentOf(preview), { columns: 80, colours: false }));
+      io.logger.info(toTerminal(buildDocument(preview), { columns: 80, colours: false }));
     }
 
     const result = await io.during('Checking the cluster', () =>

@@ -11,7 +11,7 @@
 import { optionNamed } from '../options.js';
 import { type Assessment, factsOf } from '../reconcile/assess.js';
 import type { RunReport } from '../report/run.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { currentMaintenance } from '../state/maintenance.js';
 import { withClients } from './clients.js';
 import type { CommandContext } from './context.js';
 import { RESUME_MAINTENANCE } from './failures.js';
@@ -42,7 +42,7 @@ export async function restart(request: CommandContext): Promise<RunReport> {
  * it.
  */
 function omitFinishedClusters(assessments: readonly Assessment[]): readonly Assessment[] {
-  const records = assessments.map((assessment) => maintenanceOf(factsOf(assessment)));
+  const records = assessments.map((assessment) => currentMaintenance(factsOf(assessment)));
   return assessments.filter(({ input }, index) => {
     if (records[index]) return true;
     const laterRecords = records.slice(index + 1);

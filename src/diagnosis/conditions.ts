@@ -2,7 +2,7 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
 import { withReplacementAdvice } from './advice/beyond-repair.js';
-import { withCosts } from './advice/costs.js';
+import { addDisruptionWarnings } from './advice/costs.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
 import { nodePressure } from './cluster/pressure.js';
@@ -115,7 +115,10 @@ export type PartialHostView<Row extends HostRow> = { readonly [C in HostConditio
 export type PartialClusterView<Row extends ClusterRow> = { readonly [C in ClusterCondition]?: Row };
 
 export function detectInCluster(condition: ClusterCondition, facts: Facts): readonly ClusterFinding[] {
-  return CLUSTER_DETECTORS[condition](facts).map((found) => ({ ...found, fix: withCosts(facts, found.fix) }));
+  return CLUSTER_DETECTORS[condition](facts).map((found) => ({
+    ...found,
+    fix: addDisruptionWarnings(facts, found.fix),
+  }));
 }
 
 /** The conditions that a view does not ignore, in its order. */
@@ -133,7 +136,7 @@ export function detectFirstOnHost<Row extends HostRow>(
   for (const [condition, row] of rows) {
     if (row.applies?.(facts, host) === false) continue;
     const found = HOST_DETECTORS[condition](facts, host);
-    if (found !== null) return { ...found, fix: withCosts(facts, found.fix), row };
+    if (found !== null) return { ...found, fix: addDisruptionWarnings(facts, found.fix), row };
   }
   return null;
 }

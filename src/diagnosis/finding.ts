@@ -2,9 +2,9 @@ import {
   type Advice,
   advise,
   adviseInWords,
-  inline,
+  type InlinedAdvice,
+  inlineCommands,
   type RemedyAction,
-  type Statement,
   withCause,
 } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
@@ -39,14 +39,14 @@ export function finding(cause: string, fix: string, ...actions: readonly RemedyA
 export const RETRY_LATER = adviseInWords('Run this again in a minute.', { kind: 'wait' });
 
 /** The cause and the fix as one text. */
-export function adviceOf({ cause, fix }: Finding): Advice {
+export function findingToAdvice({ cause, fix }: Finding): Advice {
   return withCause(cause, fix);
 }
 
 /** Turns a finding into a refusal or a note with this code. */
-export function reportOf<Code>(
+export function findingToNotice<Code>(
   code: Code,
   found: ClusterFinding,
-): Statement & { readonly code: Code; readonly hosts: readonly string[] } {
-  return { code, hosts: found.hosts, ...inline(adviceOf(found)) };
+): InlinedAdvice & { readonly code: Code; readonly hosts: readonly string[] } {
+  return { code, hosts: found.hosts, ...inlineCommands(findingToAdvice(found)) };
 }

@@ -1,5 +1,5 @@
-import { adviceIn, type Notice } from '../operations/refusal.js';
-import { type Advice, inline, isWritingCommand } from '../operations/remedy.js';
+import { type Notice, noticeAsAdvice } from '../operations/refusal.js';
+import { type Advice, inlineCommands, isWritingCommand } from '../operations/remedy.js';
 import type { ProblemCode } from '../problem.js';
 
 /**
@@ -37,13 +37,13 @@ export function blocksEveryRun({ kind }: Situation): boolean {
 
 /** Reduces a problem's advice to its cause, because its own fix would compete with the fix of the situation. */
 export function causeOnly(advice: Advice, situation: Situation): Advice {
-  const cause = advice.cause ?? inline(advice).message;
+  const cause = advice.cause ?? inlineCommands(advice).message;
   return { cause, text: cause, remedy: situation.advice.remedy, shown: [] };
 }
 
 /** Marks a refusal or a note as explained by the situation, and removes its fix. */
 export function asSymptom<T extends Notice>(notice: T, situation: Situation): T {
-  return { ...notice, ...inline(causeOnly(adviceIn(notice), situation)), isSymptom: true };
+  return { ...notice, ...inlineCommands(causeOnly(noticeAsAdvice(notice), situation)), isSymptom: true };
 }
 
 /** Whether the fix edits the inventory or runs fleet-role, which both need the right commit. */

@@ -1,9 +1,9 @@
 import { advise, uncordon, withFallback } from '../operations/remedy.js';
-import { absenceOf } from '../state/absence.js';
+import { findAbsence } from '../state/absence.js';
 import { isDeadVoter } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { takenOutHosts } from '../state/taken-out.js';
+import { listTakenOutHosts } from '../state/taken-out.js';
 import { quoteWords } from '../text/quoting.js';
 import { reconnect } from './advice/actions.js';
 import { adviseIfLost } from './advice/lost-host.js';
@@ -23,7 +23,7 @@ export function describeTakenOut({ state }: Facts, { name, node }: HostFacts): s
 
 /** A host that is taken out and is down. The machine is expected back, so only the remedy's fallback gives it up. */
 export const offlineForMaintenance: HostDetector = (facts, host) => {
-  if (absenceOf(facts, host)?.reason !== 'taken-out') return null;
+  if (findAbsence(facts, host)?.reason !== 'taken-out') return null;
   const cause = `${describeTakenOut(facts, host)}, and ${describeDown(host)}.`;
   const fix = advise('When the machine is ready, run:', reconnect(host), uncordon(host.name));
   const mayBeLost = !host.answersSsh || isDeadVoter(facts, host);
@@ -39,7 +39,7 @@ function describeDown(host: HostFacts): string {
 }
 
 /** For a host that is taken out, whether or not it works. */
-export function takenOutFinding(facts: Facts, host: HostFacts): Finding {
+export function explainTakenOut(facts: Facts, host: HostFacts): Finding {
   const cause = `${describeTakenOut(facts, host)}.`;
   const lead = 'To return it to service, run';
   // `fleet-role uncordon` needs fleet-role to be enabled.
@@ -50,6 +50,6 @@ export function takenOutFinding(facts: Facts, host: HostFacts): Finding {
 
 /** The hosts that are taken out, except those that `offlineForMaintenance` reports. */
 export const takenOutNodes: ClusterDetector = (facts) =>
-  takenOutHosts(facts)
-    .filter((host) => host.desiredRole !== 'nobody' && absenceOf(facts, host)?.reason !== 'taken-out')
-    .map((host) => ({ ...takenOutFinding(facts, host), hosts: [host.name] }));
+  listTakenOutHosts(facts)
+    .filter((host) => host.desiredRole !== 'nobody' && findAbsence(facts, host)?.reason !== 'taken-out')
+    .map((host) => ({ ...explainTakenOut(facts, host), hosts: [host.name] }));

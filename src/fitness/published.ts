@@ -15,7 +15,7 @@ const MAX_AGE_MS = 600_000;
  * Reads the verdicts by node name from `status.json` in the ConfigMap `fleet-role-status`; null if it is stale or
  * invalid. The controller measures continuously with the same limits, so fleet-role need not measure again.
  */
-export function readPublished(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
+export function parsePublishedFitness(text: string, now: number): ReadonlyMap<string, Omit<Fitness, 'host'>> | null {
   let status: { readonly last_run?: unknown; readonly hosts?: Readonly<Record<string, Published>> } | null;
   try {
     status = JSON.parse(text);

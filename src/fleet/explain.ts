@@ -1,5 +1,5 @@
 import type { Inventory } from '../inventory/inventory.js';
-import { bootstrapUrl, describeRoleReason, roleVariable } from './diff/causes.js';
+import { bootstrapUrl, describeRoleReason, findRoleVariable } from './diff/causes.js';
 import { type Cluster, type Fleet, type Host, type Source, withArticle } from './fleet.js';
 import { assignRoles } from './topology/assign-roles.js';
 import { isKnownVariable, PREFIX, ROLE_SOURCE, sourceOf } from './variables.js';
@@ -50,7 +50,7 @@ export function explainHost(fleet: Fleet, inventory: Inventory, name: string): E
 
 function explainRole(cluster: Cluster, host: Host): string {
   const reason = describeRoleReason(host);
-  const source = host.sources.get(roleVariable(host) ?? ROLE_SOURCE);
+  const source = host.sources.get(findRoleVariable(host) ?? ROLE_SOURCE);
   const sentence = `${host.name} is ${withArticle(host.role)} because of ${reason}${at(source)}`;
   if (source !== undefined || cluster.settings === null) return `${sentence}.`;
   const { forced, target } = assignRoles(cluster.hosts, cluster.settings);

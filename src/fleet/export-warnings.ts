@@ -5,7 +5,7 @@
 // the playbook runs the plugin and sees the new version, but the plan would have nothing to do.
 
 import { type Dump, readTexts } from '../inventory/dumps.js';
-import { checksumOf, exportCommand, exportedSource } from '../inventory/exports.js';
+import { computeExportChecksum, exportCommand, exportedSource } from '../inventory/exports.js';
 import type { Inventory, Variable } from '../inventory/inventory.js';
 import { type CommitFiles, folderOf, type InventorySource } from '../inventory/paths.js';
 import { isTemplate } from '../inventory/templates.js';
@@ -24,13 +24,15 @@ export async function exportWarnings(
 ): Promise<readonly Warning[]> {
   const ofDumps = dumps.flatMap((dump) => {
     const { file, origin } = dump;
-    const faults = [...secretsIn(file, inventory), ...describeHiddenVariables(file, inventory, nodes)];
+    const faults = [...describeSecretsInDump(file, inventory), ...describeHiddenVariables(file, inventory, nodes)];
     if (origin !== null && folderOf(origin) !== folderOf(file))
       faults.push(`${file} does not follow the group_vars and host_vars beside ${origin}.`);
     if (inventory.exports.size > 0)
       faults.push(`${file} is read together with an export, and may add outdated hosts to it.`);
     faults.push(...describeErasableSettings(file, inventory, nodes));
-    return faults.length === 0 ? [] : warning('unread-variables', file, [...faults, replaceDump(dump)].join(' '));
+    return faults.length === 0
+      ? []
+      : warning('unread-variables', file, [...faults, adviseReplacingDump(dump)].join(' '));
   });
   return [...(await outdatedExports(files, source, inventory, dumps)), ...ofDumps];
 }
@@ -39,7 +41,7 @@ function warning(code: string, file: string, message: string): Warning {
   return { code, message, namesFile: true, file, line: null, hosts: [] };
 }
 
-export function replaceDump({ file, origin }: Dump): string {
+export function adviseReplacingDump({ file, origin }: Dump): string {
   return `To replace ${file} with an export of only hosts, groups and addresses, run "${exportCommand(origin ?? 'SOURCE')}"${origin === null ? ' with the path of your plugin or script' : ''}.`;
 }
 
@@ -55,7 +57,7 @@ async function outdatedExports(
   return [...exports].flatMap((path) => {
     const origin = exportedSource(path) ?? '';
     const isExportOf = (...paths: readonly string[]): boolean =>
-      texts.get(path)?.includes(`"${checksumOf(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
+      texts.get(path)?.includes(`"${computeExportChecksum(paths.map((each) => texts.get(each) ?? ''))}"`) === true;
     // A plugin such as `constructed` groups the hosts of the sources before it.
     const earlier = source.files
       .slice(0, source.files.indexOf(origin))
@@ -69,7 +71,7 @@ async function outdatedExports(
 }
 
 /** A sentence about the passwords and tokens that Ansible decrypted into a dump, if there are any. */
-export function secretsIn(file: string, inventory: Inventory): readonly string[] {
+export function describeSecretsInDump(file: string, inventory: Inventory): readonly string[] {
   const { hosts, named } = inventory.groups;
   const layers = [
     ...hosts.values(),

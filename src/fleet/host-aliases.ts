@@ -11,11 +11,11 @@ const ADDRESS_VARIABLE = /(?:^|_)(?:ip(?:v?[46])?|addr(?:ess)?)$/;
  * A host's names and addresses, in lower case. An alias that one of `others` has too, as behind a NAT gateway, does not
  * identify the host and is omitted.
  */
-export function aliasesOf(inventory: Inventory, host: Host, others: readonly Host[] = []): readonly string[] {
+export function listHostAliases(inventory: Inventory, host: Host, others: readonly Host[] = []): readonly string[] {
   const { name, nodeName, address, connection } = host;
   const shortName = IP_ADDRESS.test(name) ? name : name.replace(/\..*/, '');
   const all = [name, shortName, nodeName ?? name, address, connection.host, ...ownAddresses(inventory, name)];
-  const shared = new Set(others.flatMap((other) => aliasesOf(inventory, other)));
+  const shared = new Set(others.flatMap((other) => listHostAliases(inventory, other)));
   return [...new Set(all.map((alias) => alias.toLowerCase()))].filter(
     (alias) => !shared.has(alias) && !isLoopback(alias) && alias !== '0.0.0.0',
   );

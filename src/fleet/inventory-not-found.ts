@@ -5,7 +5,7 @@ import { option, optionNoun, optionValue } from '../options.js';
 import type { Problem } from '../problem.js';
 import { listNames } from '../text/lists.js';
 import { likelyCollectionGroups } from './discovery/collection-groups.js';
-import { roleName } from './discovery/role-groups.js';
+import { parseRoleGroupName } from './discovery/role-groups.js';
 import type { Candidate } from './inventory-candidates.js';
 import { isOneTypo } from './topology/misspellings.js';
 
@@ -51,7 +51,7 @@ export function noClusterProblem(path: string, candidate: Candidate | null): Not
   const withCount = (name: string): string => `${name} (${candidate?.inventory.groups.namesOf(name).length ?? 0})`;
   const shown = listNames(names, MAX_LISTED_GROUPS, withCount);
   const isTypo = (name: string): boolean =>
-    roleName(name) === null && SERVER_GROUP_NAMES.some((word) => isOneTypo(name, word));
+    parseRoleGroupName(name) === null && SERVER_GROUP_NAMES.some((word) => isOneTypo(name, word));
   const typo = named.find(({ name }) => isTypo(name));
   if (typo !== undefined) {
     const message = `No server group was found in ${path}. Did you mean ${SERVER_GROUP_NAMES.find((word) => isOneTypo(typo.name, word))} instead of ${typo.name}?`;

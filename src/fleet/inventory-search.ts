@@ -19,7 +19,7 @@ import {
 import { option, optionNoun, optionValue } from '../options.js';
 import type { Problem, Warning } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';
-import { isK3sName, roleName } from './discovery/role-groups.js';
+import { isK3sName, parseRoleGroupName } from './discovery/role-groups.js';
 import { hasEnabledCluster } from './fleet.js';
 import {
   bestCandidates,
@@ -254,7 +254,7 @@ function isMeantAsInventory({ location, inventory: { problems, groups } }: Candi
   const hasUsualName = /(?:^|\/)(?:hosts|inventory)(?:\.\w+)?$/.test(location.path);
   if (hasUsualName && problems.some(({ line }) => line !== 1)) return true;
   if (problems.some(({ code }) => code !== 'bad-structure')) return true;
-  return groups.named.some(({ name }) => isK3sName(name) || roleName(name) !== null);
+  return groups.named.some(({ name }) => isK3sName(name) || parseRoleGroupName(name) !== null);
 }
 
 /**

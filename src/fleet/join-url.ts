@@ -23,7 +23,7 @@ export function parseJoinUrl(text: string): JoinTarget | null {
 
 /** Whether the address is valid in a join URL. */
 export function isJoinable(address: string): boolean {
-  return JOIN_URL.test(joinUrlOf(address, 443)) && !isMalformedIp(address);
+  return JOIN_URL.test(formatJoinUrl(address, 443)) && !isMalformedIp(address);
 }
 
 /** Whether the text looks like an IP address but is malformed, such as 192.168.1.1222 or 10.0.0.2:22. */
@@ -37,7 +37,7 @@ export function isLoopback(address: string): boolean {
 }
 
 /** `https://ADDRESS:PORT`, with brackets around an IPv6 address. */
-export function joinUrlOf(address: string, port: number): string {
+export function formatJoinUrl(address: string, port: number): string {
   return `https://${address.includes(':') ? `[${address}]` : address}:${port}`;
 }
 

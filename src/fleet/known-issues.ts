@@ -75,7 +75,7 @@ export function nodeIpAdvice(exposures: readonly Exposure[]): string | null {
 }
 
 /** The issues that can affect a host. If `vpn` was not observed, the inventory decides. */
-export function exposuresOf(host: Host, vpn: Vpn): readonly Exposure[] {
+export function listExposures(host: Host, vpn: Vpn): readonly Exposure[] {
   const lacksNodeIp = vpn === undefined ? declaresNoNodeIp(host) : vpn?.hasNodeIp === false;
   if (host.role === 'server' && (host.etcdLan || vpn?.hasEtcdOnLan)) {
     // Its node-ip, if it has one, is not the tailnet address, so the issue `vpn-auth` probably affects it too.

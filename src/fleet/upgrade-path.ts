@@ -6,7 +6,7 @@
 
 import type { Host, Role } from './fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from './k3s-version.js';
-import { type Exposure, exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice, type Vpn } from './known-issues.js';
+import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from './known-issues.js';
 
 export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
@@ -49,7 +49,7 @@ export type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
 /** `vpnOf` tells how a host was observed to use `vpn-auth`. By default, only the inventory is used. */
 export function exposuresByRole(hosts: readonly Host[], vpnOf: (host: Host) => Vpn = () => undefined): Exposures {
   const of = (role: Role): readonly Exposure[] => {
-    const all = hosts.filter((host) => host.role === role).flatMap((host) => exposuresOf(host, vpnOf(host)));
+    const all = hosts.filter((host) => host.role === role).flatMap((host) => listExposures(host, vpnOf(host)));
     return [...new Map(all.map((each) => [each.issue, each])).values()];
   };
   return { server: of('server'), agent: of('agent') };

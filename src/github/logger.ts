@@ -1,16 +1,16 @@
 import * as core from '@actions/core';
 import type { Logger, LogLocation } from '../log.js';
-import { logText } from '../report/escape.js';
-import { unwrapped } from '../report/paragraph.js';
+import { escapeForLog } from '../report/escape.js';
+import { layOutWithoutWrapping } from '../report/paragraph.js';
 import type { TerminalOptions } from '../report/terminal.js';
 
 /** Logs with workflow commands. Messages are escaped so that they cannot inject commands. */
 export const runnerLogger: Logger = {
-  debug: (message) => core.debug(logText(message)),
-  info: (message) => core.info(logText(message)),
-  notice: (message, at) => core.notice(logText(message), propertiesOf(at)),
-  warning: (message, at) => core.warning(logText(message), propertiesOf(at)),
-  error: (message, at) => core.error(logText(message), propertiesOf(at)),
+  debug: (message) => core.debug(escapeForLog(message)),
+  info: (message) => core.info(escapeForLog(message)),
+  notice: (message, at) => core.notice(escapeForLog(message), propertiesOf(at)),
+  warning: (message, at) => core.warning(escapeForLog(message), propertiesOf(at)),
+  error: (message, at) => core.error(escapeForLog(message), propertiesOf(at)),
   group(name) {
     if (isGroupOpen) core.endGroup();
     isGroupOpen = name !== null;
@@ -22,9 +22,9 @@ let isGroupOpen = false;
 /** Logs plain lines with a compiler-style `file:line:` prefix. */
 export const terminalLogger: Logger = {
   debug: (message) => {
-    if (core.isDebug()) process.stderr.write(`debug: ${logText(message)}\n`);
+    if (core.isDebug()) process.stderr.write(`debug: ${escapeForLog(message)}\n`);
   },
-  info: (message) => core.info(logText(message)),
+  info: (message) => core.info(escapeForLog(message)),
   notice: (message, at) => writeDiagnostic('notice', message, at),
   warning: (message, at) => writeDiagnostic('warning', message, at),
   error: (message, at) => writeDiagnostic('error', message, at),
@@ -36,7 +36,7 @@ export const terminalLogger: Logger = {
 function writeDiagnostic(level: string, message: string, at?: LogLocation): void {
   const location = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
   const title = at?.title === undefined ? '' : `${oneLine(at.title)}: `;
-  process.stderr.write(`${location}${level}: ${title}${unwrapped(message, terminalOptions().columns)}\n`);
+  process.stderr.write(`${location}${level}: ${title}${layOutWithoutWrapping(message, terminalOptions().columns)}\n`);
 }
 
 function propertiesOf(at: LogLocation | undefined): core.AnnotationProperties {
@@ -50,7 +50,7 @@ function propertiesOf(at: LogLocation | undefined): core.AnnotationProperties {
 }
 
 function oneLine(text: string): string {
-  return logText(text.replace(/[\r\n]+/g, ' '));
+  return escapeForLog(text.replace(/[\r\n]+/g, ' '));
 }
 
 export function isOnRunner(): boolean {

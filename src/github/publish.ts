@@ -3,15 +3,15 @@
 
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { annotationsOf } from '../report/annotations.js';
+import { buildAnnotations } from '../report/annotations.js';
 import type { Block } from '../report/block.js';
-import { documentOf, titleOf } from '../report/document.js';
-import { visible } from '../report/escape.js';
+import { buildDocument, formatTitle } from '../report/document.js';
+import { escapeInvisible } from '../report/escape.js';
 import { LIMITS, toMarkdown, truncate, type WebSource } from '../report/markdown.js';
 import { planToJson } from '../report/plan-json.js';
-import { type Verdict, verdictOf } from '../report/result.js';
+import { computeVerdict, type Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
-import { firstError } from '../report/status.js';
+import { describeFirstError } from '../report/status.js';
 import { statusToTerminal } from '../report/status-terminal.js';
 import { type TerminalOptions, toTerminal } from '../report/terminal.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
@@ -40,8 +40,8 @@ const TITLE_BYTES = 200;
 const HEADING_BYTES = 100;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
-  const title = truncate(visible(titleOf(report)), TITLE_BYTES);
-  return { title, summary: toMarkdown(documentOf(report), LIMITS.checkRun, docs, sourceOf(report)) };
+  const title = truncate(escapeInvisible(formatTitle(report)), TITLE_BYTES);
+  return { title, summary: toMarkdown(buildDocument(report), LIMITS.checkRun, docs, sourceOf(report)) };
 }
 
 /** Where the report's file names link to; null if its inventory is not on GitHub. */
@@ -62,11 +62,11 @@ export async function publishReport(
 ): Promise<Verdict> {
   const { checkRun, logger, docs } = destinations;
   const { plan, status } = report;
-  const verdict = verdictOf(report);
+  const verdict = computeVerdict(report);
   const hasFailed = verdict.exitCode === 1;
   await publishCheckRun(report, verdict, annotate, destinations);
 
-  const blocks = documentOf(report);
+  const blocks = buildDocument(report);
   await writeOutputsAndSummary((bytes) => toMarkdown(blocks, bytes, docs, sourceOf(report)), plan.mode, logger, {
     result: verdict.result,
     changed: verdict.changed,
@@ -74,11 +74,11 @@ export async function publishReport(
     status,
     checkRunUrl: checkRun?.url ?? null,
     failedStep: report.failures[0]?.step ?? '',
-    failureReason: hasFailed ? visible(findFailureReason(report) ?? titleOf(report)) : '',
+    failureReason: hasFailed ? escapeInvisible(findFailureReason(report) ?? formatTitle(report)) : '',
   });
 
   logReport(report, destinations.loggedBlocks?.(report) ?? blocks, destinations);
-  if (hasFailed && isOnRunner()) logger.error(titleOf(report));
+  if (hasFailed && isOnRunner()) logger.error(formatTitle(report));
   return verdict;
 }
 
@@ -90,7 +90,7 @@ async function publishCheckRun(
   { checkRun, logger, docs, pullRequest }: Destinations,
 ): Promise<void> {
   const reportKind = COMMANDS[report.plan.mode].report;
-  const annotations = annotate && reportKind !== 'explanation' ? annotationsOf(report.plan) : [];
+  const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan) : [];
   let output = checkRunOutput(report, docs);
   // The apply after the merge reads this record, to see which changes were reviewed.
   if (reportKind === 'proposal' && pullRequest !== undefined)
@@ -103,7 +103,7 @@ async function publishCheckRun(
 function findFailureReason({ failures, status, plan }: RunReport): string | null | undefined {
   const [failure] = failures;
   if (failure !== undefined) return failure.reason;
-  if (status !== undefined) return firstError(status);
+  if (status !== undefined) return describeFirstError(status);
   const [problem] = plan.clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
   return problem?.message;
 }
@@ -118,20 +118,23 @@ function logReport({ status }: RunReport, blocks: readonly Block[], { terminal, 
 /** Renders a report within GitHub's size limit for issues and comments. */
 export function renderIssue(report: RunReport, docs: string | null): { readonly title: string; readonly body: string } {
   const { title } = checkRunOutput(report, docs);
-  return { title, body: toMarkdown(documentOf(report), LIMITS.issue, docs, sourceOf(report)) };
+  return { title, body: toMarkdown(buildDocument(report), LIMITS.issue, docs, sourceOf(report)) };
 }
 
 /** Publishes an error that ended the run without a report. */
 export async function publishFailure({ reason, advice }: Failure, destinations: Destinations): Promise<void> {
   const { checkRun, logger, docs } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [reason, ...(advice === null ? [] : [advice])] }];
-  const output = { title: truncate(visible(reason), TITLE_BYTES), summary: toMarkdown(blocks, LIMITS.checkRun, docs) };
+  const output = {
+    title: truncate(escapeInvisible(reason), TITLE_BYTES),
+    summary: toMarkdown(blocks, LIMITS.checkRun, docs),
+  };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
   const outputs = {
     ...EMPTY_OUTPUTS,
     result: 'failed',
     checkRunUrl: checkRun?.url ?? null,
-    failureReason: visible(reason),
+    failureReason: escapeInvisible(reason),
   } as const;
   await writeOutputsAndSummary((bytes) => toMarkdown(blocks, bytes, docs), 'failed', logger, outputs);
   logger.error(advice === null ? reason : `${reason} ${advice}`);

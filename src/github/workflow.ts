@@ -2,8 +2,8 @@ import { context } from '@actions/github';
 import { branchName } from '../git/refs.js';
 import type { Logger } from '../log.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { worstCluster } from '../report/drift.js';
-import { prose } from '../report/escape.js';
+import { findWorstCluster } from '../report/drift.js';
+import { escapeProse } from '../report/escape.js';
 import type { Verdict } from '../report/result.js';
 import type { Failure, RunReport } from '../report/run.js';
 import { isUnchanged } from '../report/selection.js';
@@ -54,7 +54,7 @@ export function connectWorkflow(
     if (!settings.comment || COMMANDS[event.mode].report !== 'proposal' || pullRequest === undefined) return;
     const key = [name, repository, settings.inventory, ...settings.clusterGroups].join(' ').trim();
     const link = target.detailsUrl === null ? '' : `\n\n[Workflow run](${target.detailsUrl})`;
-    const markdown = `### ${prose(name)}\n\n${render()}${link}`;
+    const markdown = `### ${escapeProse(name)}\n\n${render()}${link}`;
     await syncPlanComment({ github, logger, ...context.repo, pullRequest, key, markdown, isRelevant });
   };
 
@@ -67,7 +67,7 @@ export function connectWorkflow(
       return comment(() => renderIssue(report, docsUrl()).body, isEdited && !plan.clusters.every(isUnchanged));
     },
     commentFailure: ({ reason }: Failure) =>
-      comment(() => prose(`The latest commit could not be planned. ${reason}`), false),
+      comment(() => escapeProse(`The latest commit could not be planned. ${reason}`), false),
     findReview(commit: string, inventory: string | null) {
       const branch = branchName(context.ref);
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
@@ -95,7 +95,7 @@ function driftIssueKeys(
 
 /** Null if no cluster has drift. */
 function describeDrift(report: RunReport): DriftIssueOptions['drift'] {
-  const severity = worstCluster(report.plan)?.drift?.severity;
+  const severity = findWorstCluster(report.plan)?.drift?.severity;
   if (severity === undefined) return null;
   const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
   return { ...renderIssue(report, docsUrl()), severity, servers };

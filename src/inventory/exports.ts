@@ -37,7 +37,7 @@ export function isDynamic(text: string): boolean {
 }
 
 /** FNV-1a of the sources of an export, which tells whether they were edited after it. */
-export function checksumOf(sources: readonly string[]): string {
+export function computeExportChecksum(sources: readonly string[]): string {
   const text = sources.map((each) => withLineFeeds(each).trim()).join('\0');
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -31,18 +31,18 @@ export interface Refusal extends Notice {
 }
 
 /** The refusal of the host that this notice waits for, unless that host waits for another one itself. */
-export function awaitedRefusal({ causedBy }: Notice, refusals: readonly Refusal[]): Refusal | undefined {
+export function findCausingRefusal({ causedBy }: Notice, refusals: readonly Refusal[]): Refusal | undefined {
   if (causedBy === undefined) return undefined;
   return refusals.find((other) => other.causedBy === undefined && other.hosts[0] === causedBy);
 }
 
 /** The notice as advice. If its message was not built from advice, any commands stay quoted in the text. */
-export function adviceIn({ advice, message, remedy = MANUAL }: Notice): Advice {
+export function noticeAsAdvice({ advice, message, remedy = MANUAL }: Notice): Advice {
   return advice ?? { text: message, remedy, shown: [] };
 }
 
 /** The same refusal or note with another message. Its `advice` is dropped, because that has the former words. */
-export function reworded<T extends Notice>({ advice: _, ...notice }: T, message: string): Omit<T, 'advice'> {
+export function withNewMessage<T extends Notice>({ advice: _, ...notice }: T, message: string): Omit<T, 'advice'> {
   return { ...notice, message };
 }
 

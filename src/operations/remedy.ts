@@ -167,7 +167,7 @@ export function shellWords(words: readonly string[]): string {
 
 type Command = FleetRoleCommand | GitCommand | HostCommand;
 
-export function commandOf(action: Command): FixCommand {
+export function formatActionCommand(action: Command): FixCommand {
   if (action.kind === 'git') return { host: null, command: shellWords(['git', ...action.args]) };
   if ('command' in action) return { host: action.host, command: action.command };
   return { host: null, command: shellWords(['fleet-role', ...listArguments(action)]) };
@@ -187,8 +187,8 @@ function listArguments(action: FleetRoleCommand): readonly string[] {
 }
 
 /** Formats the commands among these actions. Manual actions have none. */
-export function commandsOf(actions: readonly RemedyAction[]): readonly FixCommand[] {
-  return actions.filter(isCommand).map(commandOf);
+export function formatActionCommands(actions: readonly RemedyAction[]): readonly FixCommand[] {
+  return actions.filter(isCommand).map(formatActionCommand);
 }
 
 export function isCommand(action: RemedyAction): action is Command {
@@ -197,7 +197,7 @@ export function isCommand(action: RemedyAction): action is Command {
 
 /** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
 export function quoteCommands(...actions: readonly RemedyAction[]): string {
-  return commandsOf(actions)
+  return formatActionCommands(actions)
     .map(({ host, command }) => (host === null ? `"${command}"` : `"${command}" on ${host}`))
     .join(', then ');
 }
@@ -209,7 +209,7 @@ export function quoteCommands(...actions: readonly RemedyAction[]): string {
  *     n2 is not an etcd member. To repair it, run:
  *       fleet-role rejoin n2
  *
- * JSON, annotations and titles need a single message, which `inline` builds:
+ * JSON, annotations and titles need a single message, which `inlineCommands` builds:
  *
  *     n2 is not an etcd member. To repair it, run "fleet-role rejoin n2".
  */
@@ -255,7 +255,7 @@ export function hasCommands({ shown }: Advice): boolean {
 }
 
 /** The parts of a refusal or a note that come from advice. */
-export interface Statement {
+export interface InlinedAdvice {
   /** The text with its commands quoted, for JSON, annotations and titles. */
   readonly message: string;
   readonly remedy: Remedy;
@@ -263,7 +263,7 @@ export interface Statement {
 }
 
 /** Builds the single message of a refusal or a note, by quoting the commands at the end of the text. */
-export function inline(advice: Advice): Statement {
+export function inlineCommands(advice: Advice): InlinedAdvice {
   const { text, remedy, shown } = advice;
   if (!hasCommands(advice)) return { message: text, remedy, advice };
   return { message: `${dropColonAfterRun(text)} ${quoteCommands(...shown)}.`, remedy, advice };

@@ -161,7 +161,10 @@ export function matchesAny(step: Step, selectors: readonly StepSelector[]): bool
 }
 
 /** The hosts that have a selected step. Stopping an idle service does not count, because it interrupts nothing. */
-export function hostsOf(steps: readonly Step[], selectors: readonly StepSelector[]): readonly string[] {
+export function listHostsOfSelectedSteps(
+  steps: readonly Step[],
+  selectors: readonly StepSelector[],
+): readonly string[] {
   const selected = steps.filter((step) => matchesAny(step, selectors) && !stopsIdleService(step));
   return [...new Set(selected.map(({ host }) => host))];
 }

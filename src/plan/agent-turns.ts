@@ -1,11 +1,11 @@
-import { unmetEndState } from '../diagnosis/views/end-state.js';
+import { findUnmetEndState } from '../diagnosis/views/end-state.js';
 import type { Step } from '../operations/step.js';
 import { isPrerequisite } from '../operations/step-properties.js';
 import { isDeferred } from '../state/absence.js';
-import { excerptOf, mergeExcerpts } from '../state/excerpt.js';
+import { buildSubset, mergeSubsets } from '../state/excerpt.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { currentMaintenance } from '../state/maintenance.js';
 import { runOf } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
 import { listUnfinishedHosts } from './maintenance/selection.js';
@@ -51,7 +51,7 @@ export function simulateAgentRestarts(state: ClusterState, next: readonly Step[]
   let agent = first;
   let { servers } = state.observed;
   for (const successor of queue.slice(1)) {
-    const subset = excerptOf(whole, [...alwaysIncluded, agent, successor], servers);
+    const subset = buildSubset(whole, [...alwaysIncluded, agent, successor], servers);
     const restart = simulateRestart(subset, agent, successor);
     if (restart === null) break;
     restarts.push(restart);
@@ -63,7 +63,7 @@ export function simulateAgentRestarts(state: ClusterState, next: readonly Step[]
   const steps = restarts.flatMap((restart) => restart.steps);
   const subsets = restarts.map(({ end }) => new Facts(end));
   const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
-  return { steps, end: { ...state, observed: { ...mergeExcerpts(whole, subsets), done } } };
+  return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
 }
 
 /** Null unless the planner has steps for `agent` only, and then begins the restart of `successor`. */
@@ -96,7 +96,7 @@ function areRestartSteps({ name }: HostFacts, steps: readonly Step[]): boolean {
 function listHostsAwaitingRestart(facts: Facts): readonly HostFacts[] {
   const { kind } = runOf(facts.state);
   if (kind === 'apply') return facts.hosts.filter((host) => host.pendingActivation !== null);
-  const record = maintenanceOf(facts);
+  const record = currentMaintenance(facts);
   return kind === 'maintenance' && record !== null ? listUnfinishedHosts(facts, record) : [];
 }
 
@@ -106,8 +106,8 @@ function listHostsAwaitingRestart(facts: Facts): readonly HostFacts[] {
  */
 function isIndependentAgent(facts: Facts, host: HostFacts): boolean {
   if (host.desiredRole !== 'agent' || isMovedByEdit(host)) return false;
-  if (maintenanceOf(facts)?.active?.host === host.name) return false;
+  if (currentMaintenance(facts)?.active?.host === host.name) return false;
   if (isDeferred(facts, host)) return true;
   if (host.isCordonedByUs || host.hasFenceFile || host.isUnverified || awaitsWorkloads(facts, host)) return false;
-  return unmetEndState(facts, host) === null && hostBlocker(facts, host) === null;
+  return findUnmetEndState(facts, host) === null && hostBlocker(facts, host) === null;
 }

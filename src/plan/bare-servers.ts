@@ -1,7 +1,7 @@
 import { canFenceBeforeInstallation } from '../diagnosis/host/installation.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
-import { isBareServer } from '../state/host-facts.js';
+import { isUnprovisionedServer } from '../state/host-facts.js';
 import { step } from './host-plan.js';
 
 // Provisioning tools start k3s as soon as they install it. On the first server in the inventory, that bootstraps a
@@ -12,7 +12,9 @@ import { step } from './host-plan.js';
 export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
   if (facts.members.identity === null) return [];
   const why = 'k3s must not start when the provisioning tool installs it.';
-  const uninstalled = facts.hosts.filter((host) => isBareServer(host) && canFenceBeforeInstallation(facts, host));
+  const uninstalled = facts.hosts.filter(
+    (host) => isUnprovisionedServer(host) && canFenceBeforeInstallation(facts, host),
+  );
   const steps: Step[] = [];
   for (const host of uninstalled) {
     if (!host.current?.hasGuards) steps.push(step(host, { action: 'install-guards' }, why));

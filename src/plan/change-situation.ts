@@ -1,6 +1,6 @@
 import type { Situation } from '../diagnosis/situation.js';
 import type { Change } from '../fleet/diff/change.js';
-import { adviceIn, type Refusal } from '../operations/refusal.js';
+import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
 import { type Advice, APPLY, advise, STATUS, withCause } from '../operations/remedy.js';
 import type { Scope } from '../preflight/scope.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -66,7 +66,7 @@ export function explainRefused(change: UnappliedChange, scope: Scope, refusal: R
   const blockingHost = refusal.causedBy ?? refusal.hosts[0];
   if (blockingHost !== undefined) hosts.add(blockingHost);
   const summary = `${nameChange(change)} ${state} yet.`;
-  return buildSituation(hasBegun ? 'interrupted' : 'not-applied', summary, adviceIn(refusal), [...hosts]);
+  return buildSituation(hasBegun ? 'interrupted' : 'not-applied', summary, noticeAsAdvice(refusal), [...hosts]);
 }
 
 /** No apply of the change has begun. */

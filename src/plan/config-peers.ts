@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
-import { byAgreement } from '../state/agent-commands.js';
+import { rankAsTemplates } from '../state/agent-commands.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
@@ -18,7 +18,7 @@ export function listConfigPeers(facts: Facts, host: HostFacts): readonly HostFac
     Number(wasBootstrap(other) === host.host.bootstrap) + Number(other.host.bootstrap === host.host.bootstrap);
   const sameRuntime = facts.hosts.filter((other) => other !== host && other.runsUnderSystemd === host.runsUnderSystemd);
   const running = sameRuntime.filter(runsRole).toSorted((a, b) => similarity(b) - similarity(a));
-  const preferred = role === 'agent' ? byAgreement(running) : running;
+  const preferred = role === 'agent' ? rankAsTemplates(running) : running;
   return [...preferred, ...sameRuntime.filter(ranRole)];
 }
 

@@ -1,7 +1,7 @@
 import { checkEndState } from '../diagnosis/views/end-state.js';
 import type { Refusal, RefusalCode } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
-import { hostsLeftDown, isDeferred } from '../state/absence.js';
+import { isDeferred, listServersLeftDown } from '../state/absence.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { trustsForeignCa } from '../state/trust.js';
@@ -31,7 +31,7 @@ import { schedule } from './schedule.js';
 export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
   const first = planWholeCluster(facts);
   if (first !== null) return first;
-  const leftDown = hostsLeftDown(facts);
+  const leftDown = listServersLeftDown(facts);
   if (leftDown.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
   // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the
   // apply that replaces or reaches that server.

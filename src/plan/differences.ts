@@ -1,4 +1,4 @@
-import { unmetEndState } from '../diagnosis/views/end-state.js';
+import { findUnmetEndState } from '../diagnosis/views/end-state.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -7,9 +7,9 @@ import type { HostFacts } from '../state/host-facts.js';
  * Describes the drift of a host whose inventory entry has not changed, by what the steps correct there. The result is a
  * list of clauses, such as "the role file is missing". An update of the guards to this release is not drift.
  */
-export function differencesOf(facts: Facts, host: HostFacts, steps: readonly Step[]): readonly string[] {
+export function describeHostDrift(facts: Facts, host: HostFacts, steps: readonly Step[]): readonly string[] {
   const clauses = new Set<string>();
-  const unmet = unmetEndState(facts, host);
+  const unmet = findUnmetEndState(facts, host);
   if (unmet !== null) clauses.add(asClause(unmet.cause));
   let hasDrained = false;
   for (const step of steps) {

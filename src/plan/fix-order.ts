@@ -13,7 +13,7 @@ interface HostProblem {
   readonly hosts: readonly string[];
 }
 
-export function withObstaclesFirst<T extends HostProblem>(
+export function sortInFixOrder<T extends HostProblem>(
   facts: Facts,
   problems: readonly T[],
   remedyOf: (problem: T) => Remedy | undefined,

@@ -6,7 +6,7 @@ import type { HostFacts } from '../state/host-facts.js';
 import type { DesiredHost } from '../state/state.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { namesOf } from '../text/lists.js';
-import { clusterIn, type PlanInput } from './plan-inputs.js';
+import { findClusterAtBase, type PlanInput } from './plan-inputs.js';
 
 // A former host is one that neither the base nor the head lists, but that may still be in the cluster. Either a commit
 // in between listed it, or it was unreachable when it was removed. It is planned as a host that leaves.
@@ -24,7 +24,7 @@ export interface EarlierCommit {
 /** Adds the hosts of an earlier commit as leaving, unless some cluster lists their machine at the head. */
 export function withFormerHosts(input: PlanInput, head: Fleet, earlier: EarlierCommit): PlanInput {
   const { desired } = input;
-  const earlierCluster = clusterIn(earlier.fleet, desired.cluster, head);
+  const earlierCluster = findClusterAtBase(earlier.fleet, desired.cluster, head);
   if (earlierCluster === null) return input;
   if (![earlierCluster, desired.cluster].every(({ valid, isEnabled }) => valid && isEnabled)) return input;
 
@@ -49,7 +49,7 @@ export function withFormerHosts(input: PlanInput, head: Fleet, earlier: EarlierC
 }
 
 /** Drops the former hosts that show no sign of being this cluster's. Such a machine may have another use by now. */
-export function withoutStrangers(input: PlanInput, facts: Facts): PlanInput {
+export function withoutUnrelatedFormerHosts(input: PlanInput, facts: Facts): PlanInput {
   const unrelated = facts.hosts.filter((host) => host.entry.listedAt !== undefined && !mayBelongToCluster(facts, host));
   if (unrelated.length === 0) return input;
   const names = new Set(namesOf(unrelated));
@@ -71,7 +71,7 @@ function mayBelongToCluster(facts: Facts, host: HostFacts): boolean {
   const isNameTaken =
     nodeName !== null &&
     facts.hosts.some((other) => other.entry.listedAt === undefined && other.host.nodeName === nodeName);
-  if (isNameTaken || facts.ties.conflicts.get(host.name)?.other) return false;
+  if (isNameTaken || facts.nodeMapping.conflicts.get(host.name)?.other) return false;
 
   if (host.isMember) return true;
   if (trustsForeignCa(facts, host) || facts.members.servesForeignCluster(host.name)) return false;

@@ -5,20 +5,20 @@ import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
-import { evaluate } from '../preflight/evaluate.js';
+import { decideOutcomes } from '../preflight/evaluate.js';
 import { Scope } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observation.js';
-import { rolloutOf } from '../state/rollout.js';
-import { isMaintenance, rejoinTarget } from '../state/run.js';
+import { rolloutScope } from '../state/rollout.js';
+import { isNodeOperation, rejoinTarget } from '../state/run.js';
 import type { ClusterState, Intent } from '../state/state.js';
 import { assumedDatastoreNotes } from './assumed-datastore.js';
 import { computeImpact } from './impact.js';
 import { assumedJoinNotes } from './join-url-notes.js';
 import { lostHostNotes } from './lost-host-notes.js';
 import { maintenanceNotes } from './maintenance/unfinished.js';
-import { withObstaclesOfApply } from './next-apply.js';
-import { demotionNotes, notesOf } from './notes.js';
+import { withFixesOfRefusedApply } from './next-apply.js';
+import { collectStateNotes, demotionNotes } from './notes.js';
 import { observedChanges } from './observed-changes.js';
 import { assumeBase } from './offline.js';
 import { offlineRefusals } from './offline-refusals.js';
@@ -40,7 +40,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   if (!cluster.valid) return { ...emptyPlan(cluster), base, notes: input.notes };
 
   const isOffline = observed === null;
-  const rollout = rolloutOf({ desired, intent });
+  const rollout = rolloutScope({ desired, intent });
   const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
   const { steps, refused, end } = isOffline ? planOffline(state) : planSteps(state);
   const scope = new Scope(state, { steps, refusals: refused });
@@ -56,12 +56,12 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     mayAdopt: isOffline && isNewlyPinned && cluster.isEnabled === true,
     ...(rejoinHost?.isHealthyVoter && { healthyRejoinTarget: rejoinHost.name }),
     base,
-    ...outlineOf(facts, listChanges(input, intent, scope, isOffline), steps),
-    refusals: endsOutage(facts, steps, refused) ? [] : withObstaclesOfApply(end, refused),
+    ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),
+    refusals: endsOutage(facts, steps, refused) ? [] : withFixesOfRefusedApply(end, refused),
     // A condition that refuses the run needs no note as well.
     notes: notes.filter((note) => !refused.some((refusal) => isSameCondition(note, refusal))),
     // One preflight check needs only the inventory. The caller runs the others, for a plan that has observed the hosts.
-    preflight: isOffline ? { ran: false, results: evaluate(scope, checkClientEndpoints(scope)) } : NOT_RUN,
+    preflight: isOffline ? { ran: false, results: decideOutcomes(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
 }
 
@@ -78,7 +78,7 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...lostHostNotes(atStart),
     ...assumedDatastoreNotes(state),
     ...assumedJoinNotes(atStart, steps),
-    ...notesOf(state),
+    ...collectStateNotes(state),
     ...maintenanceNotes(atStart),
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
@@ -89,7 +89,7 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
 
 function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: boolean): readonly Change[] {
   // A recovery, a restart, an upgrade, a drain and an uncordon apply no edit.
-  if (intent.recovery !== undefined || isMaintenance(intent)) return [];
+  if (intent.recovery !== undefined || isNodeOperation(intent)) return [];
   const declared = [...input.changes, ...rejoinAsChange(input, intent)];
   return isOffline ? declared : observedChanges(declared, scope);
 }
@@ -100,7 +100,7 @@ function isSameCondition(note: Note, refusal: Refusal): boolean {
 }
 
 /** The changes and steps, with the purpose and impact that they have in the state `start`. */
-export function outlineOf(
+export function buildPlanOutline(
   start: Facts,
   changes: readonly Change[],
   steps: readonly PlannedStep[],

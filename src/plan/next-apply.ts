@@ -1,13 +1,13 @@
 import type { Situation } from '../diagnosis/situation.js';
-import { adviceIn, awaitedRefusal, type Refusal } from '../operations/refusal.js';
-import { advise, inline, withCause } from '../operations/remedy.js';
+import { findCausingRefusal, noticeAsAdvice, type Refusal } from '../operations/refusal.js';
+import { advise, inlineCommands, withCause } from '../operations/remedy.js';
 import type { Action, Step } from '../operations/step.js';
 import { checkMembership } from '../preflight/cluster.js';
 import { Scope } from '../preflight/scope.js';
 import { withLocation } from '../problem.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isMaintenance } from '../state/run.js';
+import { isNodeOperation } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
 import { namesOf } from '../text/lists.js';
 import {
@@ -84,21 +84,21 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
  * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply
  * would be refused too, the advice is replaced with the fix of the apply's refusal.
  */
-export function withObstaclesOfApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
+export function withFixesOfRefusedApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
   const advisesApply = ({ code, remedy }: Refusal): boolean =>
     (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
-  if (!isMaintenance(state.intent) || !state.observed.isLive || !refusals.some(advisesApply)) return refusals;
+  if (!isNodeOperation(state.intent) || !state.observed.isLive || !refusals.some(advisesApply)) return refusals;
   const { scope } = forecast(asPlainApply(state));
   return refusals.map((refusal) => {
-    const refusalOfApply = advisesApply(refusal) ? rootRefusal(scope, refusal.hosts) : undefined;
+    const refusalOfApply = advisesApply(refusal) ? findRootRefusal(scope, refusal.hosts) : undefined;
     if (refusalOfApply === undefined) return refusal;
     const cause = refusal.advice?.cause ?? refusal.message;
-    return { ...refusal, ...inline(withCause(cause, adviceIn(refusalOfApply))) };
+    return { ...refusal, ...inlineCommands(withCause(cause, noticeAsAdvice(refusalOfApply))) };
   });
 }
 
 /** The refusal that keeps an apply from changing these hosts: their own, or that of a host which they wait for. */
-export function rootRefusal(
+export function findRootRefusal(
   { steps, refusals }: Pick<NextApply, 'steps' | 'refusals'>,
   hosts: readonly string[],
 ): Refusal | undefined {
@@ -108,14 +108,14 @@ export function rootRefusal(
   const candidates = isQueued ? refusals : own;
   const first = candidates.find(({ causedBy }) => causedBy === undefined) ?? candidates[0];
   if (first === undefined) return undefined;
-  return awaitedRefusal(first, refusals) ?? first;
+  return findCausingRefusal(first, refusals) ?? first;
 }
 
 /** A refusal can name the situation itself, as that for a slow API does. */
 function findBlockingSituation({ facts, refusals }: Scope): Situation | null {
   const blocker = refusals.find(({ situation }) => situation !== undefined);
   if (blocker?.situation === undefined) return null;
-  const advice = adviceIn(blocker);
+  const advice = noticeAsAdvice(blocker);
   const hosts = blocker.situation === 'slow-api' ? blocker.hosts : hostsUnlikeInventory(facts);
   return { kind: blocker.situation, summary: advice.cause ?? advice.text, advice, hosts };
 }
@@ -142,7 +142,7 @@ function findChangeSituation(input: PlanInput, scope: Scope, isLocked: boolean):
   if (input.isUncommitted) return explainUncommitted(change);
   const hasBegun = scope.facts.members.hasUnfinishedApply;
   if (hasBegun && isLocked) return explainInProgress(change);
-  const refusal = rootRefusal(scope, change.involved);
+  const refusal = findRootRefusal(scope, change.involved);
   if (refusal !== undefined) return explainRefused(change, scope, refusal);
   return hasBegun ? explainInterrupted(change, scope) : explainNotApplied(change, scope);
 }

@@ -1,14 +1,14 @@
 import { Facts, type SafetyRules } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isMaintenance, type Run, runOf } from '../state/run.js';
+import { isNodeOperation, type Run, runOf } from '../state/run.js';
 import { type ClusterState, hostsToContact } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
-import { withObstaclesFirst } from './fix-order.js';
+import { sortInFixOrder } from './fix-order.js';
 import { type NextSteps, stop } from './host-plan.js';
 import { planDrain } from './maintenance/drain-command.js';
 import { planMaintenance } from './maintenance/steps.js';
 import { planUncordon } from './maintenance/uncordon-command.js';
-import { checkDeadline } from './maintenance/unfinished.js';
+import { checkCommandDeadline } from './maintenance/unfinished.js';
 import { planRecovery } from './recovery/steps.js';
 import { checkRecoveries } from './recovery/superseded.js';
 import { restoreQuorum } from './restore-quorum.js';
@@ -23,7 +23,7 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const run = runOf(state);
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
   const next = planRun(facts, hosts, run);
-  return { ...next, refused: withObstaclesFirst(facts, next.refused, ({ remedy }) => remedy) };
+  return { ...next, refused: sortInFixOrder(facts, next.refused, ({ remedy }) => remedy) };
 }
 
 function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { kind: 'recovery' }>): NextSteps {
@@ -32,12 +32,12 @@ function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { 
   if (ofRecovery.length > 0) {
     // If superseded servers are the only problem, the stopped servers of the recovered cluster may still be started.
     const isOnlySuperseded = ofRecovery.every(({ code }) => code === 'superseded');
-    const mayRestore = isOnlySuperseded && run.kind !== 'disable' && !isMaintenance(state.intent);
+    const mayRestore = isOnlySuperseded && run.kind !== 'disable' && !isNodeOperation(state.intent);
     return { steps: mayRestore ? restoreQuorum(facts) : [], refused: ofRecovery };
   }
   // A restart or an upgrade waits for the deadline of its own earlier run. Any other run is refused until then.
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
-  const inProgress = checkDeadline(facts);
+  const inProgress = checkCommandDeadline(facts);
   if (inProgress.length > 0) return stop(inProgress);
   switch (run.kind) {
     case 'apply':

@@ -5,7 +5,7 @@ import { quoteCommands, uncordon } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type MemberState, quorumOf } from '../state/members.js';
-import { isMaintenance } from '../state/run.js';
+import { isNodeOperation } from '../state/run.js';
 import type { ClusterState } from '../state/state.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
@@ -53,7 +53,7 @@ function describeFence(host: HostFacts): string {
 
 function adviseRepair({ intent }: ClusterState, host: HostFacts): string {
   if (host.isTakenOut) return `run ${quoteCommands(uncordon(host.name))}`;
-  const again = isMaintenance(intent) ? 'run this again' : 'run this commit again, or revert the commit';
+  const again = isNodeOperation(intent) ? 'run this again' : 'run this commit again, or revert the commit';
   return `fix the cause and ${again}`;
 }
 

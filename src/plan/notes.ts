@@ -1,5 +1,5 @@
-import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
-import { clusterNotes, hostNotes } from '../diagnosis/views/notes.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/advice/outage.js';
+import { buildClusterConditionNotes, buildHostConditionNotes } from '../diagnosis/views/notes.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import type { Note } from '../operations/refusal.js';
 import { purgeKeys, quoteCommands } from '../operations/remedy.js';
@@ -24,7 +24,7 @@ function comparesKeysOnDisk(version: string): boolean {
 }
 
 /** The notes on the cluster's state before any step. A note tells the operator something, and refuses nothing. */
-export function notesOf(state: ClusterState): readonly Note[] {
+export function collectStateNotes(state: ClusterState): readonly Note[] {
   if (!state.desired.cluster.valid) return [];
   const facts = new Facts(state);
   if (!state.observed.isLive) return joinUrlNotes(facts);
@@ -36,7 +36,7 @@ export function notesOf(state: ClusterState): readonly Note[] {
     ...joinUrlNotes(facts),
     ...unreachedRemovalNotes(state, hosts),
     ...hostOrMissingClusterNotes(state, facts, hosts),
-    ...clusterNotes(facts),
+    ...buildClusterConditionNotes(facts),
     ...keptJoinUrlFileNotes(state, hosts),
     ...keyRotationNotes(state, hosts),
   ];
@@ -74,9 +74,9 @@ function hostOrMissingClusterNotes(state: ClusterState, facts: Facts, hosts: rea
   const needsProvisioning = (host: HostFacts): boolean =>
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
   const isClusterMissing = hosts.length > 0 && hosts.every(needsProvisioning);
-  if (!isClusterMissing) return hostNotes(facts, hosts);
+  if (!isClusterMissing) return buildHostConditionNotes(facts, hosts);
   // Guards from an earlier cluster would block the bootstrap. The run is then refused, with advice on them.
-  if (hostsWithLeftoverGuards(facts).length > 0) return [];
+  if (listHostsWithOrphanedGuards(facts).length > 0) return [];
   const { cluster } = state.desired;
   const message = `Cluster ${cluster.name} does not exist yet. Bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
   return [{ code: 'no-cluster', message, hosts: cluster.servers }];

@@ -7,7 +7,7 @@ import type { Scope } from '../preflight/scope.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { rejoinTarget } from '../state/run.js';
 import { namesOf } from '../text/lists.js';
-import { differencesOf } from './differences.js';
+import { describeHostDrift } from './differences.js';
 
 // Corrects the changes between two commits by what the hosts run. The base commit does not describe the hosts if an
 // apply was interrupted or could not be recorded, or if a host has drifted.
@@ -74,7 +74,7 @@ function findUndeclaredChange(
     const joinUrl = { from: hostFacts.current?.joinUrl || null, to: urlWrites.at(-1)?.url || null };
     return { ...change('join-url', 'the join URL follows the change of servers'), joinUrl };
   }
-  const differences = differencesOf(scope.facts, hostFacts, steps);
+  const differences = describeHostDrift(scope.facts, hostFacts, steps);
   return differences.length === 0 ? null : change('repaired', differences.join('; '));
 }
 

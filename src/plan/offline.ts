@@ -15,7 +15,7 @@ import {
   type Unreachable,
   unknown,
 } from '../state/observation.js';
-import { type Desired, type DesiredHost, withoutAddress } from '../state/state.js';
+import { type Desired, type DesiredHost, observationIfAddressTaken } from '../state/state.js';
 import { correctsDatastore } from './assumed-datastore.js';
 import { assumedSettings } from './container-settings.js';
 
@@ -56,7 +56,7 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   };
 
   const observe = (entry: DesiredHost): ReachedHost | Unreachable =>
-    withoutAddress(entry) ?? (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }) : LOST);
+    observationIfAddressTaken(entry) ?? (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }) : LOST);
   const responding = hosts.filter(({ host, before }) => before?.role === 'server' && isUp(host));
   return {
     isLive: false,

@@ -1,14 +1,14 @@
 import { describeUnreachable } from '../diagnosis/host/access.js';
-import { isTolerated, refuseUnmet, unmetEndState } from '../diagnosis/views/end-state.js';
+import { findUnmetEndState, isTolerated, refuseUnmet } from '../diagnosis/views/end-state.js';
 import { changesHosts } from '../operations/command-properties.js';
 import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../operations/remedy.js';
-import { absenceOf } from '../state/absence.js';
+import { findAbsence } from '../state/absence.js';
 import { hasDeferredWork, wasServer } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Unreachable } from '../state/observation.js';
-import { isMaintenance, rejoinTarget } from '../state/run.js';
+import { isNodeOperation, rejoinTarget } from '../state/run.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
@@ -23,7 +23,7 @@ export function pendingNotes(facts: Facts): readonly Note[] {
 }
 
 function hostNote(facts: Facts, host: HostFacts): Note | null {
-  const absence = absenceOf(facts, host);
+  const absence = findAbsence(facts, host);
   // A host that is taken out, and a server that is left down, have notes of their own.
   if (absence?.reason === 'taken-out' || absence?.treatment === 'left-down') return null;
   const { name, observation } = host;
@@ -31,7 +31,7 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
   const isSkipped = absence?.treatment === 'deferred';
   // The result of a node operation describes the host that the operator has named. The exception is a server that was
   // lost and demoted while its restart was unfinished.
-  const isDescribedByResult = isMaintenance(intent) && intent.host === name && !(isSkipped && wasServer(host));
+  const isDescribedByResult = isNodeOperation(intent) && intent.host === name && !(isSkipped && wasServer(host));
   if (isDescribedByResult) return null;
 
   if (observation?.kind === 'unreachable' && isSkipped) {
@@ -40,7 +40,7 @@ function hostNote(facts: Facts, host: HostFacts): Note | null {
       : describeSkippedAgent(facts, host, observation);
     return { code: 'unreachable', message, hosts: [name] };
   }
-  const unmet = unmetEndState(facts, host);
+  const unmet = findUnmetEndState(facts, host);
   if (unmet === null) return unreachedRemovalNote(facts, host);
   if (isTolerated(facts, host, unmet)) {
     if (unmet.row.code !== 'not-ready') return null;

@@ -1,4 +1,4 @@
-import { unmetEndState } from '../diagnosis/views/end-state.js';
+import { findUnmetEndState } from '../diagnosis/views/end-state.js';
 import { type Step, stopsIdleService } from '../operations/step.js';
 import {
   joinsOrLeaves,
@@ -44,7 +44,7 @@ export function workAfterPartialRun(facts: Facts, failed: readonly string[]): Pe
   const isVerified = (name: string): boolean => {
     const host = facts.host(name);
     if (host === undefined || failed.includes(name)) return false;
-    return host.did('await-ready') && unmetEndState(facts, host) === null;
+    return host.did('await-ready') && findUnmetEndState(facts, host) === null;
   };
   return { ...stored, unverified: stored.unverified.filter((name) => !isVerified(name)) };
 }

@@ -68,7 +68,7 @@ interface ComparedCluster {
 }
 
 function compareWithBase(head: Fleet, declared: Cluster, base: Base, preview: boolean): ComparedCluster {
-  const atBase = clusterIn(base.fleet, declared, head);
+  const atBase = findClusterAtBase(base.fleet, declared, head);
   const whyUnreadable = base.unreadable ?? unreadableBaseReason(atBase, base.commit);
   const readable = whyUnreadable === null ? atBase : null;
 
@@ -164,7 +164,7 @@ function invalidBaseReason(base: Cluster | null): string | null {
 }
 
 /** Finds the cluster at the base. If each commit has exactly one cluster, they match regardless of name. */
-export function clusterIn(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
+export function findClusterAtBase(fleet: Fleet | null, cluster: Cluster, head: Fleet): Cluster | null {
   const baseClusters = fleet?.clusters ?? [];
   const onlyCluster = head.clusters.length === 1 && baseClusters.length === 1 ? baseClusters[0] : undefined;
   const same = findBaseCluster(cluster, head, fleet) ?? onlyCluster ?? null;

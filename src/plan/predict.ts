@@ -35,7 +35,7 @@ export function predict(step: Step, state: ClusterState): ClusterState {
   const { onHost, ...onCluster } = predictEffect(facts, host, step);
   const hosts = new Map(observed.hosts);
   if (host.current !== null) hosts.set(step.host, { ...host.current, ...onHost });
-  return { ...state, observed: { ...observed, ...onCluster, hosts, done, ties: facts.ties } };
+  return { ...state, observed: { ...observed, ...onCluster, hosts, done, nodeMapping: facts.nodeMapping } };
 }
 
 function predictEffect(facts: Facts, host: HostFacts, step: Step): Effect {

@@ -3,7 +3,7 @@ import type { Role } from '../fleet/fleet.js';
 import type { Action, Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { maintenanceOf, stateBeforeRestart } from '../state/maintenance.js';
+import { currentMaintenance, stateBeforeRestart } from '../state/maintenance.js';
 import {
   type DatastoreObservation,
   known,
@@ -134,7 +134,7 @@ export function afterRestart(facts: Facts, host: HostFacts, step: StepOf<'restar
   // Only one server is asked for the Nodes, and it may be the one that restarts, so the others get a copy.
   let change: Partial<ServerObservation> = members.nodes === null ? {} : { nodes: known(members.nodes) };
 
-  const maintenance = state.intent.maintenance && maintenanceOf(facts);
+  const maintenance = state.intent.maintenance && currentMaintenance(facts);
   if (!maintenance) {
     // Under systemd, a server's guards become active without a restart, so only a container's rollout stops the API.
     const stopsApi = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;

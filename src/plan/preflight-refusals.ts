@@ -1,6 +1,6 @@
 import { describeSlowApi } from '../diagnosis/cluster/unknown-state.js';
 import type { Refusal } from '../operations/refusal.js';
-import { inline, type Remedy, type RemedyAction, withCause } from '../operations/remedy.js';
+import { inlineCommands, type Remedy, type RemedyAction, withCause } from '../operations/remedy.js';
 import { optionValue } from '../options.js';
 import { type CheckCode, type CheckOutcome, IGNORABLE_CHECKS, type Preflight } from '../preflight/check.js';
 
@@ -24,7 +24,11 @@ function refuse(preflight: Preflight, result: CheckOutcome): Refusal {
   const override =
     isIgnorable && !namesOverride ? ` To proceed anyway, set ${optionValue('ignore-preflight', code)}.` : '';
   const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
-  return { code: 'preflight', hosts, ...inline(withCause(cause, { text: `${fix}${override}`, remedy, shown: [] })) };
+  return {
+    code: 'preflight',
+    hosts,
+    ...inlineCommands(withCause(cause, { text: `${fix}${override}`, remedy, shown: [] })),
+  };
 }
 
 function refuseUnread(preflight: Preflight, results: readonly CheckOutcome[]): readonly Refusal[] {
@@ -38,7 +42,7 @@ function refuseUnread(preflight: Preflight, results: readonly CheckOutcome[]): r
     shown: [],
   });
   const hosts = [...new Set(results.flatMap((result) => result.hosts))];
-  return [{ code: 'preflight', hosts, situation: 'slow-api', ...inline(advice) }];
+  return [{ code: 'preflight', hosts, situation: 'slow-api', ...inlineCommands(advice) }];
 }
 
 /** The fix, and then the same command. The fallback skips the `ignorable` checks instead. */

@@ -4,7 +4,7 @@ import { ONE_AT_A_TIME } from '../fleet/tools/tools.js';
 import type { Note } from '../operations/refusal.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isMaintenance } from '../state/run.js';
+import { isNodeOperation } from '../state/run.js';
 import { listNames, namesOf } from '../text/lists.js';
 import { roleFlags } from './role-flags.js';
 import { isMovedByEdit } from './role-taints.js';
@@ -22,7 +22,7 @@ export function isProvisioningNote({ code }: Note): boolean {
 
 /** `facts` precedes the steps, because the roles can be compared only until the first host has changed. */
 export function provisioningNotes(facts: Facts): readonly Note[] {
-  if (facts.state.desired.cluster.isEnabled !== true || isMaintenance(facts.state.intent)) return [];
+  if (facts.state.desired.cluster.isEnabled !== true || isNodeOperation(facts.state.intent)) return [];
   const notes: Note[] = [];
   for (const host of facts.hosts.filter(isMovedByEdit)) {
     for (const message of [...describeDeclaredFlags(facts, host), ...describeUndeclaredFlags(facts, host)]) {

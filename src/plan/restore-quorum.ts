@@ -4,7 +4,7 @@ import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import { isCrashing, isDisputed, membershipOf, runningMajority, votersToStart } from '../state/voters.js';
+import { estimateMembership, isCrashing, isDisputed, runningMajority, votersToStart } from '../state/voters.js';
 import { step } from './host-plan.js';
 
 /**
@@ -15,7 +15,7 @@ import { step } from './host-plan.js';
 export function restoreQuorum(facts: Facts): readonly Step[] {
   // While any API responds, even that of a second cluster, nothing is started.
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
-  const { certain } = membershipOf(facts);
+  const { certain } = estimateMembership(facts);
   const advised = votersToStart(facts);
   const isSafeVoter = (host: HostFacts): boolean => {
     const wasMember = host.current?.clusterId != null || host.recovery.record !== null || advised.includes(host);
@@ -41,7 +41,7 @@ export function endsOutage(facts: Facts, steps: readonly Step[], refused: readon
   if (started.length === 0 || !changesHosts(facts.state.intent.mode)) return false;
   // If a majority runs already, the API is down for another reason.
   if (refused.some(({ code }) => code !== 'no-majority') || runningMajority(facts).length > 0) return false;
-  const { certain, expected } = membershipOf(facts);
+  const { certain, expected } = estimateMembership(facts);
   const isRunning = (host: HostFacts): boolean => host.isUp('server') && !isCrashing(host) && !isDisputed(facts, host);
   const voters = certain.filter((host) => started.includes(host.name) || isRunning(host));
   return facts.members.isSqlite || voters.length >= quorumOf(expected.length);

@@ -2,7 +2,7 @@ import { ROLES, type Role } from '../fleet/fleet.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { needsCarrying } from '../state/node-storage.js';
+import { needsVolumeCopy } from '../state/node-storage.js';
 import type { ReachedHost } from '../state/observation.js';
 import { checkServerPeer, listConfigPeers } from './config-peers.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, SETTLE_AFTER_START, step } from './host-plan.js';
@@ -183,7 +183,7 @@ function configureSteps(facts: Facts, host: HostFacts, role: Role): readonly Ste
 /** Copies the volumes if necessary, lifts the fence, starts k3s and waits until the node works. */
 function startSteps(facts: Facts, host: HostFacts, role: Role): readonly Step[] {
   const steps: Step[] = [];
-  if (needsCarrying(host.current?.storage, role)) steps.push(step(host, { action: 'carry-volumes', role }));
+  if (needsVolumeCopy(host.current?.storage, role)) steps.push(step(host, { action: 'carry-volumes', role }));
   steps.push(step(host, { action: 'write-role', role }), step(host, { action: 'start-service', role }));
   if (role === 'agent') steps.push(step(host, { action: 'await-ready', role }));
   else steps.push(...awaitVoter(facts, host));

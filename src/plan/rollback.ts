@@ -2,7 +2,7 @@ import type { Action } from '../operations/step.js';
 import { isPreparatory, stopsService } from '../operations/step-properties.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { currentMaintenance } from '../state/maintenance.js';
 import type { ClusterState, DesiredHost } from '../state/state.js';
 import type { PlannedStep } from './planned-step.js';
 
@@ -28,7 +28,7 @@ export function hostsToRollBack(
 }
 
 /** The nodes that this run drained and should uncordon before it ends. */
-export function abandonedDrains(
+export function listNodesToUncordon(
   facts: Facts,
   executed: readonly PlannedStep[],
   isCancelled: boolean,
@@ -64,7 +64,7 @@ function findUnverifiedRestarts(
     .filter((step) => (isRestartOrUpgrade ? stopsService(step) : 'isRollout' in step))
     .filter((step) => step.state === 'done' || isCancelled);
   const hosts = new Set(restarts.map(({ host }) => host));
-  const inProgress = isRestartOrUpgrade ? maintenanceOf(facts)?.active : null;
+  const inProgress = isRestartOrUpgrade ? currentMaintenance(facts)?.active : null;
   if (inProgress) hosts.add(inProgress.host);
   return hosts;
 }

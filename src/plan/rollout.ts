@@ -1,5 +1,5 @@
-import { adviceIn, type Refusal } from '../operations/refusal.js';
-import { inline, withCause } from '../operations/remedy.js';
+import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
+import { inlineCommands, withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { runOf } from '../state/run.js';
@@ -82,7 +82,7 @@ export function checkActivated(host: HostFacts): HostPlan {
 function postponeRollout(refusals: readonly Refusal[]): HostPlan {
   const refused = refusals.map((each) => ({
     ...each,
-    ...inline(withCause('The rollout has to wait.', adviceIn(each))),
+    ...inlineCommands(withCause('The rollout has to wait.', noticeAsAdvice(each))),
   }));
   return asHostPlan(stop(refused));
 }

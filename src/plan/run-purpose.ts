@@ -1,5 +1,5 @@
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
-import { hostsOf, startsService, stopsService } from '../operations/step-properties.js';
+import { listHostsOfSelectedSteps, startsService, stopsService } from '../operations/step-properties.js';
 import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -60,7 +60,7 @@ function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: reado
   const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
   return {
     kind: request.abandons ? 'abandon-maintenance' : request.mode,
-    hosts: hostsOf(steps, [stopsService]),
+    hosts: listHostsOfSelectedSteps(steps, [stopsService]),
     isResumed: !request.abandons && facts.members.record?.maintenance !== undefined,
     request,
     versions: [...new Set(versions)],

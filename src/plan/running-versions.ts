@@ -5,7 +5,7 @@ import type { Warning } from '../problem.js';
 import { isDeferred } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { upgradeFaultsOf } from '../state/upgrade-faults.js';
+import { findUpgradeFaults } from '../state/upgrade-faults.js';
 
 /**
  * Corrects the cluster's `versionChanges` and version warnings. An edit compares two declared versions, of which the
@@ -45,7 +45,7 @@ function mergeChanges(changes: readonly VersionChange[]): readonly VersionChange
 /** One warning for each distinct fault, located at the version of the first host that has it. */
 function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonly Warning[] {
   const faults = hosts.flatMap((host) =>
-    upgradeFaultsOf(facts, host).map(({ message }) => ({ host: host.host, message })),
+    findUpgradeFaults(facts, host).map(({ message }) => ({ host: host.host, message })),
   );
   return [...Map.groupBy(faults, ({ message }) => message)].map(([message, group]): Warning => {
     const { file = null, line = null } = group[0]?.host.k3sVersion ?? {};

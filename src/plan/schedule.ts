@@ -1,7 +1,7 @@
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { interruptsJobs } from '../operations/step-properties.js';
-import { awaitedReplacements } from '../state/dead-servers.js';
+import { listPendingReplacements } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { findAgentRepairReason } from './agent-repairs.js';
@@ -84,7 +84,7 @@ function listServersTryingToJoin(facts: Facts): readonly HostFacts[] {
  */
 function drainReplacementFirst(facts: Facts, leaving: PendingHost, queue: readonly PendingHost[]): PendingHost | null {
   if (leaving.next.refused !== null) return null;
-  const replacements = awaitedReplacements(facts, leaving.host);
+  const replacements = listPendingReplacements(facts, leaving.host);
   const first = queue.find(({ host }) => replacements.includes(host))?.host;
   if (first === undefined || first.isDrained) return null;
   return { host: first, next: proceed([step(first, first.drainAction)]) };

@@ -1,7 +1,7 @@
-import { lostVoters } from '../diagnosis/cluster/lost-voters.js';
+import { summarizeFailedVoters } from '../diagnosis/cluster/lost-voters.js';
 import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands } from '../operations/remedy.js';
-import { hostsLeftDown } from '../state/absence.js';
+import { listServersLeftDown } from '../state/absence.js';
 import { isAddedAgent } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import { namesOf } from '../text/lists.js';
@@ -11,8 +11,8 @@ import { namesOf } from '../text/lists.js';
  * with one of the added agents. `facts` is the state at the end.
  */
 export function skippedServerNotes(facts: Facts): readonly Note[] {
-  const leftDown = hostsLeftDown(facts);
-  const warning = leftDown.length === 0 ? null : lostVoters(facts);
+  const leftDown = listServersLeftDown(facts);
+  const warning = leftDown.length === 0 ? null : summarizeFailedVoters(facts);
   if (warning === null) return [];
   const rollout = facts.hosts.some((host) => host.pendingActivation !== null) ? ' The rollout has to wait.' : '';
   const notes: Note[] = [{ code: 'unreachable', message: warning.text + rollout, hosts: namesOf(leftDown) }];

@@ -2,7 +2,7 @@ import type { Host } from '../fleet/fleet.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isMaintenance } from '../state/run.js';
+import { isNodeOperation } from '../state/run.js';
 import { namesOf } from '../text/lists.js';
 
 // Which servers the executor talks to during a step.
@@ -18,7 +18,7 @@ export function watchedServers({ hosts, state }: Facts, step: Step): readonly Ho
   const own = hosts.filter(({ name }) => name === step.host);
   const otherVoters = hosts.filter(({ name, isHealthyVoter }) => isHealthyVoter && name !== step.host);
   // In a restart, an upgrade or an uncordon, no server leaves, so all of them must stay healthy.
-  if (isMaintenance(state.intent)) return [...otherVoters, ...own];
+  if (isNodeOperation(state.intent)) return [...otherVoters, ...own];
   // In any other run, a `settle` may follow the removal of its own host, so it checks that only if there is no other
   // voter.
   return awaitsServer || otherVoters.length === 0 ? own : otherVoters;
@@ -31,7 +31,7 @@ export function apiServersFor({ members: { apiServers } }: Facts, target: string
 }
 
 /** The hosts whose state may explain why a wait step timed out. */
-export function awaitedHosts(facts: Facts, step: Step): readonly string[] {
+export function hostsToDiagnoseAfterTimeout(facts: Facts, step: Step): readonly string[] {
   if (step.action === 'await-ready' || step.action === 'await-voter') return [step.host];
   // A removal is carried out by the other servers, and the removed one is expected to stop.
   if (step.action === 'confirm-removed') return namesOf(apiServersFor(facts, step.host));

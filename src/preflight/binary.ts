@@ -4,7 +4,7 @@ import { optionNamed } from '../options.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
 import type { BinaryEvidence, BinaryObstacle, HostProbes } from '../state/preflight-evidence.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { compareWithServers } from './hosts.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
@@ -35,7 +35,7 @@ function checkSameVersion(
   probes: HostProbes,
 ): readonly CheckResult[] {
   const { name, node, desiredRole } = host;
-  const result = resultsOf('version-skew');
+  const result = createResultBuilder('version-skew');
   if (installed.kind === 'unknown')
     return [result('unknown', [name], `${path} on ${name} reports no k3s version: ${installed.why}.`, 'Reinstall it.')];
   if (!versionsDiffer(installed.value, node?.version ?? '')) return [];
@@ -60,7 +60,7 @@ function checkTarget(
   { obstacle, staleArchives }: BinaryEvidence,
 ): readonly CheckResult[] {
   const { name } = host;
-  const result = resultsOf('binary');
+  const result = createResultBuilder('binary');
   if (obstacle !== null) {
     // A fault of the release or its download is the same on every host, so the results for it are merged into one.
     const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
@@ -73,7 +73,7 @@ function checkTarget(
     `${name} has air-gap images, but not those of ${version}: ${staleArchives.join(', ')}. ` +
     'Without a registry, the pods of that release could not start.';
   const fix = "Copy the release's k3s-airgap-images archive into that directory, as it was published.";
-  return [passed, resultsOf('air-gap-images')('failure', [name], evidence, fix)];
+  return [passed, createResultBuilder('air-gap-images')('failure', [name], evidence, fix)];
 }
 
 function checkMirror({ name }: HostFacts, { insecureMirror }: BinaryEvidence): readonly CheckResult[] {
@@ -81,7 +81,9 @@ function checkMirror({ name }: HostFacts, { insecureMirror }: BinaryEvidence): r
   const evidence =
     `The mirror ${insecureMirror} uses plain http, ` +
     'so anyone on the network path can replace its binaries and their checksums.';
-  return [resultsOf('binary')('warning', [name], evidence, `Set the ${optionNamed('k3s-mirror')} to an https URL.`)];
+  return [
+    createResultBuilder('binary')('warning', [name], evidence, `Set the ${optionNamed('k3s-mirror')} to an https URL.`),
+  ];
 }
 
 function describeFix({ host }: HostFacts, { kind }: BinaryObstacle): string {

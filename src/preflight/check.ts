@@ -1,5 +1,5 @@
 import type { FleetRoleCommand, RemedyAction } from '../operations/remedy.js';
-import { TURN_CHECKS, type TurnCheck } from '../state/turn-checks.js';
+import { RESTART_CHECKS, type RestartCheck } from '../state/turn-checks.js';
 
 /**
  * Every preflight check, in report order. A `blocking` check stops the apply if it fails or its result is unknown. An
@@ -37,9 +37,9 @@ export type CheckCode = keyof typeof CHECKS;
 export const CHECK_CODES = Object.keys(CHECKS) as readonly CheckCode[];
 
 /** The codes that `ignore-preflight` accepts. */
-export const IGNORABLE_CHECKS: readonly (CheckCode | TurnCheck)[] = [
+export const IGNORABLE_CHECKS: readonly (CheckCode | RestartCheck)[] = [
   ...CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory'),
-  ...TURN_CHECKS,
+  ...RESTART_CHECKS,
 ];
 
 export type CheckStatus = 'pass' | 'warning' | 'failure' | 'unknown';
@@ -91,7 +91,7 @@ export function isBlocked({ results }: Preflight): boolean {
 }
 
 /** Returns a function that creates the results of this check. */
-export function resultsOf(
+export function createResultBuilder(
   code: CheckCode,
 ): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {
   return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });

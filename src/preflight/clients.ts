@@ -1,10 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
 import { parseJoinUrl } from '../fleet/join-url.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 
-const result = resultsOf('client-endpoints');
+const result = createResultBuilder('client-endpoints');
 
 /**
  * Warns if a server that stops serving the API is likely to be where clients connect.

@@ -2,7 +2,7 @@ import type { RefusalCode } from '../operations/refusal.js';
 import { STATUS } from '../operations/remedy.js';
 import { valueOr } from '../state/observation.js';
 import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from '../state/preflight-evidence.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 
 // Checks of the cluster as a whole: the membership rules, etcd's alarms, and upgrades by another controller.
@@ -24,7 +24,7 @@ const AWAITS_OTHER_SERVER: readonly RefusalCode[] = ['unhealthy-voter', 'no-quor
 
 /** The plan is simulated to its end, so its refusals include those that an apply would meet only half way. */
 export function checkMembership(scope: Scope): readonly CheckResult[] {
-  const result = resultsOf('membership');
+  const result = createResultBuilder('membership');
   const { hosts, isAdopted } = scope.facts;
   const changesMembers = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
   const movingHosts = hosts.filter((host) => host.changesMembership);
@@ -62,7 +62,7 @@ const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence
 
 /** Every member reports the alarms of the whole cluster, so one healthy response rules them out. */
 export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): readonly CheckResult[] {
-  const result = resultsOf('etcd-alarms');
+  const result = createResultBuilder('etcd-alarms');
   if (facts.members.isSqlite) return [];
   const responses = servers.map(({ name }) => measured(probes, name, ({ etcd }) => etcd));
   // The most informative of the responses decides.
@@ -78,8 +78,8 @@ export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): 
 }
 
 /** system-upgrade-controller cordons and restarts nodes without regard for the cluster lock. */
-export function checkUpgrades(scope: Scope, { upgrades }: ClusterEvidence): readonly CheckResult[] {
-  const result = resultsOf('upgrade-running');
+export function checkUpgradeController(scope: Scope, { upgrades }: ClusterEvidence): readonly CheckResult[] {
+  const result = createResultBuilder('upgrade-running');
   if (upgrades.kind === 'unknown') {
     const evidence = `The Plans of system-upgrade-controller could not be read: ${upgrades.why}.`;
     const fix = 'Check that "kubectl get plans.upgrade.cattle.io -A" works on a server.';

@@ -7,9 +7,9 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { option } from '../options.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { MaintenanceRequest } from '../state/maintenance-request.js';
-import { abbreviate } from '../state/workloads.js';
+import { listObjects } from '../state/workloads.js';
 import { namesOf } from '../text/lists.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
@@ -35,7 +35,12 @@ function checkHarmfulRuns(command: AnsibleRun, hosts: readonly Host[], upgrades:
     const fix = upgrades ? `Use the command in ${tool.guide}.` : `To change a setting, see ${ONE_AT_A_TIME}.`;
     const harmful = tool.harmfulRuns.filter(({ matches }) => matches?.(command, isClustersTool));
     return harmful.map(({ run, effect }) =>
-      resultsOf('command')(status, namesOf(hosts), `The command runs the ${tool.title} ${run}, which ${effect}.`, fix),
+      createResultBuilder('command')(
+        status,
+        namesOf(hosts),
+        `The command runs the ${tool.title} ${run}, which ${effect}.`,
+        fix,
+      ),
     );
   });
 }
@@ -55,18 +60,18 @@ function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): re
     .map(({ name }) => name);
   if (names.length === 0) return [];
   const evidence =
-    `The inventory declares a newer k3s for ${abbreviate(names)}, ` +
+    `The inventory declares a newer k3s for ${listObjects(names)}, ` +
     'which the playbook would install without the checks of an upgrade.';
   const status = command.selectsTasks ? 'warning' : 'failure';
-  return [resultsOf('version-skew')(status, names, evidence, 'Run "fleet-role upgrade" first.')];
+  return [createResultBuilder('version-skew')(status, names, evidence, 'Run "fleet-role upgrade" first.')];
 }
 
 function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonly CheckResult[] {
-  const result = resultsOf('token');
+  const result = createResultBuilder('token');
   const affected = (kind: Host['token']['kind']): readonly string[] =>
     namesOf(hosts.filter((host) => host.token.kind === kind && !host.bootstrap && writesToken(command, host)));
   const describe = (names: readonly string[], where: string): string =>
-    `No variable named token was found for ${abbreviate(names)}${where}. ` +
+    `No variable named token was found for ${listObjects(names)}${where}. ` +
     'Without it, k3s-ansible with --limit leaves k3s stopped or unable to restart.';
   const results: CheckResult[] = [];
   const missing = affected('missing');
@@ -94,7 +99,9 @@ function checkInlineToken(command: AnsibleRun, hosts: readonly Host[], upgrades:
     const mayWrite = upgrades && host.tool === 'k3s-ansible' && command.playbooks.length === command.unread.length;
     if (!writes && !mayWrite) return [];
     const status = writes && !command.maySetToken ? 'failure' : 'warning';
-    return [resultsOf('token')(status, [host.name], `${token.file}:${token.line}: ${fault.cause}`, fault.fix)];
+    return [
+      createResultBuilder('token')(status, [host.name], `${token.file}:${token.line}: ${fault.cause}`, fault.fix),
+    ];
   });
   return mergeByEvidence(faults);
 }

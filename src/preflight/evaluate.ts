@@ -2,7 +2,7 @@ import { CHECK_CODES, CHECKS, type CheckOutcome, type CheckResult } from './chec
 import type { Scope } from './scope.js';
 
 /** Decides which results block the run, and sorts them for the report. */
-export function evaluate(scope: Scope, results: readonly CheckResult[]): readonly CheckOutcome[] {
+export function decideOutcomes(scope: Scope, results: readonly CheckResult[]): readonly CheckOutcome[] {
   return results
     .toSorted((a, b) => CHECK_CODES.indexOf(a.code) - CHECK_CODES.indexOf(b.code))
     .map((result) => ({ ...result, effect: decideEffect(scope, result) }));

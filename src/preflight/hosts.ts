@@ -1,11 +1,11 @@
 import { wrongClock } from '../diagnosis/cluster/clocks.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
-import { commonCommands } from '../state/agent-commands.js';
+import { findCommonCommands } from '../state/agent-commands.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observation.js';
 import { type HostProbes, measured } from '../state/preflight-evidence.js';
-import { type CheckCode, type CheckResult, resultsOf } from './check.js';
+import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
 
 // Checks of what the probes measure on a host: its disk space, k3s version and clock, and its new configuration.
@@ -27,7 +27,7 @@ export function formatBytes(bytes: number): string {
  * be measured, and has no running node to lose either.
  */
 function notMeasured(code: CheckCode, host: HostFacts, what: string, why: string): CheckResult {
-  const result = resultsOf(code);
+  const result = createResultBuilder(code);
   const lead = `The ${what} of ${host.name} could not be read`;
   const fix = `Check the ${what} on the host.`;
   if (canProbe(host)) return result('unknown', [host.name], `${lead}: ${why}.`, fix);
@@ -45,7 +45,7 @@ export function checkDiskSpace(scope: Scope, probes: HostProbes): readonly Check
 }
 
 function checkHostDisk(scope: Scope, probes: HostProbes, host: HostFacts, datastoreBytes: number): CheckResult {
-  const result = resultsOf('disk-space');
+  const result = createResultBuilder('disk-space');
   const disk = measured(probes, host.name, (evidence) => evidence.disk);
   if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
   const { path, freeBytes } = disk.value;
@@ -112,7 +112,7 @@ interface Installation {
 /** Passes only for the servers' exact version. Another one is a warning if its minor version is allowed. */
 export function compareWithServers(scope: Scope, probes: HostProbes, installation: Installation): CheckResult {
   const { name, label, installed, maxLag, fix } = installation;
-  const result = resultsOf('version-skew');
+  const result = createResultBuilder('version-skew');
   const versionOf = (server: HostFacts): string | null => {
     const probed = measured(probes, server.name, ({ version }) => version);
     return server.node?.version ?? valueOr(probed, null);
@@ -138,7 +138,7 @@ export function checkClockSkew(scope: Scope, probes: HostProbes): readonly Check
 }
 
 function checkHostClock(scope: Scope, probes: HostProbes, host: HostFacts): CheckResult {
-  const result = resultsOf('clock-skew');
+  const result = createResultBuilder('clock-skew');
   const own = measured(probes, host.name, ({ clockOffset }) => clockOffset);
   if (own.kind === 'unknown') return notMeasured('clock-skew', host, 'clock', own.why);
   let worst = { seconds: 0, peer: '' };
@@ -170,8 +170,8 @@ function checkHostClock(scope: Scope, probes: HostProbes, host: HostFacts): Chec
 export type ConfigEvidence = ReadonlyMap<string, Known<readonly ConfigProblem[]>>;
 
 export function checkConfiguration(scope: Scope, configs: ConfigEvidence): readonly CheckResult[] {
-  const result = resultsOf('configuration');
-  const common = commonCommands(scope.facts.hosts);
+  const result = createResultBuilder('configuration');
+  const common = findCommonCommands(scope.facts.hosts);
   return [...configs].flatMap(([name, problems]) => {
     if (problems.kind === 'unknown') {
       const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;

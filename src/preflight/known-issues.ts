@@ -3,24 +3,24 @@ import { KNOWN_ISSUES_GUIDE } from '../fleet/known-issues.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { HostProbes } from '../state/preflight-evidence.js';
-import { upgradeIssuesOf } from '../state/upgrade-faults.js';
-import { abbreviate } from '../state/workloads.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { findUpgradeIssues } from '../state/upgrade-faults.js';
+import { listObjects } from '../state/workloads.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
-const result = resultsOf('known-issues');
+const result = createResultBuilder('known-issues');
 
 /** The known faults that an upgrade's target would bring. */
 export function checkKnownIssues(scope: Scope): readonly CheckResult[] {
   // Servers and agents have different ways around a fault, so their results are merged separately.
   const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
   const merged = byRole.flatMap((hosts) => mergeByEvidence(hosts.flatMap((host) => checkHost(scope, host))));
-  return merged.map((each) => ({ ...each, evidence: `On ${abbreviate(each.hosts)}, ${each.evidence}` }));
+  return merged.map((each) => ({ ...each, evidence: `On ${listObjects(each.hosts)}, ${each.evidence}` }));
 }
 
 function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
-  return upgradeIssuesOf(facts, host).map(({ cause, fix, isInferred }) =>
+  return findUpgradeIssues(facts, host).map(({ cause, fix, isInferred }) =>
     result(isInferred ? 'warning' : 'failure', [host.name], cause, fix),
   );
 }
@@ -29,7 +29,7 @@ function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {
 const CGROUP_V2_SINCE = 35;
 
 /** The hosts that this upgrade takes to a release that needs cgroup v2. */
-export function hostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFacts[] {
+export function listHostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFacts[] {
   if (!COMMANDS[facts.state.intent.mode].upgrades) return [];
   const needsV2 = (version: string | null | undefined): boolean =>
     (minorReleaseOf(version ?? '') ?? 0) >= CGROUP_V2_SINCE;
@@ -39,7 +39,7 @@ export function hostsLosingCgroupV1({ facts, changing }: Scope): readonly HostFa
 export function checkCgroups(scope: Scope, probes: HostProbes): readonly CheckResult[] {
   const onV1: string[] = [];
   const unprobed: string[] = [];
-  for (const { name } of hostsLosingCgroupV1(scope)) {
+  for (const { name } of listHostsLosingCgroupV1(scope)) {
     const probe = probes.get(name);
     if (probe?.kind !== 'known') unprobed.push(name);
     else if (probe.value.usesCgroupV1 === true) onV1.push(name);
@@ -48,11 +48,11 @@ export function checkCgroups(scope: Scope, probes: HostProbes): readonly CheckRe
   const results: CheckResult[] = [];
   if (onV1.length > 0) {
     const fix = `Boot with systemd.unified_cgroup_hierarchy=1, or see ${KNOWN_ISSUES_GUIDE}.`;
-    results.push(result('failure', onV1, `${rule}, which is in use on ${abbreviate(onV1)}.`, fix));
+    results.push(result('failure', onV1, `${rule}, which is in use on ${listObjects(onV1)}.`, fix));
   }
   if (unprobed.length > 0)
     results.push(
-      result('unknown', unprobed, `${rule}, and ${abbreviate(unprobed)} could not be probed.`, 'Run this again.'),
+      result('unknown', unprobed, `${rule}, and ${listObjects(unprobed)} could not be probed.`, 'Run this again.'),
     );
   return results;
 }

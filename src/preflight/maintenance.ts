@@ -2,16 +2,16 @@ import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { checkUpgradePath } from '../fleet/upgrade-path.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { observedExposures, upgradeFaultsOf } from '../state/upgrade-faults.js';
-import { abbreviate } from '../state/workloads.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { findUpgradeFaults, observedExposures } from '../state/upgrade-faults.js';
+import { listObjects } from '../state/workloads.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { checkCommand } from './command.js';
 import { checkKnownIssues } from './known-issues.js';
 import { mergeByEvidence } from './merge-results.js';
 import type { Scope } from './scope.js';
 
 /** The checks of a restart, an upgrade or a drain. They need no probe. */
-export function checkMaintenance(scope: Scope): readonly CheckResult[] {
+export function checkNodeOperation(scope: Scope): readonly CheckResult[] {
   const [takenOut] = scope.changing.filter((host) => scope.has(host, 'take-out'));
   if (takenOut !== undefined) return [...checkApiOutage(scope, 'downtime'), ...checkHeadscale(takenOut)];
   const request = scope.facts.state.intent.maintenance;
@@ -27,7 +27,7 @@ function checkUpgrade(scope: Scope): readonly CheckResult[] {
 
 function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
   const { name, host, node, isMember } = upgraded;
-  const result = resultsOf('upgrade-path');
+  const result = createResultBuilder('upgrade-path');
   const from = node?.version ?? '';
   const to = host.k3sVersion?.text ?? '';
   if (parseK3sVersion(from) === null)
@@ -36,7 +36,7 @@ function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly Che
   const peerFaults = (isMember ? servers : []).flatMap((peer) =>
     checkUpgradePath(peer.node?.version ?? '', to, true, observedExposures(facts)),
   );
-  const faults = [...upgradeFaultsOf(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
+  const faults = [...findUpgradeFaults(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
   if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
   const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
   return faults.map(({ message }) => result('failure', [name], message, fix));
@@ -46,11 +46,11 @@ function checkApiOutage(
   { facts: { members }, changing }: Scope,
   event: 'restart' | 'downtime',
 ): readonly CheckResult[] {
-  const result = resultsOf('api-outage');
+  const result = createResultBuilder('api-outage');
   const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
   if (names.length === 0) return [];
   if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum without one server.')];
-  const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${abbreviate(names)}.`;
+  const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${listObjects(names)}.`;
   const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
   return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
 }
@@ -62,5 +62,5 @@ function checkHeadscale({ name, host, current }: HostFacts): readonly CheckResul
   if (!isDeclared && !current?.hostsHeadscale) return [];
   const effect = "no machine can join the mesh, including a workflow's runner";
   const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
-  return [resultsOf('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
+  return [createResultBuilder('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
 }

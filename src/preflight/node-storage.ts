@@ -5,8 +5,8 @@ import type { HostFacts } from '../state/host-facts.js';
 import { isWithin, RETIRED_STORAGE, STORAGE, type StorageCopy, type StorageEvidence } from '../state/node-storage.js';
 import { type Known, valueOr } from '../state/observation.js';
 import { matchesNode } from '../state/scheduling.js';
-import { abbreviate, keyOf, type Pod, type Workloads } from '../state/workloads.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { keyOf, listObjects, type Pod, type Workloads } from '../state/workloads.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { formatBytes } from './hosts.js';
 import { isRunning, type Scope } from './scope.js';
 
@@ -61,7 +61,7 @@ interface PathUse {
 const describeUse = ({ path, name }: PathUse): string => `${path} (${name})`;
 
 /** The hosts on which the plan can start another container than the one that has the node's data. */
-export function containerChanges(scope: Scope): readonly ContainerChange[] {
+export function listContainerChanges(scope: Scope): readonly ContainerChange[] {
   return scope.changing.flatMap((host) => {
     const start = scope
       .stepsOf(host)
@@ -76,7 +76,7 @@ export function containerChanges(scope: Scope): readonly ContainerChange[] {
 }
 
 /** The paths on the host's node in which a PersistentVolume or a pod may keep data. */
-export function pathUses(workloads: Workloads, { host }: HostFacts): readonly PathUse[] {
+export function listPathUses(workloads: Workloads, { host }: HostFacts): readonly PathUse[] {
   const node = host.nodeName ?? host.name;
   const pods = valueOr(workloads.pods, []).filter((pod) => pod.node === node);
   const hostPaths = pods.flatMap((pod) =>
@@ -111,7 +111,7 @@ export function checkNodeStorage(
 ): readonly CheckResult[] {
   const { name } = change.host;
   const unchecked = (why: string): CheckResult =>
-    resultsOf('local-volumes')(
+    createResultBuilder('local-volumes')(
       'unknown',
       [name],
       `The volumes on ${name} could not be checked: ${why}.`,
@@ -120,7 +120,7 @@ export function checkNodeStorage(
   if (evidence.kind === 'unknown') return [unchecked(evidence.why)];
   const unread = [workloads.volumes, workloads.nodes, workloads.pods].find((each) => each.kind === 'unknown');
   if (unread !== undefined) return [{ ...unchecked(unread.why), apiError: unread.why }];
-  const uses = pathUses(workloads, change.host);
+  const uses = listPathUses(workloads, change.host);
   const { copy } = evidence.value;
   const space = copy === null ? [] : [checkSpace(change, copy)];
   return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
@@ -130,7 +130,7 @@ const describeOverride = (): string => `To abandon the data, set ${optionValue('
 
 /** Whether the copy of the local-path volumes fits. The cases are in order of severity. */
 function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy | 'unmeasured'): CheckResult {
-  const result = resultsOf('disk-space');
+  const result = createResultBuilder('disk-space');
   if (copy === 'unmeasured')
     return result(
       'unknown',
@@ -183,17 +183,17 @@ function checkLosses(
     ? `A restart can recreate the ${role} container on ${name}, which deletes`
     : `The ${role} container on ${name} will not have`;
 
-  const result = resultsOf('local-volumes');
+  const result = createResultBuilder('local-volumes');
   const results: CheckResult[] = [];
   if (lostVolumes.length > 0) {
-    const evidence = `${loss} these volumes: ${abbreviate(lostVolumes)}.`;
+    const evidence = `${loss} these volumes: ${listObjects(lostVolumes)}.`;
     const fix = `${move}${release} ${describeOverride()}`;
     results.push({ ...result('failure', [name], evidence, fix), namesOverride: true });
   }
   if (lostFiles.length > 0)
-    results.push(result('warning', [name], `${loss} these files: ${abbreviate(lostFiles)}.`, move));
+    results.push(result('warning', [name], `${loss} these files: ${listObjects(lostFiles)}.`, move));
   if (lostImages.length > 0) {
-    const evidence = `${loss} these imported images: ${abbreviate(lostImages)}.`;
+    const evidence = `${loss} these imported images: ${listObjects(lostImages)}.`;
     results.push(result('warning', [name], evidence, 'Import them again afterwards, or push them to a registry.'));
   }
   return results;
@@ -209,19 +209,19 @@ function checkOlderData(
   uses: readonly PathUse[],
   { leftovers }: StorageEvidence,
 ): readonly CheckResult[] {
-  const result = resultsOf('local-volumes');
+  const result = createResultBuilder('local-volumes');
   return leftovers.map(({ source, names, isDuplicate }): CheckResult => {
     const claimed = uses.filter(
       (use) => use.isClaimed && names.some((each) => isWithin(use.path, `${STORAGE}/${each}`)),
     );
     if (isDuplicate || claimed.length === 0) {
       const evidence =
-        `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} ` + `and not served: ${abbreviate(names)}.`;
+        `Older data in ${source} on ${name} is moved to ${RETIRED_STORAGE} ` + `and not served: ${listObjects(names)}.`;
       return { ...result('warning', [name], evidence, 'Copy what you still need from there.'), isAboutLeftovers: true };
     }
     const evidence =
       `An earlier role change on ${name} left the only data of these volumes in ${source}, ` +
-      `where this one would set it aside: ${abbreviate(claimed.map(describeUse))}.`;
+      `where this one would set it aside: ${listObjects(claimed.map(describeUse))}.`;
     const fix = `Restore it first, with the command that ${quoteCommands(STATUS)} prints. ${describeOverride()}`;
     return {
       ...result('failure', [name], evidence, fix),

@@ -10,17 +10,17 @@ import {
   measured,
   type PortState,
 } from '../state/preflight-evidence.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, isRunning, type Scope } from './scope.js';
 
 // The check `ports`. A new server that cannot reach its peers would fail only after its drain, so the connections
-// are tested first. `routesOf` lists them, the probes try each one from its host, and `checkPorts` judges the outcomes.
+// are tested first. `listRoutes` lists them, the probes try each one from its host, and `checkPorts` judges the outcomes.
 //
 // For example, before n4 is promoted, n1 connects to port 2380 on n4. Nothing listens there yet, so "refused" proves
 // that the path is open. A timeout shows a firewall, and a successful connection shows that another process has the
 // port.
 
-const result = resultsOf('ports');
+const result = createResultBuilder('ports');
 const ETCD_PORTS = [2379, 2380];
 
 /** A connection that a host's new role needs. */
@@ -36,7 +36,7 @@ export interface Route {
 }
 
 /** The connections to test: to each new join URL, and in both directions between each new server and every other. */
-export function routesOf(scope: Scope, cluster: ClusterEvidence): readonly Route[] {
+export function listRoutes(scope: Scope, cluster: ClusterEvidence): readonly Route[] {
   const { joining, servers, changing } = scope;
   if (cluster.apiPort.kind === 'unknown') return [];
   const apiPort = cluster.apiPort.value;
@@ -96,7 +96,7 @@ function findEtcdAddress({ facts }: Scope, { addresses }: ClusterEvidence, host:
 }
 
 export function checkPorts(scope: Scope, cluster: ClusterEvidence, probes: HostProbes): readonly CheckResult[] {
-  const routes = Map.groupBy(routesOf(scope, cluster), ({ neededBy }) => neededBy);
+  const routes = Map.groupBy(listRoutes(scope, cluster), ({ neededBy }) => neededBy);
   const missing = [cluster.addresses, cluster.apiPort].find((each) => each.kind === 'unknown');
   return scope.changing.flatMap((host) => {
     const { name } = host;

@@ -1,9 +1,9 @@
 import { displacesPods } from '../operations/step-properties.js';
 import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
-import { type HostFacts, isBareServer } from '../state/host-facts.js';
-import { maintenanceOf } from '../state/maintenance.js';
-import { isMaintenance } from '../state/run.js';
+import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
+import { currentMaintenance } from '../state/maintenance.js';
+import { isNodeOperation } from '../state/run.js';
 import type { PlannedSteps } from './planned-steps.js';
 
 // A failed preflight check protects a working node from a change. It must not block a repair: steps that finish or
@@ -18,7 +18,7 @@ export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boo
   const { intent } = facts.state;
   if (intent.maintenance !== undefined) return resumesNodeRestart(facts, plan, host);
   // The run is a `drain` or an `uncordon`. Only taking a node out is a new disruption.
-  if (isMaintenance(intent)) return !plan.has(host, 'take-out');
+  if (isNodeOperation(intent)) return !plan.has(host, 'take-out');
   // Nothing can be repaired on an unreachable host, but a lost one can be removed.
   if (host.current === null) return isGivenUp(facts, host);
   return isRepairOfReachedHost(facts, plan, host);
@@ -28,7 +28,7 @@ export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boo
  * In a restart or an upgrade, only the node in progress is repaired, unless it still works and has yet to be drained.
  */
 function resumesNodeRestart(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
-  const isInProgress = maintenanceOf(facts)?.active?.host === host.name;
+  const isInProgress = currentMaintenance(facts)?.active?.host === host.name;
   const disruptsWorkingNode = host.isInService && plan.has(host, displacesPods);
   return isInProgress && !disruptsWorkingNode;
 }
@@ -48,7 +48,7 @@ function isRepairOfReachedHost(facts: Facts, plan: PlannedSteps, host: HostFacts
 
 function isUnsafeToLeave({ members }: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   // A server with a superseded datastore, or a declared server without k3s, could start a second cluster.
-  if (host.isSuperseded || isBareServer(host)) return true;
+  if (host.isSuperseded || isUnprovisionedServer(host)) return true;
   // A fenced node is in the middle of a change, and its k3s could not restart.
   if (host.hasFenceFile && (host.node !== null || host.isMember)) return true;
   // A second cluster blocks the runs that could clear the check, so it is stopped even if its server cannot join yet.

@@ -4,10 +4,10 @@ import type { Refusal } from '../operations/refusal.js';
 import { APPLY, type FleetRoleCommand, type Switches } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
 import { displacesPods, isPrerequisite, restartsService, startsService } from '../operations/step-properties.js';
-import { awaitedReplacements } from '../state/dead-servers.js';
+import { listPendingReplacements } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
-import { type HostFacts, isBareServer } from '../state/host-facts.js';
-import { maintenanceOf } from '../state/maintenance.js';
+import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
+import { currentMaintenance } from '../state/maintenance.js';
 import type { NodeChange } from '../state/node-changes.js';
 import { runOf } from '../state/run.js';
 import type { ClusterState, Intent } from '../state/state.js';
@@ -68,7 +68,7 @@ export class Scope extends PlannedSteps {
     if (request === undefined) return [];
     const restartsAllNodes = !COMMANDS[request.mode].upgrades && request.host === null;
     if (!restartsAllNodes || request.usesCommand) return [];
-    const record = maintenanceOf(this.facts);
+    const record = currentMaintenance(this.facts);
     return this.servers.filter(({ name }) => record?.finished.includes(name));
   }
 
@@ -84,12 +84,12 @@ export class Scope extends PlannedSteps {
    * The host from which a `prepare-service` step derives its configuration. The step names it as `like`. If that host
    * gets the role only earlier in this plan, it has no such configuration yet, so its own template is used.
    */
-  templateOf(step: Step & { readonly action: 'prepare-service' }): Host | null {
+  findTemplateHost(step: Step & { readonly action: 'prepare-service' }): Host | null {
     const templatePreparation = this.steps
       .slice(0, this.steps.indexOf(step))
       .filter((each) => each.action === 'prepare-service')
       .find(({ host, role, toEtcd }) => host === step.like && role === step.role && !toEtcd);
-    if (templatePreparation !== undefined) return this.templateOf(templatePreparation);
+    if (templatePreparation !== undefined) return this.findTemplateHost(templatePreparation);
     return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
   }
 
@@ -113,9 +113,9 @@ export class Scope extends PlannedSteps {
     // Prerequisites alone are no repair, except on a server without k3s. Its refusal says that this run has fenced it,
     // and installing the guards may be all that the fence needs.
     const hasOwnSteps = (host: HostFacts): boolean =>
-      this.stepsOf(host).some((step) => !isPrerequisite(step) || isBareServer(host));
+      this.stepsOf(host).some((step) => !isPrerequisite(step) || isUnprovisionedServer(host));
     // The removal of a failed voter cannot be undone, so it waits until its replacement has passed the checks.
-    const awaitsReplacement = (host: HostFacts): boolean => awaitedReplacements(this.facts, host).length > 0;
+    const awaitsReplacement = (host: HostFacts): boolean => listPendingReplacements(this.facts, host).length > 0;
     return this.facts.hosts
       .filter((host) => hasOwnSteps(host) && this.isRepair(host) && !awaitsReplacement(host))
       .map(({ name }) => name);

@@ -3,7 +3,7 @@ import { versionsDiffer } from '../fleet/k3s-version.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observation.js';
 import type { HostProbes, ImageEvidence, StartEvidence } from '../state/preflight-evidence.js';
-import { type CheckCode, type CheckResult, resultsOf } from './check.js';
+import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { compareWithServers } from './hosts.js';
 import type { Scope } from './scope.js';
 
@@ -16,7 +16,7 @@ export interface Start {
   /** Set in an upgrade: the version to start. */
   readonly version?: string | undefined;
   /** True if an existing systemd unit restarts. False for a container, and for a service in a new role. */
-  readonly isBinary?: boolean;
+  readonly restartsUnit?: boolean;
   readonly evidence: Known<StartEvidence>;
 }
 
@@ -31,13 +31,13 @@ export function checkInspections(starts: readonly Start[]): readonly CheckResult
     const { host, role, evidence } = start;
     if (evidence.kind === 'known') return [];
     const text = `The ${role} service of ${host.name} could not be inspected: ${evidence.why}.`;
-    return resultsOf(chooseMainCheck(start))('unknown', [host.name], text, 'Fix that, then run this again.');
+    return createResultBuilder(chooseMainCheck(start))('unknown', [host.name], text, 'Fix that, then run this again.');
   });
 }
 
 /** The check that depends most on the inspection of this start. */
-function chooseMainCheck({ isBinary, version }: Start): CheckCode {
-  if (!isBinary) return 'image';
+function chooseMainCheck({ restartsUnit, version }: Start): CheckCode {
+  if (!restartsUnit) return 'image';
   return version === undefined ? 'version-skew' : 'binary';
 }
 
@@ -52,7 +52,7 @@ export function checkImages(scope: Scope, starts: readonly Start[], probes: Host
 }
 
 function checkImage({ host: { name }, role, version }: Start, image: ImageEvidence): CheckResult {
-  const result = resultsOf('image');
+  const result = createResultBuilder('image');
   const label = `The ${role} image ${image.name} on ${name}`;
   if (image.state === 'ready') return result('pass', [name], `${label} exists.`);
   const done = image.source === 'build' ? 'built' : 'pulled';
@@ -76,7 +76,7 @@ function checkImageVersion(
   image: ImageEvidence,
   probes: HostProbes,
 ): CheckResult | null {
-  const result = resultsOf('version-skew');
+  const result = createResultBuilder('version-skew');
   const label = `The ${role} image of ${host.name}`;
   if (image.state === 'missing' || (image.state === 'stale' && image.error === null)) return null;
   // An upgrade needs its target, and a restart in the same role the running version. Otherwise the servers decide.

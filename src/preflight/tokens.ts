@@ -2,7 +2,7 @@ import type { Role } from '../fleet/fleet.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
 import { type HostProbes, measured, type TokenDigest } from '../state/preflight-evidence.js';
-import { type CheckResult, resultsOf } from './check.js';
+import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 import type { Start } from './starts.js';
 
@@ -12,7 +12,7 @@ import type { Start } from './starts.js';
 // For example, the token was rotated, but the configuration of the server n2 still has the old one. n2 keeps running,
 // and would fail at its next start. The check finds that before n2 is drained.
 
-const result = resultsOf('token');
+const result = createResultBuilder('token');
 
 export function checkTokens(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   return starts.flatMap((start) => {
@@ -23,7 +23,7 @@ export function checkTokens(scope: Scope, starts: readonly Start[], probes: Host
     if (role === 'agent' && scope.has(host, 'prepare-service') && isServerOnly(token.value, scope, probes))
       return warnAboutServerToken(start);
     const accepted = listAcceptedTokens(scope, start, probes);
-    if (start.isBinary) return checkRestartToken(scope, start, token.value, accepted, starts);
+    if (start.restartsUnit) return checkRestartToken(scope, start, token.value, accepted, starts);
     return checkJoinToken(scope, start, token.value, accepted);
   });
 }

@@ -1,7 +1,7 @@
 // Where the commit of a run lies in git history, relative to what the cluster has applied. The planner refuses a commit
 // that does not descend from that, because applying it would undo the newer changes.
 
-import { isStale } from '../diagnosis/cluster/stale-commit.js';
+import { isCommitStale } from '../diagnosis/cluster/stale-commit.js';
 import type { Repository } from '../git/repository.js';
 import type { LastAppliedRecord } from '../state/observation.js';
 import type { Intent, Relation } from '../state/state.js';
@@ -19,7 +19,7 @@ export async function findAncestry(
   const unfinished = record.pending?.latest ?? head;
   for (const commit of [unfinished, completed]) {
     const relation = await relateHead(repository, head, commit);
-    if (!isStale({ relation })) continue;
+    if (!isCommitStale({ relation })) continue;
     const appliedCommit = { commit, repository: record.repository, place: await repository.placeOf(commit, head) };
     if (commit === completed) return { relation, appliedCommit };
     const relationToCompleted = await relateHead(repository, head, completed);

@@ -6,7 +6,7 @@
 // the last applied commit is older than its own base, finds n5 in that commit, and observes n5 in order to remove it.
 
 import type { Host } from '../fleet/fleet.js';
-import { withoutStrangers } from '../plan/former-hosts.js';
+import { withoutUnrelatedFormerHosts } from '../plan/former-hosts.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
@@ -61,7 +61,7 @@ export async function assess(
   const second = await updateObservation(first, declared, extended, options);
 
   // 3. Drop those former hosts that turn out not to be part of this cluster.
-  const input = withoutStrangers(extended, factsOf({ input: extended, intent, observed: second }));
+  const input = withoutUnrelatedFormerHosts(extended, factsOf({ input: extended, intent, observed: second }));
   const observed = await updateObservation(second, extended, input, options);
 
   // 4. Look up where this run stands: in git history, and on the cluster's nodes.

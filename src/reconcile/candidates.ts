@@ -5,12 +5,12 @@ import type { Facts } from '../state/facts.js';
 import type { LeftoverVolumes } from '../state/node-storage.js';
 import { known } from '../state/observation.js';
 import {
-  agentsOf,
   agentsToCheck,
   type CheckedCandidate,
-  checkedCandidate,
+  judgeCheckedPromotion,
+  judgeRefusedPromotion,
+  listStayingAgents,
   planPromotion,
-  refusedCandidate,
 } from '../status/candidates.js';
 import { namesOf } from '../text/lists.js';
 import type { Clients } from './observe.js';
@@ -32,12 +32,14 @@ export async function checkCandidates(facts: Facts, clients: Clients): Promise<r
     await Promise.all(
       [...promotions].map(async ([name, scope]) => {
         // A promotion that the planner refuses needs no preflight checks.
-        const refused = refusedCandidate(name, scope);
-        checked.set(name, refused ?? checkedCandidate(name, await runPreflight(scope, batchClients), scope));
+        const refused = judgeRefusedPromotion(name, scope);
+        checked.set(name, refused ?? judgeCheckedPromotion(name, await runPreflight(scope, batchClients), scope));
       }),
     );
   }
-  return agentsOf(facts).map(({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] });
+  return listStayingAgents(facts).map(
+    ({ name }) => checked.get(name) ?? { host: name, verdict: 'unknown', findings: [] },
+  );
 }
 
 /** Measuring a volume visits every file, which takes minutes in a large cache. A rating does not wait that long. */

@@ -1,7 +1,7 @@
 import type { Facts } from '../state/facts.js';
 import { valueOr } from '../state/observation.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { membershipOf } from '../state/voters.js';
+import { estimateMembership } from '../state/voters.js';
 import { type Clients, hostLimit } from './observe.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
@@ -20,7 +20,7 @@ export async function detectCorruptDatabases(
   const isOutage = facts.members.identity === null;
   if (!isOutage || facts.members.recoveries.pending.length > 0) return datastores;
   const marked = new Map(datastores);
-  await hostLimit(clients).map(membershipOf(facts).certain, async ({ name, host }) => {
+  await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {
     const probe = datastores.get(name);
     if (probe?.metrics.kind !== 'unknown') return;
     const inspected = valueOr(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);

@@ -4,9 +4,9 @@
 // For example, somebody has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has a
 // step that starts n2, and a note about the edit of n4.
 
-import { isStale } from '../diagnosis/cluster/stale-commit.js';
+import { isCommitStale } from '../diagnosis/cluster/stale-commit.js';
 import type { Situation } from '../diagnosis/situation.js';
-import { driftNotes, rateDrift, withSituation } from '../diagnosis/views/drift.js';
+import { buildDriftNotes, rateDrift, withSituation } from '../diagnosis/views/drift.js';
 import { makePlan } from '../plan/make-plan.js';
 import { asPlainApply, planNextApply } from '../plan/next-apply.js';
 import type { ClusterPlan } from '../plan/plan.js';
@@ -37,7 +37,7 @@ export async function checkDrift(first: Assessment, history: History, clients?: 
   if (!plan.cluster.valid) return { ...plan, drift: rateDrift(facts, plan) };
 
   const editedHosts = listEditedHosts(edit);
-  plan = { ...plan, notes: [...driftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
+  plan = { ...plan, notes: [...buildDriftNotes(factsAtHead, intent.head, editedHosts), ...plan.notes] };
 
   if (clients !== undefined && dependsOnNextApply(facts, intent, editedHosts)) {
     const situation = await findSituationOfNextApply(first, history, clients);
@@ -51,7 +51,7 @@ function planDifferences({ input, intent, observed }: Assessment): ClusterPlan {
   const plan = makePlan(input, { ...intent, allowRollback: true }, observed);
   // If the applied commit cannot be read, the hosts are compared with the head. If that is stale, a difference may be
   // the applied commit's change and not drift, so the plan refuses the stale commit instead.
-  const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && isStale(intent);
+  const comparesWithStaleHead = input.notes.some(({ code }) => code === 'base-unreadable') && isCommitStale(intent);
   const hasDifferences = plan.steps.length + plan.refusals.length > 0;
   if (comparesWithStaleHead && hasDifferences) return makePlan(input, { ...intent, allowRollback: false }, observed);
   return plan;
@@ -65,7 +65,7 @@ function listEditedHosts(edit: PlanInput | null): readonly string[] {
 
 /** Whether an apply of the head is outstanding or would be refused. The advice then depends on what it would do. */
 function dependsOnNextApply({ members }: Facts, intent: Intent, editedHosts: readonly string[]): boolean {
-  if (!isStale(intent)) return editedHosts.length > 0 || members.hasUnfinishedApply;
+  if (!isCommitStale(intent)) return editedHosts.length > 0 || members.hasUnfinishedApply;
   // If a newer merge has been applied since this workflow began, the next apply starts from that, and is not refused.
   const isOvertaken = intent.relation === 'behind' && intent.appliedCommit?.place.kind === 'no-checkout';
   return !isOvertaken;

@@ -8,13 +8,13 @@ import type { Note } from '../operations/refusal.js';
 import type { HostAction, Step } from '../operations/step.js';
 import { isHostStep, isRunnerStep, restartsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { apiServersFor, awaitedHosts, watchedServers } from '../plan/watched-servers.js';
+import { apiServersFor, hostsToDiagnoseAfterTimeout, watchedServers } from '../plan/watched-servers.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { RETIRED_STORAGE } from '../state/node-storage.js';
 import { recoveryFilesOf } from '../state/recovery-history.js';
-import { isMaintenance } from '../state/run.js';
-import { overrideOf } from '../state/turn-checks.js';
+import { isNodeOperation } from '../state/run.js';
+import { formatIgnoreOption } from '../state/turn-checks.js';
 import { reachBeforeWriting } from './join-url-checks.js';
 import { withCheckpoints } from './maintenance.js';
 import { observe } from './observe.js';
@@ -29,7 +29,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   if (!recorded.ok) return recorded;
 
   // A drain can take hours, so the checks before the node's restart need a new observation of every host.
-  const isNodeRestart = isMaintenance(context.facts.state.intent) || host.pendingActivation !== null;
+  const isNodeRestart = isNodeOperation(context.facts.state.intent) || host.pendingActivation !== null;
   if (step.action === 'drain' && isNodeRestart) context.observations.clear();
 
   return withCheckpoints(step, host, context, async () => {
@@ -105,7 +105,7 @@ async function executeThroughApi(step: ClusterStep, host: HostFacts, context: St
   if (result.ok || !result.hasTimedOut) return result;
 
   if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);
-  const cause = await findCauseOfTimeout(awaitedHosts(facts, step), context);
+  const cause = await findCauseOfTimeout(hostsToDiagnoseAfterTimeout(facts, step), context);
   return failed(`${result.reason} ${cause}`);
 }
 
@@ -116,7 +116,8 @@ function reportUnreadyWorkloads(
   { notes }: StepContext,
 ): StepResult {
   const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
-  if (step.ifUnready === 'fails') return failed(`${message} To continue regardless, add ${overrideOf('workloads')}.`);
+  if (step.ifUnready === 'fails')
+    return failed(`${message} To continue regardless, add ${formatIgnoreOption('workloads')}.`);
   notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
   return OK;
 }

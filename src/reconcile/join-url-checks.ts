@@ -4,7 +4,7 @@
 import { joinVariablesOf } from '../fleet/variables.js';
 import type { Step } from '../operations/step.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { type CheckResult, resultsOf } from '../preflight/check.js';
+import { type CheckResult, createResultBuilder } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -67,7 +67,7 @@ async function findProblem(facts: Facts, { host, url }: NewUrl, { hosts }: Clien
   const { answers } = await probeUrl(facts, [host], url, hosts);
   if (valueOr(answers, false)) return null;
   const outcome = answers.kind === 'known' ? 'does not answer' : `could not be tested: ${answers.why}`;
-  return resultsOf('ports')(
+  return createResultBuilder('ports')(
     answers.kind === 'known' ? 'failure' : 'unknown',
     [host.name],
     `The new join URL of ${host.name}, ${url}, ${outcome}.`,

@@ -11,7 +11,7 @@ import { expectsRunningService, stopsService } from '../operations/step-properti
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../plan/watched-servers.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { maintenanceOf, stateBeforeRestart } from '../state/maintenance.js';
+import { currentMaintenance, stateBeforeRestart } from '../state/maintenance.js';
 import { valueOr } from '../state/observation.js';
 import { createInterruptSignal, type StepContext } from './step-context.js';
 
@@ -27,7 +27,7 @@ export async function withCheckpoints(
   context: StepContext,
   execute: Execute,
 ): Promise<StepResult> {
-  const record = maintenanceOf(context.facts);
+  const record = currentMaintenance(context.facts);
   if (context.facts.state.intent.maintenance === undefined || record === null) return execute();
   if (step.action === 'record-maintenance') expireObservations(step.record, context);
   if (!expectsRunningService(step)) return execute();
@@ -103,7 +103,7 @@ async function classifyFailedRestart(
   // A command that waits for a reboot fails if the machine or its Docker engine is slow to return.
   if (service === undefined || hasTimedOut) return { ...before, isLate: true };
   const isUntouched = service.state === 'running' && service.instance === before.instance;
-  const isFirstAttempt = maintenanceOf(facts)?.active?.host !== name;
+  const isFirstAttempt = currentMaintenance(facts)?.active?.host !== name;
   if (isUntouched && isFirstAttempt) return null;
   return { ...before, failed: true };
 }

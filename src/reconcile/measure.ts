@@ -1,5 +1,5 @@
 import { assessFitness, type Fitness, unknownFitness } from '../fitness/fitness.js';
-import { readPublished } from '../fitness/published.js';
+import { parsePublishedFitness } from '../fitness/published.js';
 import type { Host } from '../fleet/fleet.js';
 import { type HostObservation, valueOr } from '../state/observation.js';
 import type { Assessment } from './assess.js';
@@ -18,7 +18,7 @@ interface MeasuredHost {
  * Measures each host's fitness for etcd, in inventory order. Values published in the cluster take precedence over host
  * metrics. `runDiskTest` allows a one-second write test on each agent. Returns nothing for a SQLite cluster.
  */
-export async function measure(
+export async function measureFitness(
   { input, observed }: Assessment,
   clients: Clients,
   runDiskTest: boolean,
@@ -32,7 +32,7 @@ export async function measure(
 
   const servers = hosts.filter(({ isServer, whyUnmeasurable }) => isServer && whyUnmeasurable === null);
   const text = await clients.cluster.publishedFitness(servers.map(({ host }) => host));
-  const publishedByNode = text === null ? null : readPublished(text, clients.clock());
+  const publishedByNode = text === null ? null : parsePublishedFitness(text, clients.clock());
 
   return hostLimit(clients).map(hosts, async ({ host, nodeName, isServer, whyUnmeasurable }) => {
     const published = publishedByNode?.get(nodeName);

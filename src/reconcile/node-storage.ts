@@ -1,5 +1,5 @@
 import type { CheckResult } from '../preflight/check.js';
-import { checkNodeStorage, containerChanges, pathUses } from '../preflight/node-storage.js';
+import { checkNodeStorage, listContainerChanges, listPathUses } from '../preflight/node-storage.js';
 import type { Scope } from '../preflight/scope.js';
 import { UNAFFECTED_STORAGE } from '../state/node-storage.js';
 import { known } from '../state/observation.js';
@@ -12,9 +12,9 @@ export async function checkStorage(
   workloads: Workloads,
   clients: Clients,
 ): Promise<readonly CheckResult[]> {
-  const resultsByHost = await hostLimit(clients).map(containerChanges(scope), async (change) => {
+  const resultsByHost = await hostLimit(clients).map(listContainerChanges(scope), async (change) => {
     const { host, role, isRestart } = change;
-    const paths = [...new Set(pathUses(workloads, host).map(({ path }) => path))];
+    const paths = [...new Set(listPathUses(workloads, host).map(({ path }) => path))];
     // A restart keeps the role, so the host need not be asked unless a pod stores data in one of the node's paths.
     if (isRestart && paths.length === 0) return checkNodeStorage(change, workloads, known(UNAFFECTED_STORAGE));
     const evidence = await clients.hosts.inspectStorage(host.host, { role, isRestart, paths });

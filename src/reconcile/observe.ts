@@ -5,7 +5,7 @@ import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
 import { valueOr } from '../state/observation.js';
-import { type Desired, type DesiredHost, hostsToContact, withoutAddress } from '../state/state.js';
+import { type Desired, type DesiredHost, hostsToContact, observationIfAddressTaken } from '../state/state.js';
 import type { WaitOptions } from '../wait.js';
 import { observeUntilStable } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
@@ -65,7 +65,7 @@ export async function observe(
   // 1. Inspect each host over SSH.
   const entries = hostsToContact(desired);
   const observeHost = async (entry: DesiredHost): Promise<HostObservation> =>
-    withoutAddress(entry) ?? reusedHosts.get(entry.host.name) ?? observeUntilStable(entry.host, clients);
+    observationIfAddressTaken(entry) ?? reusedHosts.get(entry.host.name) ?? observeUntilStable(entry.host, clients);
   const hosts = new Map(
     await Promise.all(entries.map((entry) => limit(async () => [entry.host.name, await observeHost(entry)] as const))),
   );

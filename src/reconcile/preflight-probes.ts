@@ -2,7 +2,7 @@
 
 import type { Step } from '../operations/step.js';
 import type { ConfigEvidence } from '../preflight/hosts.js';
-import { hostsLosingCgroupV1 } from '../preflight/known-issues.js';
+import { listHostsLosingCgroupV1 } from '../preflight/known-issues.js';
 import type { Route } from '../preflight/ports.js';
 import { canProbe, type Scope } from '../preflight/scope.js';
 import type { Start } from '../preflight/starts.js';
@@ -16,7 +16,7 @@ type StartStep = Step & { readonly action: 'prepare-service' | 'restart-service'
 /** Probes the servers and the hosts that the plan affects. Each also tests those of `routes` that begin at it. */
 export async function probeHosts(scope: Scope, routes: readonly Route[], clients: Clients): Promise<HostProbes> {
   const writtenTo = scope.facts.hosts.filter((host) => scope.has(host, 'prepare-service', 'snapshot'));
-  const hosts = new Set([...scope.servers, ...scope.joining, ...writtenTo, ...hostsLosingCgroupV1(scope)]);
+  const hosts = new Set([...scope.servers, ...scope.joining, ...writtenTo, ...listHostsLosingCgroupV1(scope)]);
   const probes = await hostLimit(clients).map([...hosts].filter(canProbe), async (host) => {
     const { name, isHealthyVoter, node } = host;
     const endpoints = routes.filter(({ from }) => from === name).map(({ endpoint }) => endpoint);
@@ -33,7 +33,7 @@ export async function readConfigs(scope: Scope, clients: Clients): Promise<Confi
   const configs = await hostLimit(clients).map(scope.changing, async (host) => {
     const step = scope.stepsOf(host).find((each) => each.action === 'prepare-service');
     if (step === undefined) return [];
-    return [[host.name, await clients.hosts.checkConfig(host.host, step, scope.templateOf(step))] as const];
+    return [[host.name, await clients.hosts.checkConfig(host.host, step, scope.findTemplateHost(step))] as const];
   });
   return new Map(configs.flat());
 }
@@ -52,13 +52,13 @@ export async function inspectStarts(
   const startsByHost = await hostLimit(clients).map(scope.changing, async (host) => {
     const starts: Start[] = [];
     for (const step of listStartSteps(scope, host)) {
-      const template = step.action === 'prepare-service' ? scope.templateOf(step) : null;
+      const template = step.action === 'prepare-service' ? scope.findTemplateHost(step) : null;
       // Only the restart of an upgrade has a version. Any other start has to suit the servers.
       const version = step.action === 'restart-service' ? step.version : undefined;
       const versions = version === undefined ? serverVersions : [version];
       const evidence = await clients.hosts.inspectStart(host.host, { step, versions, builds, progress }, template);
-      const isBinary = host.runsUnderSystemd && step.action !== 'prepare-service';
-      starts.push({ host, role: step.role, version, isBinary, evidence });
+      const restartsUnit = host.runsUnderSystemd && step.action !== 'prepare-service';
+      starts.push({ host, role: step.role, version, restartsUnit, evidence });
     }
     return starts;
   });

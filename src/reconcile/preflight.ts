@@ -5,13 +5,13 @@ import { type ClusterPlan, withPreflight } from '../plan/plan.js';
 import { checkBinaries } from '../preflight/binary.js';
 import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/clients.js';
-import { checkEtcdAlarms, checkMembership, checkUpgrades } from '../preflight/cluster.js';
-import { evaluate } from '../preflight/evaluate.js';
+import { checkEtcdAlarms, checkMembership, checkUpgradeController } from '../preflight/cluster.js';
+import { decideOutcomes } from '../preflight/evaluate.js';
 import { checkClockSkew, checkConfiguration, checkDiskSpace, checkVersionSkew } from '../preflight/hosts.js';
 import { checkCgroups } from '../preflight/known-issues.js';
-import { checkMaintenance } from '../preflight/maintenance.js';
-import { containerChanges } from '../preflight/node-storage.js';
-import { checkPorts, routesOf } from '../preflight/ports.js';
+import { checkNodeOperation } from '../preflight/maintenance.js';
+import { listContainerChanges } from '../preflight/node-storage.js';
+import { checkPorts, listRoutes } from '../preflight/ports.js';
 import { Scope } from '../preflight/scope.js';
 import { checkImages, checkInspections } from '../preflight/starts.js';
 import { checkTokens } from '../preflight/tokens.js';
@@ -45,12 +45,12 @@ export function isFullyBlocked({ preflight }: ClusterPlan): boolean {
 export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
-  const maintenanceResults = checkMaintenance(scope);
+  const maintenanceResults = checkNodeOperation(scope);
   // An upgrade's build replaces the image in use, which the next playbook run would start. So a blocked one builds
   // nothing.
-  const mayBuild = builds && !isBlocked({ ran: true, results: evaluate(scope, maintenanceResults) });
+  const mayBuild = builds && !isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
   const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
-  const results = evaluate(scope, [
+  const results = decideOutcomes(scope, [
     ...checkMembership(scope),
     ...maintenanceResults,
     ...nodeResults,
@@ -69,7 +69,7 @@ export async function recheckTokens(scope: Scope, clients: Clients, earlier: Pre
     inspectStarts(scope, clients, { builds: false }),
     probeHosts(scope, [], clients),
   ]);
-  const fresh = evaluate(scope, [...checkInspections(starts), ...checkTokens(scope, starts, probes)]);
+  const fresh = decideOutcomes(scope, [...checkInspections(starts), ...checkTokens(scope, starts, probes)]);
   const recheckedHosts = new Set(fresh.map(({ hosts }) => hosts[0]));
   const kept = earlier.results.filter(({ code, hosts }) => code !== 'token' || !recheckedHosts.has(hosts[0]));
   return { ...earlier, results: [...kept, ...fresh] };
@@ -77,7 +77,7 @@ export async function recheckTokens(scope: Scope, clients: Clients, earlier: Pre
 
 async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
   const { disruptedNodes, facts } = scope;
-  const affectsPods = disruptedNodes.length + containerChanges(scope).length > 0;
+  const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
   const [hostResults, workloads] = await Promise.all([
     checkHosts(scope, clients, builds),
     affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS,
@@ -97,13 +97,13 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
     clients.cluster.probe(scope.facts.members.apiServers),
     readConfigs(scope, clients),
   ]);
-  const probes = await probeHosts(scope, routesOf(scope, cluster), clients);
+  const probes = await probeHosts(scope, listRoutes(scope, cluster), clients);
   // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
   return [
     ...checkEtcdAlarms(scope, probes),
-    ...checkUpgrades(scope, cluster),
+    ...checkUpgradeController(scope, cluster),
     ...checkPorts(scope, cluster, probes),
     ...checkDiskSpace(scope, probes),
     ...checkInspections(starts),

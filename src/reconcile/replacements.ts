@@ -1,9 +1,9 @@
 import type { Cluster } from '../fleet/fleet.js';
 import { asPlainApply } from '../plan/next-apply.js';
-import { hostsLeftDown } from '../state/absence.js';
-import { deadVoters } from '../state/dead-servers.js';
+import { listServersLeftDown } from '../state/absence.js';
+import { listDeadVoters } from '../state/dead-servers.js';
 import { Facts } from '../state/facts.js';
-import { replacementsFor } from '../status/replacements.js';
+import { chooseReplacements } from '../status/replacements.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates } from './candidates.js';
 import type { Clients } from './observe.js';
@@ -22,8 +22,9 @@ export async function findReplacements(
   const { input, intent, observed } = assessment;
   // A promotion is planned as in an apply, because other runs leave out steps.
   const facts = new Facts(asPlainApply({ desired: input.desired, observed, intent }));
-  const hasDeadServer = deadVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
-  if (!hasDeadServer || hostsLeftDown(facts).length > 0 || input.desired.cluster.isEnabled !== true) return assessment;
+  const hasDeadServer = listDeadVoters(facts).some((host) => host.desiredRole === 'server' && !host.isTakenOut);
+  if (!hasDeadServer || listServersLeftDown(facts).length > 0 || input.desired.cluster.isEnabled !== true)
+    return assessment;
   const candidates = await checkCandidates(facts, withSharedQueries(clients, facts));
-  return { ...assessment, observed: { ...observed, replacements: replacementsFor(facts, candidates, latest) } };
+  return { ...assessment, observed: { ...observed, replacements: chooseReplacements(facts, candidates, latest) } };
 }

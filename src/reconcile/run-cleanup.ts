@@ -4,7 +4,7 @@
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
 import type { Refusal } from '../operations/refusal.js';
-import { abandonedDrains, hostsToRollBack } from '../plan/rollback.js';
+import { hostsToRollBack, listNodesToUncordon } from '../plan/rollback.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
 import { hostLimit } from './observe.js';
@@ -45,7 +45,7 @@ export async function rollBackRoleChanges(
 export async function uncordonAbandonedNodes(run: ClusterRun): Promise<void> {
   const { view, steps, outcome, options } = run;
   const isCancelled = options.signal.aborted;
-  const abandoned = abandonedDrains(view.facts(), steps.started, isCancelled);
+  const abandoned = listNodesToUncordon(view.facts(), steps.started, isCancelled);
   await hostLimit(options).map(abandoned, async ({ name }) => {
     const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
     const result = await executeStep(step, createStepContext(run, new Map()));

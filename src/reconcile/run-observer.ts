@@ -6,7 +6,7 @@
 
 import type { Step } from '../operations/step.js';
 import { restoresApi } from '../plan/plan.js';
-import { awaitedReplacements } from '../state/dead-servers.js';
+import { listPendingReplacements } from '../state/dead-servers.js';
 import type { DoneStep, HostObservation } from '../state/observation.js';
 import type { ApplyOptions } from './apply-options.js';
 import { observe } from './observe.js';
@@ -128,7 +128,7 @@ export class RunObserver {
     const drained = done.filter(({ action }) => action === 'drain').map(({ host }) => host);
     if (drained.length === 0) return false;
     const facts = this.#view.facts();
-    const replacements = facts.hosts.flatMap((host) => awaitedReplacements(facts, host));
+    const replacements = facts.hosts.flatMap((host) => listPendingReplacements(facts, host));
     return replacements.some(({ name }) => drained.includes(name));
   }
 

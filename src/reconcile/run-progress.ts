@@ -1,7 +1,7 @@
 // The plan that a run shows to the user: the steps that it has started, followed by those that remain.
 
 import type { Note, Refusal } from '../operations/refusal.js';
-import { withObstaclesOfApply } from '../plan/next-apply.js';
+import { withFixesOfRefusedApply } from '../plan/next-apply.js';
 import { type ClusterPlan, type PlannedStep, withPreflight } from '../plan/plan.js';
 import { isProvisioningNote, provisioningNotes } from '../plan/provisioning-notes.js';
 import type { ClusterRun } from './cluster-run.js';
@@ -22,7 +22,7 @@ export function buildFinalPlan(run: ClusterRun): ClusterPlan {
     hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
   const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
   const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-  return assemblePlan(run, view.computeOutline(steps), steps, withObstaclesOfApply(view.state, refusals));
+  return assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
 }
 
 function assemblePlan(

@@ -1,4 +1,4 @@
-import { makePlan, outlineOf } from '../plan/make-plan.js';
+import { buildPlanOutline, makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { withRollback } from '../plan/rollback.js';
 import { Facts } from '../state/facts.js';
@@ -92,7 +92,7 @@ export class RunView {
 
   /** The purpose and impact that all of the run's `steps` have at the starting point. */
   computeOutline(steps: readonly PlannedStep[]): Outline {
-    return outlineOf(this.#start.facts, this.#start.changes, this.#givenUp.omitHostSteps(steps));
+    return buildPlanOutline(this.#start.facts, this.#start.changes, this.#givenUp.omitHostSteps(steps));
   }
 
   /** Like `computeOutline`, but computed once per observation, because progress is reported twice for every step. */

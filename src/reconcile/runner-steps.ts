@@ -5,7 +5,7 @@ import type { RunnerAction, Step } from '../operations/step.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
-import { abbreviate } from '../state/workloads.js';
+import { listObjects } from '../state/workloads.js';
 import { waitFor } from '../wait.js';
 import { storeMaintenance } from './maintenance.js';
 import { hostLimit } from './observe.js';
@@ -61,7 +61,7 @@ async function runCommand(
   const after = await observeProcesses(others, context);
   const disturbed = others.filter((_, index) => before[index] !== null && before[index] !== after[index]);
   if (disturbed.length === 0) return result;
-  const reason = `k3s also restarted, stopped or became unreachable on ${abbreviate(disturbed.map(({ name }) => name))}. Limit the command to "$FLEET_ROLE_HOST".`;
+  const reason = `k3s also restarted, stopped or became unreachable on ${listObjects(disturbed.map(({ name }) => name))}. Limit the command to "$FLEET_ROLE_HOST".`;
   return failed(result.ok ? reason : `${result.reason} ${reason}`);
 }
 

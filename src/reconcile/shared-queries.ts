@@ -2,7 +2,7 @@
 // these functions return make such a query once, and give every caller that answer.
 
 import type { Host } from '../fleet/fleet.js';
-import { routesOf } from '../preflight/ports.js';
+import { listRoutes } from '../preflight/ports.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
 import { type Clients, hostLimit } from './observe.js';
@@ -33,7 +33,7 @@ export function withSharedProbes(clients: Clients, { members }: Facts, scopes: r
   const limit = hostLimit(clients);
   const probeForAllPlans: Clients['hosts']['probe'] = async (host, request) => {
     const cluster = await clients.cluster.probe(members.apiServers);
-    const routes = scopes.flatMap((scope) => routesOf(scope, cluster)).filter(({ from }) => from === host.name);
+    const routes = scopes.flatMap((scope) => listRoutes(scope, cluster)).filter(({ from }) => from === host.name);
     const endpoints = routes.map(({ endpoint }) => endpoint);
     return limit(() => clients.hosts.probe(host, { ...request, endpoints }));
   };

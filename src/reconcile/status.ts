@@ -9,7 +9,7 @@ import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Workloads } from '../state/workloads.js';
 import { evaluateStatus } from '../status/evaluate.js';
 import { isOnlyAgent } from '../status/leftover-keys.js';
-import { replacementsFor } from '../status/replacements.js';
+import { chooseReplacements } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { type CandidateChecks, startCandidateChecks } from './candidates.js';
@@ -59,7 +59,7 @@ export async function readHealth(
   const evidence = { datastores, versions, keys, volumes, workloads, lock, now };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
-  const replacements = candidates && replacementsFor(facts, candidates);
+  const replacements = candidates && chooseReplacements(facts, candidates);
   const state = asPlainApply({ desired: input.desired, intent, observed: { ...observed, replacements } });
   return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
 }

@@ -1,10 +1,10 @@
-import { lostPodNotes, serversGivenUp } from '../diagnosis/cluster/lost-pods.js';
+import { buildLostPodNotes, listServersGivenUp } from '../diagnosis/cluster/lost-pods.js';
 import type { Note } from '../operations/refusal.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
 import type { Preflight } from '../preflight/check.js';
 import type { Facts } from '../state/facts.js';
 import { valueOr } from '../state/observation.js';
-import { describeStranded } from '../state/stranded.js';
+import { describeUnschedulable } from '../state/stranded.js';
 import type { Workloads } from '../state/workloads.js';
 import type { Clients } from './observe.js';
 
@@ -23,14 +23,14 @@ export async function checkForUnschedulablePods(
   if (!mayHaveUnschedulablePods(facts, preflight)) return [];
   const workloads = await clients.cluster.observeWorkloads(facts.members.apiServers);
   const message = describeUnschedulablePods(workloads);
-  const notes = [...lostPodNotes(facts, valueOr(workloads.pods, []))];
+  const notes = [...buildLostPodNotes(facts, valueOr(workloads.pods, []))];
   if (message !== null) notes.push({ code: 'pods-stranded', message, hosts: [] });
   return notes;
 }
 
 function mayHaveUnschedulablePods(facts: Facts, { results }: Preflight): boolean {
   return (
-    serversGivenUp(facts).length > 0 ||
+    listServersGivenUp(facts).length > 0 ||
     results.some(({ code, effect }) => code === 'pod-placement' && effect !== 'none') ||
     facts.hosts.some((host) => CHANGES_PLACEMENT.some((action) => host.did(action)))
   );
@@ -40,6 +40,6 @@ function mayHaveUnschedulablePods(facts: Facts, { results }: Preflight): boolean
 function describeUnschedulablePods(workloads: Workloads): string | null {
   const { pods, nodes, volumes, scaleSets } = workloads;
   const unread = [pods, nodes, volumes, scaleSets].find((list) => list.kind === 'unknown');
-  if (unread === undefined) return describeStranded(workloads);
+  if (unread === undefined) return describeUnschedulable(workloads);
   return `Whether every pod has a node could not be checked: ${unread.why}. Run ${quoteCommands(STATUS)}.`;
 }

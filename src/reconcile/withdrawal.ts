@@ -9,7 +9,7 @@ import { countInLostHosts } from '../fleet/diff/lost-hosts.js';
 import type { Cluster } from '../fleet/fleet.js';
 import type { Repository } from '../git/repository.js';
 import type { Fleets } from '../loading/read-fleets.js';
-import { clusterIn } from '../plan/plan-inputs.js';
+import { findClusterAtBase } from '../plan/plan-inputs.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
 import type { Desired, Withdrawal } from '../state/state.js';
 
@@ -24,7 +24,7 @@ export async function findWithdrawal(
   try {
     for (const commit of await fleets.newerCommits()) {
       const { fleet, unreadable } = await fleets.at(commit);
-      const newer = clusterIn(fleet, desired.cluster, fleets.head);
+      const newer = findClusterAtBase(fleet, desired.cluster, fleets.head);
       const clusterProblem = newer?.readable === false ? newer.problems[0]?.message : undefined;
       const why = unreadable ?? clusterProblem;
       if (why !== undefined) return { kind: 'unknown', hosts: lostHosts, why };

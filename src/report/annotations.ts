@@ -3,7 +3,7 @@ import type { Note, Refusal } from '../operations/refusal.js';
 import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { declaredGoals } from '../plan/purpose.js';
 import type { SourceLocation } from '../problem.js';
-import { plain, visible } from './escape.js';
+import { escapeInvisible, escapePlainText } from './escape.js';
 import { truncate } from './markdown.js';
 import { describePurpose } from './purpose.js';
 import { classifyNote } from './selection.js';
@@ -33,7 +33,7 @@ const MESSAGE_BYTES = 4_000;
  * The annotations of a plan, most severe first. A refusal is placed on the line of its first host, and a change on the
  * line that caused it.
  */
-export function annotationsOf(plan: Plan): readonly Annotation[] {
+export function buildAnnotations(plan: Plan): readonly Annotation[] {
   const all = plan.clusters.flatMap((cluster) => [...annotateFindings(cluster), ...annotateChanges(plan, cluster)]);
   // Several clusters may report the same unreadable file.
   const unique = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
@@ -76,6 +76,9 @@ function annotate(
   message: string,
 ): readonly Annotation[] {
   if (file === null) return [];
-  const texts = { title: truncate(visible(title), TITLE_BYTES), message: truncate(plain(message), MESSAGE_BYTES) };
+  const texts = {
+    title: truncate(escapeInvisible(title), TITLE_BYTES),
+    message: truncate(escapePlainText(message), MESSAGE_BYTES),
+  };
   return [{ path: file, line: line ?? 1, level, ...texts }];
 }

@@ -11,7 +11,7 @@ import { isBlocked } from '../preflight/check.js';
 import { count } from '../text/sentences.js';
 import type { Line } from './block.js';
 import { describeHowToApply } from './how-to-apply.js';
-import { describeAvailability, disruption } from './impact.js';
+import { describeAvailability, describeDisruption } from './impact.js';
 import { comparesNothing, explainNoSteps, suggestDryRun } from './no-steps.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
@@ -113,7 +113,7 @@ function summarizeApplied(_report: RunReport, plan: ClusterPlan, { firstFinding 
 
 /** The summary of steps that this run only shows: in a plan, a dry run or a drift check. */
 function summarizePlanned(report: RunReport, plan: ClusterPlan, { firstFinding, preflight }: FindingLines): Summary {
-  const impact = [disruption(plan), ...describeAvailability(plan)];
+  const impact = [describeDisruption(plan), ...describeAvailability(plan)];
   const body: Line[] = [];
   if (plan.refusals.length > 0) {
     body.push(...firstFinding, describePurpose(withoutRefusedGoals(plan)), ...impact);

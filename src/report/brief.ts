@@ -22,7 +22,7 @@ import {
   textBlocks,
 } from './block.js';
 import { listCauses } from './causes.js';
-import { buildClusterSections, describeMovedBase, documentOf } from './document.js';
+import { buildClusterSections, buildDocument, describeMovedBase } from './document.js';
 import { formatTypicalDuration } from './impact.js';
 import { withLegend } from './legend.js';
 import { describeRestartedHosts } from './maintenance.js';
@@ -32,7 +32,7 @@ import { listPreflightWarnings } from './preflight.js';
 import { purgedPathBlocks } from './purge.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { findingsOf, listReportedFailures } from './selection.js';
+import { listReportedFailures, selectFindings } from './selection.js';
 import { statusBlocks } from './status.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary.js';
 import { joinSummary, type Summary } from './summary-parts.js';
@@ -69,10 +69,10 @@ interface FindingBlocks {
 const MAX_NAMED_HOSTS = 10;
 
 /** Builds the report of a run that has ended, or the plan that precedes a run. */
-export function briefOf(report: RunReport, options: BriefOptions): readonly Block[] {
+export function buildTerminalReport(report: RunReport, options: BriefOptions): readonly Block[] {
   const { clusters } = report.plan;
   if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
-  if (report.explanation !== null || clusters.length === 0) return documentOf(report);
+  if (report.explanation !== null || clusters.length === 0) return buildDocument(report);
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
   const introduction = textBlocks([...describeUnchangedClusters(report, unchanged), ...describeMovedBase(report)]);
   const ending = isInterrupted(report) ? interruptionBlocks(report, options) : [];
@@ -81,7 +81,7 @@ export function briefOf(report: RunReport, options: BriefOptions): readonly Bloc
 
 function buildSection(report: RunReport, plan: ClusterPlan, options: BriefOptions): readonly Block[] {
   if (!plan.cluster.valid) {
-    return [...textBlocks([describeInvalidInventory(plan)]), ...listBlocks('Errors', findingsOf(plan).errors)];
+    return [...textBlocks([describeInvalidInventory(plan)]), ...listBlocks('Errors', selectFindings(plan).errors)];
   }
   if (isInterrupted(report)) {
     // The plan is not printed again. The report's ending says how far the run has come.
@@ -104,7 +104,7 @@ function buildFindingBlocks(
   summary: readonly Line[],
   options: BriefOptions,
 ): FindingBlocks {
-  const findings = findingsOf(plan);
+  const findings = selectFindings(plan);
   // The summary of a recovery includes its risks.
   const risks = omitShownItems(takeNewItems(findings.risks, options), summary);
   const warnings = takeNewItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
@@ -125,7 +125,7 @@ function takeNewItems(items: readonly Item[], options: BriefOptions): readonly I
 
 /** Every demotion has a note about leftover keys, so it is a line of the summary instead of a list of its own. */
 function takeLeftoverKeyLines(plan: ClusterPlan, options: BriefOptions): readonly string[] {
-  return takeNewItems(findingsOf(plan).leftoverKeys, options).map(({ text }) => text);
+  return takeNewItems(selectFindings(plan).leftoverKeys, options).map(({ text }) => text);
 }
 
 /** A drift check that one situation explains. The summary states that situation and its fix, so it comes last. */
@@ -224,7 +224,7 @@ function describeGuessedGroups({ plan, outside }: RunReport, { cluster }: Cluste
 
 /** The state in which an incomplete run has left its nodes. A note whose `brief` is null says that all is well. */
 function describeNodesOutOfService(plan: ClusterPlan): readonly string[] {
-  const notes = findingsOf(plan).nodeStates.filter(({ brief }) => brief !== null);
+  const notes = selectFindings(plan).nodeStates.filter(({ brief }) => brief !== null);
   return notes.map(({ brief, message }) => brief ?? message);
 }
 

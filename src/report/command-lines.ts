@@ -3,7 +3,7 @@
 //   fleet-role apply -i 'my fleet/hosts.yml' \
 //   --ssh-user deploy
 
-import { logText, visible } from './escape.js';
+import { escapeForLog, escapeInvisible } from './escape.js';
 
 /** A shell word and the spaces after it. An unmatched quote counts as an ordinary character. */
 const WORD = String.raw`(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^ ])+ *`;
@@ -13,10 +13,11 @@ const WORDS = new RegExp(WORD, 'gu');
 const WORDS_WITH_THEIR_OPTIONS = new RegExp(`(?:${OPTION_BEFORE_VALUE})?${WORD}`, 'gu');
 
 /** Every line starts with `indent`. A word that is too long for a line is left for the terminal to wrap. */
-export function commandLines(command: string, columns: number, indent: string): readonly string[] {
+export function wrapCommand(command: string, columns: number, indent: string): readonly string[] {
   // The last column is kept for the backslash.
   const fits = (line: string): boolean => line.length < columns;
-  const groups: readonly string[] = visible(command, Number.POSITIVE_INFINITY).match(WORDS_WITH_THEIR_OPTIONS) ?? [];
+  const groups: readonly string[] =
+    escapeInvisible(command, Number.POSITIVE_INFINITY).match(WORDS_WITH_THEIR_OPTIONS) ?? [];
   const pieces = groups.flatMap((group) => (fits(indent + group) ? group : (group.match(WORDS) ?? [])));
   const lines: string[] = [];
   let line = indent;
@@ -27,5 +28,5 @@ export function commandLines(command: string, columns: number, indent: string): 
     }
     line += piece;
   }
-  return [...lines, line].map(logText);
+  return [...lines, line].map(escapeForLog);
 }

@@ -6,7 +6,7 @@ import { formatList } from '../text/lists.js';
 import { count, sentence } from '../text/sentences.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems } from './block.js';
 import { listCauses } from './causes.js';
-import { driftHeadlineBlocks, worstCluster } from './drift.js';
+import { driftHeadlineBlocks, findWorstCluster } from './drift.js';
 import { describeHostRole, explanationBlocks } from './explain.js';
 import { groupFindings } from './findings.js';
 import { fitnessBlocks } from './fitness.js';
@@ -18,19 +18,19 @@ import { purgedPathBlocks } from './purge.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { findingsOf, isUnchanged, listReportedFailures } from './selection.js';
+import { isUnchanged, listReportedFailures, selectFindings } from './selection.js';
 import { statusBlocks, statusTitle } from './status.js';
 import { stepTableBlocks } from './step-table.js';
-import { describeResult, summaryOf } from './summary.js';
+import { describeResult, listSummaryLines } from './summary.js';
 import { timelineBlocks } from './timeline.js';
 
 /** The whole report, with the summary first and the details last. */
-export function documentOf(report: RunReport): readonly Block[] {
+export function buildDocument(report: RunReport): readonly Block[] {
   return withLegend(buildContent(report), report.legend);
 }
 
 /** A one-line summary for the check run's title and the end of the log. */
-export function titleOf(report: RunReport): string {
+export function formatTitle(report: RunReport): string {
   const { plan, failures, explanation } = report;
   if (report.status !== undefined) return statusTitle(report.status);
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
@@ -44,7 +44,7 @@ export function titleOf(report: RunReport): string {
   const changed = plan.clusters.filter((each) => !isUnchanged(each));
   const refused = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
   const withSteps = changed.find(({ steps }) => steps.length > 0);
-  const chosen = worstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
+  const chosen = findWorstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
   if (chosen === undefined) return 'No cluster was found.';
   const result = describeResult(report, chosen);
   if (changed.length <= 1) return result;
@@ -88,7 +88,7 @@ function buildContent(report: RunReport): readonly Block[] {
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
-  const summary = summaryOf(report, plan);
+  const summary = listSummaryLines(report, plan);
   return [
     ...summaryBlocks(report, plan, summary),
     ...nodeDiffBlocks(plan, { withCounts: true }),
@@ -112,7 +112,7 @@ function summaryBlocks(report: RunReport, plan: ClusterPlan, summary: readonly L
 
 /** Lists the findings under their titles, without repeating the one that the summary shows. */
 function findingBlocks(plan: ClusterPlan, summary: readonly Line[]): readonly Block[] {
-  const findings = findingsOf(plan);
+  const findings = selectFindings(plan);
   const nodeStates = groupFindings(findings.nodeStates, plan.cluster);
   const list = (title: string, items: readonly Item[]): readonly Block[] =>
     listBlocks(title, omitShownItems(items, summary));

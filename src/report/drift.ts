@@ -3,7 +3,7 @@ import type { ClusterPlan, Plan } from '../plan/plan.js';
 import { type Block, textBlocks } from './block.js';
 
 /** The cluster that a drift check rates worst; undefined if none has more than a warning. */
-export function worstCluster({ clusters }: Plan): ClusterPlan | undefined {
+export function findWorstCluster({ clusters }: Plan): ClusterPlan | undefined {
   let worst: ClusterPlan | undefined;
   for (const cluster of clusters) {
     const severityToExceed = worst?.drift?.severity ?? 'warning';

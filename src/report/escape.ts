@@ -14,7 +14,7 @@ const SENTENCE_LIMIT = 2_000;
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
 
 /** Returns one line in which control and format characters are escaped, such as `\x1b` or `\u202e`. */
-export function visible(text: string, limit = SENTENCE_LIMIT): string {
+export function escapeInvisible(text: string, limit = SENTENCE_LIMIT): string {
   return clip(text, limit)
     .replace(/[\t\n\r]+/g, ' ')
     .replace(INVISIBLE, (character) => {
@@ -27,7 +27,7 @@ export function visible(text: string, limit = SENTENCE_LIMIT): string {
 
 /** Formats a name or value as a Markdown code span that is also safe in a table cell. */
 export function code(text: string): string {
-  const shown = visible(text, NAME_LIMIT)
+  const shown = escapeInvisible(text, NAME_LIMIT)
     // Renderers disagree on an escaped pipe that follows a backslash.
     .replace(/\\\|/g, '\\\\x7c')
     .replace(/\|/g, '\\|');
@@ -43,13 +43,13 @@ export function code(text: string): string {
  * Formats a sentence as one line of Markdown that is also safe in a table cell. Plain words are unchanged. Other words,
  * and text between backticks, become code spans.
  */
-export function prose(text: string): string {
-  return linkedProse(text, new Map());
+export function escapeProse(text: string): string {
+  return escapeProseWithLinks(text, new Map());
 }
 
-/** Like `prose`, but each word that is a key of `links` links to its value, which must be an encoded URL. */
-export function linkedProse(text: string, links: ReadonlyMap<string, string>): string {
-  const parts = visible(text).split('`');
+/** Like `escapeProse`, but each word that is a key of `links` links to its value, which must be an encoded URL. */
+export function escapeProseWithLinks(text: string, links: ReadonlyMap<string, string>): string {
+  const parts = escapeInvisible(text).split('`');
   let markdown = '';
   for (const [index, part] of parts.entries()) {
     const isAfterOpeningBacktick = index % 2 === 1;
@@ -70,10 +70,10 @@ export function outsideTable(markdown: string): string {
 }
 
 /** Escapes invisible characters but keeps line breaks, for plain-text fields such as annotations. */
-export function plain(text: string, limit = SENTENCE_LIMIT): string {
+export function escapePlainText(text: string, limit = SENTENCE_LIMIT): string {
   return clip(text, limit)
     .split(/\r?\n/)
-    .map((line) => visible(line, limit))
+    .map((line) => escapeInvisible(line, limit))
     .join('\n');
 }
 
@@ -81,11 +81,11 @@ export function plain(text: string, limit = SENTENCE_LIMIT): string {
  * Escapes text for a log or terminal. The runner treats a line as a command if it contains `##[`, or starts with `::`
  * after optional whitespace, so both are escaped.
  */
-export function logText(text: string): string {
+export function escapeForLog(text: string): string {
   return text
     .split(/\r?\n/)
     .map((line) =>
-      visible(line.replace(/\t/g, '  '), Number.POSITIVE_INFINITY)
+      escapeInvisible(line.replace(/\t/g, '  '), Number.POSITIVE_INFINITY)
         .replace(/^(\s*):(?=:)/, '$1\\x3a')
         .replace(/##(?=\[)/g, '#\\x23'),
     )

@@ -7,7 +7,7 @@
 
 import type { Cluster } from '../fleet/fleet.js';
 import type { Notice } from '../operations/refusal.js';
-import { commandsOf, hasCommands } from '../operations/remedy.js';
+import { formatActionCommands, hasCommands } from '../operations/remedy.js';
 import { locationOf, type Problem, type SourceLocation, withLocation, withoutNames } from '../problem.js';
 import { formatList } from '../text/lists.js';
 import { sentence } from '../text/sentences.js';
@@ -54,7 +54,8 @@ function buildItem(group: readonly [Finding, ...Finding[]]): Item {
     const hosts = [...new Set(others.map(formatHostAndLocation))];
     return { ...item, text: `${sentence(item.text)} The same applies to ${formatList(hosts, hosts.length)}.` };
   }
-  if (advice && hasCommands(advice)) return { ...item, lead: advice.text, commands: commandsOf(advice.shown) };
+  if (advice && hasCommands(advice))
+    return { ...item, lead: advice.text, commands: formatActionCommands(advice.shown) };
   return item;
 }
 

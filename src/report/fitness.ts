@@ -8,7 +8,7 @@ import type { Warning } from '../problem.js';
 import type { Block } from './block.js';
 
 /** Adds a warning for each declared server that is unfit. */
-export function withFitness(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
+export function withFitnessWarnings(plan: ClusterPlan, all: readonly Fitness[]): ClusterPlan {
   const { cluster } = plan;
   const swap = suggestSwap(cluster, all);
   const warnings = all.flatMap((fitness): readonly Warning[] => {

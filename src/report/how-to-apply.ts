@@ -1,12 +1,12 @@
 // The closing line of a plan: what the operator does to have it applied, and how long the apply takes.
 
-import { roleVariable } from '../fleet/diff/causes.js';
+import { findRoleVariable } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import type { Cluster } from '../fleet/fleet.js';
 import { addAgents, IF_SERVER_DOWN } from '../fleet/tools/advice.js';
 import { toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { hostsOf } from '../operations/step-properties.js';
+import { listHostsOfSelectedSteps } from '../operations/step-properties.js';
 import { byFrontEnd } from '../options.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
@@ -37,7 +37,7 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): string
 }
 
 function describeDuration({ steps }: ClusterPlan): string {
-  const waits = hostsOf(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
+  const waits = listHostsOfSelectedSteps(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
   return `The apply takes about ${formatTypicalDuration(steps)}${waits}.`;
 }
 
@@ -64,7 +64,7 @@ function adviseInstallation(cluster: Cluster, added: readonly Change[]): string 
 function adviseSeparatePullRequest(cluster: Cluster, added: readonly Change[]): string {
   const agents = added.length > 1 ? 'agents' : 'an agent';
   // Where the order of hosts assigns the roles, a new host could become a server unless a variable declares its role.
-  const assignsRolesByOrder = cluster.hosts.some((host) => roleVariable(host) === null);
+  const assignsRolesByOrder = cluster.hosts.some((host) => findRoleVariable(host) === null);
   const role = assignsRolesByOrder ? `${agents} (github_runner_cluster_node_role: agent)` : agents;
   const hosts = formatHosts(added);
   const addFirst = `First add ${hosts} as ${role} in a separate pull request, and install k3s from that branch.`;

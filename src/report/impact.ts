@@ -3,7 +3,7 @@
 //   Both nodes are drained, one at a time. Running GitHub Actions jobs finish first.
 //   etcd members: 3 → 4 → 3. The cluster tolerates one server failure throughout.
 
-import { hostsOf } from '../operations/step-properties.js';
+import { listHostsOfSelectedSteps } from '../operations/step-properties.js';
 import type { Availability } from '../plan/impact.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { type Goal, hasGoal } from '../plan/purpose.js';
@@ -12,7 +12,7 @@ import { count } from '../text/sentences.js';
 import { typicalSecondsOf } from './text.js';
 
 /** Describes in one line what happens to the nodes and their jobs. */
-export function disruption(plan: ClusterPlan): string {
+export function describeDisruption(plan: ClusterPlan): string {
   const { drained, restarted, stopped, interrupted } = plan.impact;
   const affected = new Set([...drained, ...restarted, ...stopped]);
   if (affected.size === 0) return describeNoDisruption(plan);
@@ -76,7 +76,7 @@ function describeDrains({ purpose, steps, impact: { drained, restarted } }: Clus
   if (drained.length === 1) return `${names} is drained.`;
 
   // Nodes that restart or leave etcd are drained one at a time. Agents that leave the cluster are drained concurrently.
-  const sequential = new Set([...restarted, ...hostsOf(steps, ['confirm-removed'])]);
+  const sequential = new Set([...restarted, ...listHostsOfSelectedSteps(steps, ['confirm-removed'])]);
   const order = drained.every((host) => sequential.has(host)) ? ', one at a time' : '';
   // The line before this one states the purpose. If it names just the two drained nodes, "both" refers to them.
   const inPurpose = new Set(purpose.flatMap(({ hosts }) => hosts));

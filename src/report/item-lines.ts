@@ -1,8 +1,8 @@
 import { withGivenOptions } from '../options.js';
 import { describeWhereToRun, type Item, prefixLabel } from './block.js';
-import { commandLines } from './command-lines.js';
-import { visible } from './escape.js';
-import { paragraph } from './paragraph.js';
+import { wrapCommand } from './command-lines.js';
+import { escapeInvisible } from './escape.js';
+import { layOutParagraph } from './paragraph.js';
 
 /**
  * Renders an item for a terminal: its code, its text, and then each command on a line of its own. In a list, the item
@@ -23,10 +23,10 @@ export function renderItem(
   const indent = isInList ? '  ' : '';
   const commandIndent = `${indent}  `;
   return [
-    ...paragraph(isInList ? `- ${text}` : text, columns, indent, remedy),
+    ...layOutParagraph(isInList ? `- ${text}` : text, columns, indent, remedy),
     ...commands.flatMap(({ command }, index) => [
-      ...describeWhereToRun(commands, index).map((comment) => commandIndent + visible(comment)),
-      ...commandLines(withGivenOptions(command), columns, commandIndent),
+      ...describeWhereToRun(commands, index).map((comment) => commandIndent + escapeInvisible(comment)),
+      ...wrapCommand(withGivenOptions(command), columns, commandIndent),
     ]),
   ];
 }

@@ -4,7 +4,7 @@ import type { ClusterPlan } from '../plan/plan.js';
 import type { MaintenanceGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import { describeAvailability, disruption, formatTypicalDuration } from './impact.js';
+import { describeAvailability, describeDisruption, formatTypicalDuration } from './impact.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
@@ -65,7 +65,7 @@ function summarizeDryRun(goal: MaintenanceGoal, plan: ClusterPlan, { firstFindin
   const minutes = formatTypicalDuration(plan.steps);
   const duration = `The ${goal.request.mode} takes about ${minutes}, plus any wait for running jobs.`;
   return {
-    body: [purpose, disruption(plan), ...describeAvailability(plan), ...firstFinding, ...preflight],
+    body: [purpose, describeDisruption(plan), ...describeAvailability(plan), ...firstFinding, ...preflight],
     closing: [`${NOTHING_CHANGED} ${duration} This command is experimental.`],
   };
 }

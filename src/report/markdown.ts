@@ -11,7 +11,7 @@ import {
   type TableBlock,
   type TextBlock,
 } from './block.js';
-import { code, linkedProse, outsideTable, prose, visible } from './escape.js';
+import { code, escapeInvisible, escapeProse, escapeProseWithLinks, outsideTable } from './escape.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
@@ -95,7 +95,7 @@ function renderText(block: TextBlock, targets: LinkTargets): string {
 
 /** The code comes last, because the text already starts with a severity and a location. */
 function renderSummaryLine(line: Line, { docs, source }: LinkTargets): string {
-  if (typeof line === 'string') return outsideTable(prose(line));
+  if (typeof line === 'string') return outsideTable(escapeProse(line));
   const text = renderWithLocationLinks(line, prefixLabel(line, line.text), source);
   return line.code === null ? text : `${text} (${renderMessageCode(line.code, docs)})`;
 }
@@ -128,7 +128,7 @@ function renderTable({ title, isExpanded, head, rows, keyRows = [] }: TableBlock
     '',
     renderRow(head),
     renderRow(head.map(() => '---')),
-    ...keptRows.map((cells) => renderRow(cells.map(prose))),
+    ...keptRows.map((cells) => renderRow(cells.map(escapeProse))),
     '',
     ...describeOmittedRows(rows.length - maxRows),
     '</details>',
@@ -143,7 +143,7 @@ function renderRow(cells: readonly string[]): string {
 function renderCommands({ commands = [] }: Item): string {
   if (commands.length === 0) return '';
   const lines = commands.flatMap(({ command }, index) => [...describeWhereToRun(commands, index), command]);
-  return ['', '```sh', ...lines.map((line) => visible(line)), '```'].join('\n  ');
+  return ['', '```sh', ...lines.map((line) => escapeInvisible(line)), '```'].join('\n  ');
 }
 
 function describeOmittedRows(rows: number): readonly string[] {
@@ -158,7 +158,7 @@ function renderMessageCode(messageCode: string, docs: string | null): string {
 function renderWithLocationLinks({ locations = [] }: Item, text: string, source: WebSource | null): string {
   const links = locations.flatMap((location) => buildLink(location, text, source) ?? []);
   const urlsByLabel = new Map(links.map(({ label, url }) => [label, url]));
-  const markdown = outsideTable(linkedProse(text, urlsByLabel));
+  const markdown = outsideTable(escapeProseWithLinks(text, urlsByLabel));
   // Only single words become links, so a path with spaces gets none. The first link is then appended.
   const [first] = links;
   if (first === undefined || markdown.includes(first.url)) return markdown;

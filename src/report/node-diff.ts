@@ -8,7 +8,7 @@ import type { Change, ChangeKind } from '../fleet/diff/change.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { count } from '../text/sentences.js';
 import type { Block } from './block.js';
-import { visible } from './escape.js';
+import { escapeInvisible } from './escape.js';
 
 interface Category {
   readonly kinds: readonly ChangeKind[];
@@ -36,9 +36,11 @@ export function nodeDiffBlocks(plan: ClusterPlan, { withCounts }: { readonly wit
   })).filter(({ changes }) => changes.length > 0);
   if (groups.length === 0 || plan.steps.length === 0) return [];
 
-  const nameWidth = Math.max(...groups.flatMap(({ changes }) => changes.map(({ host }) => visible(host).length)));
+  const nameWidth = Math.max(
+    ...groups.flatMap(({ changes }) => changes.map(({ host }) => escapeInvisible(host).length)),
+  );
   const lines = groups.flatMap(({ sign, describe, changes }) =>
-    changes.map(({ host, role }) => `${sign} ${visible(host).padEnd(nameWidth)}  ${describe(role)}`),
+    changes.map(({ host, role }) => `${sign} ${escapeInvisible(host).padEnd(nameWidth)}  ${describe(role)}`),
   );
   if (withCounts) lines.unshift(`@@ ${groups.map(({ noun, changes }) => count(changes.length, noun)).join(', ')} @@`);
   return [{ kind: 'preformatted', isDiff: true, lines }];

@@ -11,7 +11,7 @@
 // prompt or runs a program.
 
 import { MODES } from '../operations/command-properties.js';
-import { commandsOf, MANUAL, type Remedy } from '../operations/remedy.js';
+import { formatActionCommands, MANUAL, type Remedy } from '../operations/remedy.js';
 
 // The grammar of a plain call, as parts of a regular expression.
 
@@ -36,7 +36,7 @@ export interface FoundCommand {
 
 /** Finds the first of our commands in `text`; null if there is none. */
 export function findCommand(text: string, { actions, fallback = [] }: Remedy = MANUAL): FoundCommand | null {
-  const candidates = commandsOf([...actions, ...fallback]).map(({ command }) => `"${command}"`);
+  const candidates = formatActionCommands([...actions, ...fallback]).map(({ command }) => `"${command}"`);
   const call = QUOTED_CALL.exec(text);
   if (call !== null) candidates.push(call[0]);
 

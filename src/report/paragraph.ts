@@ -9,8 +9,8 @@
 
 import type { Remedy } from '../operations/remedy.js';
 import { withGivenOptions } from '../options.js';
-import { commandLines } from './command-lines.js';
-import { logText } from './escape.js';
+import { wrapCommand } from './command-lines.js';
+import { escapeForLog } from './escape.js';
 import { findCommand } from './own-commands.js';
 
 const MAX_INLINE_COMMAND_LENGTH = 50;
@@ -71,7 +71,7 @@ export function splitIntoWords(text: string): readonly string[] {
 export function wrap(text: string, columns: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of splitIntoWords(logText(text))) {
+  for (const word of splitIntoWords(escapeForLog(text))) {
     if (line.trim() !== '' && line.length + 1 + word.length > columns) {
       lines.push(line);
       line = indent + word;
@@ -86,7 +86,7 @@ export function wrap(text: string, columns: number, indent: string): string[] {
  * Like `wrap`, with our commands ready to paste. `remedy` identifies the commands besides calls of fleet-role that are
  * ours. Every line starts with `margin`, and all but the first continue with `indent`.
  */
-export function paragraph(
+export function layOutParagraph(
   text: string,
   columns: number,
   indent: string,
@@ -96,16 +96,16 @@ export function paragraph(
   const continuation = margin + indent;
   const parts = splitAtLongCommands(text, columns - continuation.length, remedy);
   return parts.flatMap((part, index) => {
-    if (typeof part !== 'string') return commandLines(part.command, columns, `${continuation}  `);
+    if (typeof part !== 'string') return wrapCommand(part.command, columns, `${continuation}  `);
     if (index === 0) return wrap(part, columns - margin.length, indent).map((line) => margin + line);
     return wrap(part, columns - continuation.length, '').map((line) => continuation + line);
   });
 }
 
-/** Like `paragraph`, but the prose is not wrapped, so that an error can be searched for in a log. */
-export function unwrapped(text: string, columns: number): string {
+/** Like `layOutParagraph`, but the prose is not wrapped, so that an error can be searched for in a log. */
+export function layOutWithoutWrapping(text: string, columns: number): string {
   return splitAtLongCommands(text, columns)
-    .flatMap((part) => (typeof part === 'string' ? logText(part) : commandLines(part.command, columns, '  ')))
+    .flatMap((part) => (typeof part === 'string' ? escapeForLog(part) : wrapCommand(part.command, columns, '  ')))
     .join('\n');
 }
 

@@ -1,7 +1,7 @@
 import type { Change } from '../fleet/diff/change.js';
 import type { Host, Service } from '../fleet/fleet.js';
 import type { Note, Refusal } from '../operations/refusal.js';
-import { commandsOf, MANUAL } from '../operations/remedy.js';
+import { formatActionCommands, MANUAL } from '../operations/remedy.js';
 import type { Impact } from '../plan/impact.js';
 import { type ClusterPlan, type Plan, type PlannedStep, toleranceOf } from '../plan/plan.js';
 import type { CheckOutcome } from '../preflight/check.js';
@@ -148,5 +148,5 @@ function noticeToJson({ code, message, hosts }: Refusal | Note): object {
 
 function refusalToJson(refusal: Refusal): object {
   const { remedy = MANUAL } = refusal;
-  return { ...noticeToJson(refusal), commands: commandsOf(remedy.actions), remedy };
+  return { ...noticeToJson(refusal), commands: formatActionCommands(remedy.actions), remedy };
 }

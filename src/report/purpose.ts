@@ -1,6 +1,6 @@
 // Words the goals of a plan as one line, such as "Promote n4 to server and demote n3 to agent."
 
-import { roleVariable } from '../fleet/diff/causes.js';
+import { findRoleVariable } from '../fleet/diff/causes.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
@@ -110,7 +110,7 @@ function describeHostGoals({ cluster, purpose }: PlanOutline): string {
   // A host without a role variable can become a server merely by its position, which a reviewer could overlook.
   const newServers = new Set(purpose.filter(addsServers).flatMap(({ hosts }) => hosts));
   const assignedByOrder = cluster.hosts
-    .filter((host) => newServers.has(host.name) && roleVariable(host) === null)
+    .filter((host) => newServers.has(host.name) && findRoleVariable(host) === null)
     .map(({ name }) => name);
   if (assignedByOrder.length === 0) return text;
   return `${text} The order of hosts assigns the server role to ${formatList(assignedByOrder)}.`;

@@ -1,18 +1,18 @@
 // The summary of the command `recover`.
 
 import type { Cluster } from '../fleet/fleet.js';
-import { holdPlaybook } from '../fleet/tools/advice.js';
+import { adviseAgainstPlaybook } from '../fleet/tools/advice.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { RecoveryGoal } from '../plan/purpose.js';
 import { formatList } from '../text/lists.js';
 import { describePurpose } from './purpose.js';
 import { executesSteps } from './result.js';
 import type { RunReport } from './run.js';
-import { findingsOf } from './selection.js';
+import { selectFindings } from './selection.js';
 import type { FindingLines, Summary } from './summary-parts.js';
 import { describeUnfinishedRun, isUnfinished } from './unfinished-run.js';
 
-export const EXPERIMENTAL = 'Recovery is experimental: it has not been run against real k3s.';
+export const EXPERIMENTAL_RECOVERY_NOTICE = 'Recovery is experimental: it has not been run against real k3s.';
 
 export function summarizeRecovery(
   report: RunReport,
@@ -30,10 +30,11 @@ export function summarizeRecovery(
   }
 
   const purpose = describePurpose(plan);
-  const { risks } = findingsOf(plan);
+  const { risks } = selectFindings(plan);
   const finalVoters = goal.kind === 'recover' ? steps.at(-1)?.voters?.after : undefined;
   const members = finalVoters === undefined ? [] : [`etcd members afterwards: ${formatList(finalVoters)}.`];
-  if (!executesSteps(report)) return { body: [...refusal, purpose, EXPERIMENTAL, ...risks, ...members] };
+  if (!executesSteps(report))
+    return { body: [...refusal, purpose, EXPERIMENTAL_RECOVERY_NOTICE, ...risks, ...members] };
   if (isRefused) return { body: [...refusal, `Unfinished: ${purpose}`] };
   return { body: [`Done: ${purpose}`, ...members, ...risks, describeNextStep(cluster, finalVoters)] };
 }
@@ -43,5 +44,5 @@ function describeNextStep({ servers, hosts }: Cluster, finalVoters: readonly str
   const missing = finalVoters === undefined ? [] : servers.filter((name) => !finalVoters.includes(name));
   if (missing.length === 0) return 'Run "fleet-role status" for the next step.';
   const fix = `repair ${formatList(missing)} or replace ${missing.length === 1 ? 'it' : 'them'} in the inventory`;
-  return `Next, ${fix}, and run "fleet-role apply". ${holdPlaybook(hosts[0])}`;
+  return `Next, ${fix}, and run "fleet-role apply". ${adviseAgainstPlaybook(hosts[0])}`;
 }

@@ -17,7 +17,7 @@ export interface Verdict {
 }
 
 /** The verdict of a finished run. */
-export function verdictOf(report: RunReport): Verdict {
+export function computeVerdict(report: RunReport): Verdict {
   const { plan, failures, cancelled, status } = report;
   if (status !== undefined) {
     return status.healthy

@@ -1,4 +1,4 @@
-import { awaitedRefusal, type Note, type NoteCode, type Notice, reworded } from '../operations/refusal.js';
+import { findCausingRefusal, type Note, type NoteCode, type Notice, withNewMessage } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './findings.js';
@@ -59,7 +59,7 @@ const URGENT_WARNINGS: readonly string[] = [
   'playbook-rejects',
 ];
 
-export function findingsOf(plan: ClusterPlan): Findings {
+export function selectFindings(plan: ClusterPlan): Findings {
   const { cluster } = plan;
   const symptomRefusals = plan.refusals.filter((refusal) => isSymptom(refusal, plan));
   const refusals = plan.refusals.filter((refusal) => !isSymptom(refusal, plan));
@@ -88,7 +88,7 @@ export function findingsOf(plan: ClusterPlan): Findings {
 
 /** A notice is a symptom if it is marked as one, or if its host only waits for another host that is refused. */
 function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
-  return notice.isSymptom === true || awaitedRefusal(notice, plan.refusals) !== undefined;
+  return notice.isSymptom === true || findCausingRefusal(notice, plan.refusals) !== undefined;
 }
 
 /** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */
@@ -98,7 +98,7 @@ function hasPrematureFix(note: Note, { refusals }: ClusterPlan): boolean {
 }
 
 function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
-  return reworded(notice, notice.advice?.cause ?? notice.message);
+  return withNewMessage(notice, notice.advice?.cause ?? notice.message);
 }
 
 /** The group of a note that is not a symptom. */
@@ -122,7 +122,7 @@ function repeatsRefusal({ code, hosts }: Note, { refusals }: ClusterPlan): boole
 
 /** Whether a cluster's report has nothing for a reviewer. */
 export function isUnchanged(plan: ClusterPlan): boolean {
-  const { situation, warnings, remedies } = findingsOf(plan);
+  const { situation, warnings, remedies } = selectFindings(plan);
   return (
     plan.cluster.valid &&
     !plan.drift?.headline &&

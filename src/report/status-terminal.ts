@@ -1,7 +1,7 @@
 import { type Block, lineText, type TableBlock } from './block.js';
-import { logText, visible } from './escape.js';
+import { escapeForLog, escapeInvisible } from './escape.js';
 import { renderItem } from './item-lines.js';
-import { hasUnbreakableText, paragraph } from './paragraph.js';
+import { hasUnbreakableText, layOutParagraph } from './paragraph.js';
 import type { TerminalOptions } from './terminal.js';
 
 const MAX_COLUMNS = 80;
@@ -28,7 +28,7 @@ function renderBlock(block: Block, columns: number): readonly string[] {
       return [block.text];
     case 'text':
     case 'preformatted':
-      return block.lines.flatMap((line) => paragraph(lineText(line), columns, '  '));
+      return block.lines.flatMap((line) => layOutParagraph(lineText(line), columns, '  '));
     case 'list':
       return [block.title, ...block.items.flatMap((item) => renderItem(item, columns, { isInList: true }))];
     case 'table':
@@ -43,8 +43,8 @@ function renderBlock(block: Block, columns: number): readonly string[] {
 function breakLongLine(line: string, columns: number): readonly string[] {
   // Text that the operator pastes is left for the terminal to wrap, because it is then still copied as one line.
   const isCommand = line.startsWith(COMMAND_INDENT) && !line.trimStart().startsWith('#');
-  if (isCommand || hasUnbreakableText(line)) return [logText(line)];
-  const characters = [...logText(line)];
+  if (isCommand || hasUnbreakableText(line)) return [escapeForLog(line)];
+  const characters = [...escapeForLog(line)];
   const first = characters.slice(0, columns).join('');
   if (characters.length <= columns) return [first];
   return [first, ...breakLongLine(characters.slice(columns).join(''), columns)];
@@ -52,7 +52,7 @@ function breakLongLine(line: string, columns: number): readonly string[] {
 
 /** The first column has the hosts' names. A name that does not fit gets a line of its own above the rest of its row. */
 function renderTable(table: TableBlock, columns: number): readonly string[] {
-  const rows = [table.head, ...table.rows].map((row) => row.map((cell) => logText(visible(cell))));
+  const rows = [table.head, ...table.rows].map((row) => row.map((cell) => escapeForLog(escapeInvisible(cell))));
   const widths = table.head.map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)));
   const valueWidths = widths.slice(1);
   const roomForNames = columns - valueWidths.reduce((sum, width) => sum + width + COLUMN_GAP.length, 0);

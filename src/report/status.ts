@@ -22,7 +22,7 @@ export function statusTitle({ clusters }: FleetStatus): string {
 }
 
 /** The first error and its fix in one line; undefined if there is none. */
-export function firstError({ clusters }: FleetStatus): string | undefined {
+export function describeFirstError({ clusters }: FleetStatus): string | undefined {
   const problem = clusters.flatMap(({ problems }) => problems).find(({ severity }) => severity === 'error');
   if (problem === undefined) return undefined;
   const commands = problem.commands.map(({ host, command }) => (host === null ? command : `${command} (on ${host})`));

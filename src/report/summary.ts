@@ -18,12 +18,12 @@ import { summarizePreflight } from './preflight.js';
 import { summarizePurge } from './purge.js';
 import { summarizeRecovery } from './recovery.js';
 import type { RunReport } from './run.js';
-import { findingsOf } from './selection.js';
+import { selectFindings } from './selection.js';
 import { type FindingLines, joinSummary, type Summary } from './summary-parts.js';
 import { summarizeDrainOrUncordon } from './take-out.js';
 
 /** The whole summary as lines, including the first refusal or warning. */
-export function summaryOf(report: RunReport, plan: ClusterPlan): readonly Line[] {
+export function listSummaryLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
   return joinSummary(summarizeWithFindings(report, plan));
 }
 
@@ -37,7 +37,7 @@ export function describeResult(report: RunReport, plan: ClusterPlan): string {
   if (plan.drift?.headline) return plan.drift.headline;
   if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   if (!plan.cluster.valid) {
-    const [firstError] = findingsOf(plan).errors;
+    const [firstError] = selectFindings(plan).errors;
     return lineText(firstError ?? describeInvalidInventory(plan));
   }
   const { previewNotice, body } = summarizeWithFindings(report, plan);
@@ -48,7 +48,7 @@ export function describeResult(report: RunReport, plan: ClusterPlan): string {
 /** The sentence that introduces the errors of an invalid cluster. */
 export function describeInvalidInventory(plan: ClusterPlan): string {
   if (!plan.cluster.readable) return 'Nothing can be planned.';
-  const { errors } = findingsOf(plan);
+  const { errors } = selectFindings(plan);
   return `Nothing can be applied because the inventory has ${errors.length > 1 ? 'errors' : 'an error'}.`;
 }
 
@@ -60,7 +60,7 @@ function summarizeWithFindings(report: RunReport, plan: ClusterPlan): Summary {
 /** An invalid inventory has no plan, and a situation explains the whole plan, so both take precedence over it. */
 function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines): Summary {
   if (!plan.cluster.valid) return summarizeInvalidInventory(plan);
-  const { situation } = findingsOf(plan);
+  const { situation } = selectFindings(plan);
   if (situation.length === 0) return summarizeByGoal(report, plan, findings);
   if (isStaleWithoutDrift(plan)) return { body: [explainNoSteps(report, plan), ...situation] };
   return { body: situation };
@@ -88,7 +88,7 @@ function summarizeByGoal(report: RunReport, plan: ClusterPlan, findings: Finding
 }
 
 function summarizeInvalidInventory(plan: ClusterPlan): Summary {
-  const [firstError, ...others] = findingsOf(plan).errors;
+  const [firstError, ...others] = selectFindings(plan).errors;
   const body: Line[] = [describeInvalidInventory(plan), firstError ?? ''];
   if (others.length > 0) body.push(`See ${count(others.length, 'more error')} below.`);
   return { body };
@@ -100,7 +100,7 @@ function isStaleWithoutDrift({ situation, steps, refusals }: ClusterPlan): boole
 }
 
 function describeFirstFinding(plan: ClusterPlan): readonly Line[] {
-  const { refusals, refusalLabel, warnings } = findingsOf(plan);
+  const { refusals, refusalLabel, warnings } = selectFindings(plan);
   const isRefused = refusals.length > 0;
   const [first, ...others] = isRefused ? refusals : warnings;
   if (first === undefined) return [];

@@ -1,8 +1,8 @@
 import type { Block, PreformattedBlock, TableBlock, TextBlock } from './block.js';
-import { commandLines } from './command-lines.js';
-import { logText } from './escape.js';
+import { wrapCommand } from './command-lines.js';
+import { escapeForLog } from './escape.js';
 import { renderItem } from './item-lines.js';
-import { paragraph, splitIntoWords, unwrapped, wrap } from './paragraph.js';
+import { layOutParagraph, layOutWithoutWrapping, splitIntoWords, wrap } from './paragraph.js';
 
 export interface TerminalOptions {
   readonly columns: number;
@@ -26,7 +26,7 @@ export function toTerminal(blocks: readonly Block[], options: TerminalOptions): 
 function renderBlock(block: Block, isFirstBlock: boolean, options: TerminalOptions): readonly string[] {
   switch (block.kind) {
     case 'heading':
-      return [applyStyle(logText(block.text), BOLD, options)];
+      return [applyStyle(escapeForLog(block.text), BOLD, options)];
     case 'text':
       return renderText(block, isFirstBlock, options);
     case 'preformatted':
@@ -49,16 +49,16 @@ function renderText(block: TextBlock, isFirstBlock: boolean, options: TerminalOp
   const { columns } = options;
   return block.lines.flatMap((line, index) => {
     const wrapped =
-      typeof line === 'string' ? paragraph(line, columns, '') : renderItem(line, columns, { isInList: false });
+      typeof line === 'string' ? layOutParagraph(line, columns, '') : renderItem(line, columns, { isInList: false });
     return isFirstBlock && index === 0 ? wrapped.map((each) => applyStyle(each, BOLD, options)) : wrapped;
   });
 }
 
 function renderPreformatted(block: PreformattedBlock, options: TerminalOptions): readonly string[] {
-  const title = block.title === undefined ? [] : paragraph(block.title, options.columns, '');
+  const title = block.title === undefined ? [] : layOutParagraph(block.title, options.columns, '');
   const lines = block.lines.flatMap((line) => {
-    if (block.isCommand) return commandLines(line, options.columns, '  ');
-    const escaped = logText(line);
+    if (block.isCommand) return wrapCommand(line, options.columns, '  ');
+    const escaped = escapeForLog(line);
     const colour = block.isDiff ? DIFF_COLOURS[escaped.charAt(0)] : undefined;
     return `  ${applyStyle(escaped, colour, options)}`;
   });
@@ -86,8 +86,10 @@ function fitColumns({ head, rows }: TableBlock, terminalWidth: number): readonly
   // No gap follows the last column.
   const isTooWide = sumWithGaps(widths) - COLUMN_GAP.length > terminalWidth;
   const hasLongWord = rows.some((row) => splitIntoWords(row[widest] ?? '').some((word) => word.length > wrappedWidth));
-  // `unwrapped` changes a cell if a command in it needs the operator's options, or lines of its own.
-  const hasCommandToLayOut = rows.flat().some((cell) => unwrapped(cell, terminalWidth) !== logText(cell));
+  // `layOutWithoutWrapping` changes a cell if a command in it needs the operator's options, or lines of its own.
+  const hasCommandToLayOut = rows
+    .flat()
+    .some((cell) => layOutWithoutWrapping(cell, terminalWidth) !== escapeForLog(cell));
   return isTooWide || hasLongWord || hasCommandToLayOut ? null : widths;
 }
 
@@ -99,7 +101,7 @@ function sumWithGaps(widths: readonly number[]): number {
 function renderStackedRow(head: readonly string[], row: readonly string[], columns: number): readonly string[] {
   const [first = '', ...cells] = row;
   const details = cells.flatMap((cell, index) =>
-    cell === '' ? [] : paragraph(`${head[index + 1]}: ${cell}`, columns, '  ', undefined, '  '),
+    cell === '' ? [] : layOutParagraph(`${head[index + 1]}: ${cell}`, columns, '  ', undefined, '  '),
   );
   return [...wrap(first, columns, ''), ...details];
 }

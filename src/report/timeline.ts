@@ -14,12 +14,12 @@ const TITLE = 'etcd members';
 type Phase = readonly string[];
 
 export function timelineBlocks(plan: ClusterPlan): readonly Block[] {
-  const lines = timelineOf(plan);
+  const lines = drawTimeline(plan);
   return lines.length === 0 ? [] : [{ kind: 'preformatted', lines }];
 }
 
 /** The lines of the chart; empty if the membership does not change. */
-export function timelineOf({ steps }: ClusterPlan): readonly string[] {
+export function drawTimeline({ steps }: ClusterPlan): readonly string[] {
   const phases = listPhases(steps);
   if (phases.length < 2) return [];
   const names = [...new Set(phases.flat())];

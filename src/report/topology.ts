@@ -10,12 +10,12 @@ export function describeTopology({ name, servers, hosts }: Cluster): string {
   return `${name} declares ${count(servers.length, 'server')} (${formatList(servers)}) and ${count(agents, 'agent')}.`;
 }
 
-export function agentsOf({ hosts }: Cluster): readonly string[] {
+export function listAgentNames({ hosts }: Cluster): readonly string[] {
   return hosts.filter(({ role }) => role === 'agent').map(({ name }) => name);
 }
 
 /** The distinct join URLs that the inventory declares or implies. */
-export function joinUrlsOf({ hosts }: Cluster): readonly string[] {
+export function listJoinUrls({ hosts }: Cluster): readonly string[] {
   return [...new Set(hosts.flatMap(({ joinUrl }) => joinUrl ?? []))];
 }
 
@@ -33,7 +33,7 @@ export function describeDatastore(cluster: Cluster): string {
 
 /** What a user should check before fleet-role manages the cluster, and how to proceed. */
 export function describeUnmanaged(cluster: Cluster): readonly string[] {
-  const agents = formatList(agentsOf(cluster));
+  const agents = formatList(listAgentNames(cluster));
   const joinUrls = formatList(describeJoinUrls(cluster));
   return [
     `Agents: ${agents}. Join address: ${joinUrls}. Datastore: ${describeDatastore(cluster)}.`,

@@ -4,9 +4,14 @@
 //   Waived for a repair: an apply still starts k3s on n2.
 
 import { COMMANDS } from '../operations/command-properties.js';
-import { awaitedRefusal, type Refusal } from '../operations/refusal.js';
+import { findCausingRefusal, type Refusal } from '../operations/refusal.js';
 import type { Action } from '../operations/step.js';
-import { hostsOf, isHostStep, restartsService, type StepSelector } from '../operations/step-properties.js';
+import {
+  isHostStep,
+  listHostsOfSelectedSteps,
+  restartsService,
+  type StepSelector,
+} from '../operations/step-properties.js';
 import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
 import { hasGoal } from '../plan/purpose.js';
 import { isBlocked } from '../preflight/check.js';
@@ -44,7 +49,7 @@ export function describeStepsDespiteRefusals(report: RunReport, plan: ClusterPla
 /** The codes of the refusals that a run waits for. A refusal that another one causes counts as that other one. */
 function listRetryableCodes(refusals: readonly Refusal[]): readonly string[] {
   const retryable = refusals.filter((refusal) => refusal.retryable);
-  return [...new Set(retryable.map((refusal) => (awaitedRefusal(refusal, refusals) ?? refusal).code))];
+  return [...new Set(retryable.map((refusal) => (findCausingRefusal(refusal, refusals) ?? refusal).code))];
 }
 
 /** Some reports list the refusals above this sentence and some below, so it refers to them by their codes. */
@@ -79,7 +84,7 @@ function describeMinorEffect(steps: readonly PlannedStep[]): string {
 function describeEffects(steps: readonly PlannedStep[]): string {
   const hostsByEffect = new Map<string, string[]>();
   for (const [selector, words] of MAJOR_EFFECTS) {
-    const hosts = hostsOf(steps, [selector]);
+    const hosts = listHostsOfSelectedSteps(steps, [selector]);
     if (hosts.length > 0) hostsByEffect.set(words, [...hosts]);
   }
   const withMajorEffect = new Set([...hostsByEffect.values()].flat());

@@ -199,7 +199,7 @@ function hostSource(): string {
 }
 
 /** The values to mask before anything is logged: each secret input and its individual lines. */
-export function secretsOf(read: (name: string) => string): readonly string[] {
+export function listSecretInputs(read: (name: string) => string): readonly string[] {
   const secrets = ['token', 'vault-password', 'become-password', 'ssh-private-key']
     .map(read)
     .filter((secret) => secret.trim() !== '');

@@ -32,7 +32,7 @@ export interface Absence {
 }
 
 /** Null if the run can work with the host, or has no reason to contact it. */
-export function absenceOf(facts: Facts, host: HostFacts): Absence | null {
+export function findAbsence(facts: Facts, host: HostFacts): Absence | null {
   const reason = findReason(facts, host);
   if (reason === null) return null;
   return { reason, treatment: chooseTreatment(facts, host, reason) };
@@ -44,12 +44,12 @@ export function isGivenUp(facts: Facts, host: HostFacts): boolean {
 }
 
 export function isDeferred(facts: Facts, host: HostFacts): boolean {
-  return absenceOf(facts, host)?.treatment === 'deferred';
+  return findAbsence(facts, host)?.treatment === 'deferred';
 }
 
-export function hostsLeftDown(facts: Facts): readonly HostFacts[] {
+export function listServersLeftDown(facts: Facts): readonly HostFacts[] {
   return facts.hosts.filter(
-    (host) => host.desiredRole === 'server' && absenceOf(facts, host)?.treatment === 'left-down',
+    (host) => host.desiredRole === 'server' && findAbsence(facts, host)?.treatment === 'left-down',
   );
 }
 
@@ -66,10 +66,10 @@ function findReason(facts: Facts, host: HostFacts): Absence['reason'] | null {
  * Whether to leave alone a node that is taken out and down. A start of k3s could interrupt the operator's work on it.
  */
 function isOfflineForMaintenance(facts: Facts, host: HostFacts): boolean {
-  const { state, members, ties } = facts;
+  const { state, members, nodeMapping } = facts;
   if (host.isInService || host.wasStarted) return false;
   if (!facts.isAdopted || state.desired.cluster.isEnabled !== true) return false;
-  if (!keepsRoleAndName(host) || ties.conflicts.has(host.name) || isTargetOfCommand(facts, host)) return false;
+  if (!keepsRoleAndName(host) || nodeMapping.conflicts.has(host.name) || isTargetOfCommand(facts, host)) return false;
   if (host.desiredRole === 'agent' || host.current === null || host.unknownState !== null) return true;
   // A server without the cluster's datastore could start a second cluster, so it cannot be ignored.
   return host.hasEtcdDatastore && !members.servesForeignCluster(host.name);

@@ -9,7 +9,7 @@ function commandsOf({ current }: HostFacts): readonly string[] {
 }
 
 /** The commands that more than half of the running systemd agents have, and at least two. */
-export function commonCommands(hosts: readonly HostFacts[]): ReadonlySet<string> {
+export function findCommonCommands(hosts: readonly HostFacts[]): ReadonlySet<string> {
   const agents = hosts.filter((host) => host.runsUnderSystemd && host.service('agent')?.state === 'running');
   const copies = Map.groupBy(agents.flatMap(commandsOf), (command) => command);
   const threshold = Math.max(1, agents.length / 2);
@@ -17,8 +17,8 @@ export function commonCommands(hosts: readonly HostFacts[]): ReadonlySet<string>
 }
 
 /** Orders agents as templates: by the fewest commands of their own, and then by the most common ones. */
-export function byAgreement(agents: readonly HostFacts[]): readonly HostFacts[] {
-  const common = commonCommands(agents);
+export function rankAsTemplates(agents: readonly HostFacts[]): readonly HostFacts[] {
+  const common = findCommonCommands(agents);
   const countUnusual = (host: HostFacts): number => commandsOf(host).filter((command) => !common.has(command)).length;
   return agents.toSorted((a, b) => countUnusual(a) - countUnusual(b) || commandsOf(b).length - commandsOf(a).length);
 }

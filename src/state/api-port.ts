@@ -6,7 +6,7 @@ import { valueOr } from './observation.js';
  * The port on which nodes join a server. The inventory's port applies only if the hosts show no other. For example, if
  * the inventory has no port and the servers listen on 7443, new join URLs get 7443.
  */
-export function apiPortOf({ hosts, members, state: { desired, observed } }: JoinFacts): number {
+export function inferApiPort({ hosts, members, state: { desired, observed } }: JoinFacts): number {
   const declared = desired.cluster.settings?.apiPort ?? 6443;
   if (!observed.isLive) return declared;
   // The port of a load balancer says nothing about the servers, so only URLs with a host's address count.

@@ -1,9 +1,9 @@
-import { placementObstacle, settled } from './scheduling.js';
+import { asReadyAndUncordoned, whyNotPlaceable } from './scheduling.js';
 import {
   type Controller,
   describeUnready,
   hasRunnerOwner,
-  isCurrent,
+  isActivePod,
   isEvictable,
   isWorkflowPod,
   keyOf,
@@ -59,16 +59,16 @@ export interface ReplicaSet extends NamespacedName {
 }
 
 /** The objects from which ready pods are counted. Each list covers the whole cluster. */
-export interface Census {
+export interface PodSnapshot {
   readonly pods: readonly Pod[];
   readonly replicaSets: readonly ReplicaSet[];
   readonly nodes: readonly SchedulingNode[];
 }
 
 /** The pods that count for the baseline of `node`, by workload. A Deployment has those of all its ReplicaSets. */
-function groupPodsByWorkload({ pods, replicaSets }: Census, node: string): ReadonlyMap<string, readonly Pod[]> {
+function groupPodsByWorkload({ pods, replicaSets }: PodSnapshot, node: string): ReadonlyMap<string, readonly Pod[]> {
   const sets = new Map(replicaSets.map((set) => [`ReplicaSet ${keyOf(set)}`, set]));
-  return Map.groupBy(pods.filter(isCurrent), (pod) => {
+  return Map.groupBy(pods.filter(isActivePod), (pod) => {
     if (pod.controller === null) return NO_WORKLOAD;
     const own = workloadKey(pod.namespace, pod.controller);
     if (!isEvictable(pod)) return pod.node === node ? own : own + ELSEWHERE;
@@ -95,8 +95,8 @@ export interface BaselineTarget {
  * The baseline of a node before its drain. A second drain finds some pods already evicted, so it never lowers an
  * `earlier` count.
  */
-export function baselineOf(
-  census: Census,
+export function computeBaseline(
+  census: PodSnapshot,
   { node, startsServer, runners }: BaselineTarget,
   earlier: Baseline,
 ): Baseline {
@@ -125,7 +125,7 @@ export interface Shortfall extends Workload {
   readonly pods: readonly Pod[];
 }
 
-export function shortfallsOf(baseline: Baseline, node: string, census: Census): readonly Shortfall[] {
+export function findShortfalls(baseline: Baseline, node: string, census: PodSnapshot): readonly Shortfall[] {
   const groups = groupPodsByWorkload(census, node);
   return Object.entries(baseline).flatMap(([stored, before]) => {
     const key = migrateKey(stored, census);
@@ -141,7 +141,7 @@ export function shortfallsOf(baseline: Baseline, node: string, census: Census): 
  * Earlier releases of fleet-role stored a Deployment's ReplicaSet. If an update of the Deployment has deleted that, its
  * name still shows the Deployment.
  */
-function migrateKey(key: string, { replicaSets }: Census): string {
+function migrateKey(key: string, { replicaSets }: PodSnapshot): string {
   const withoutHash = (text: string): string => text.replace(/-\w+$/, '');
   const set =
     replicaSets.find((each) => key === `ReplicaSet ${keyOf(each)}`) ??
@@ -150,7 +150,7 @@ function migrateKey(key: string, { replicaSets }: Census): string {
 }
 
 /** What a workload's own object says about the number of pods that it wants. */
-export interface Demand {
+export interface DesiredReplicas {
   /** Null if it declares no number, as for most operators. */
   readonly replicas: number | null;
   /** For a DaemonSet: the number of nodes that should have a pod. */
@@ -164,12 +164,12 @@ export interface Demand {
 }
 
 /** The cluster while a run waits for the workloads of `node` to reach their baseline. */
-export interface Recovery extends Census {
+export interface WorkloadWait extends PodSnapshot {
   readonly node: string;
   /**
    * Whether to disregard a pod that the node no longer admits. It has to wait for a later step, or no node can run it.
    */
-  readonly skipsShutOut: boolean;
+  readonly skipsPodsNotAdmitted: boolean;
   /** Whether to disregard every pod that the scheduler has rejected, because a node that it may need is taken out. */
   readonly skipsRejected?: boolean;
 }
@@ -178,7 +178,11 @@ export interface Recovery extends Census {
  * Such as `Deployment apps/web (1 of 2 pods ready: web-1 is not scheduled)`; null if the workload has all the pods that
  * it still wants. `demand` is null if its object is gone.
  */
-export function describeShortfall(shortfall: Shortfall, demand: Demand | null, recovery: Recovery): string | null {
+export function describeShortfall(
+  shortfall: Shortfall,
+  demand: DesiredReplicas | null,
+  recovery: WorkloadWait,
+): string | null {
   const { key, before, pods } = shortfall;
   const excused = pods.filter((pod) => !pod.ready && isExcused(pod, recovery));
   const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
@@ -192,8 +196,8 @@ export function describeShortfall(shortfall: Shortfall, demand: Demand | null, r
 
 function countWantedPods(
   { kind, namespace, name, before, pods }: Shortfall,
-  demand: Demand | null,
-  census: Census,
+  demand: DesiredReplicas | null,
+  census: PodSnapshot,
 ): number {
   if (demand?.isOver) return 0;
   // The API does not show whether a static pod's file is still on the node.
@@ -202,17 +206,19 @@ function countWantedPods(
   // A DaemonSet may no longer select a node that has changed its role, so only its total shows a missing pod.
   const existing = census.pods.filter(
     (pod) =>
-      isCurrent(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name,
+      isActivePod(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name,
   );
   return pods.length + Math.max(0, demand.daemons - existing.length);
 }
 
 /** Whether the run need not wait for this unready pod. */
-function isExcused(pod: Pod, { node, nodes, skipsShutOut, skipsRejected }: Recovery): boolean {
+function isExcused(pod: Pod, { node, nodes, skipsPodsNotAdmitted, skipsRejected }: WorkloadWait): boolean {
   // Another node may have gone to sleep, and nothing replaces its DaemonSet pods.
   if (!isEvictable(pod)) return nodes.some(({ name, ready }) => name === pod.node && name !== node && !ready);
   const own = nodes.find(({ name }) => name === node);
   const isRejected = pod.node === '' && pod.schedulingError !== '';
   if (isRejected && skipsRejected) return true;
-  return skipsShutOut && isRejected && own !== undefined && placementObstacle(pod, settled(own)) !== null;
+  return (
+    skipsPodsNotAdmitted && isRejected && own !== undefined && whyNotPlaceable(pod, asReadyAndUncordoned(own)) !== null
+  );
 }

@@ -30,7 +30,7 @@ function agrees({ min, max }: ClockOffset, offset: number): boolean {
   return Math.max(min - offset, offset - max) <= TOLERANCE_MILLISECONDS;
 }
 
-export const clocksOf = memoize(({ hosts }: Facts): Clocks => {
+export const compareClocks = memoize(({ hosts }: Facts): Clocks => {
   const measured = hosts.flatMap(({ name, current, desiredRole }) =>
     current?.clockOffset && desiredRole !== 'nobody' ? { name, ...current.clockOffset } : [],
   );

@@ -13,7 +13,7 @@ import { isLostAndSilent } from './lost-hosts.js';
  * worked with, as with a read-only disk, a stopped Docker engine or another machine at its address.
  */
 export function isDeadVoter(facts: Facts, host: HostFacts): boolean {
-  if (facts.ties.conflicts.has(host.name)) return isExpectedVoterDown(facts, host);
+  if (facts.nodeMapping.conflicts.has(host.name)) return isExpectedVoterDown(facts, host);
   if (host.member !== 'voter' || host.observation === null) return false;
   if (!host.answersSsh) return true;
 
@@ -31,7 +31,7 @@ export function isDeadVoter(facts: Facts, host: HostFacts): boolean {
 /** A host with a name conflict may be another machine, so only the cluster's view of the expected node counts. */
 function isExpectedVoterDown(facts: Facts, host: HostFacts): boolean {
   const { members } = facts;
-  const name = memberNodeOf(facts, host);
+  const name = findMemberNodeName(facts, host);
   const isVoter = members.untrustedReason === null && members.voters.some(({ nodeName }) => nodeName === name);
   return isVoter && members.nodes?.get(name ?? '')?.ready === false;
 }
@@ -39,11 +39,11 @@ function isExpectedVoterDown(facts: Facts, host: HostFacts): boolean {
 /**
  * The node name of the host's member. For a host with a name conflict, it may be the name that the host should have.
  */
-export function memberNodeOf({ members, ties }: Facts, { name, host }: HostFacts): string | null {
-  return members.memberOf(host)?.nodeName ?? ties.conflicts.get(name)?.expected ?? null;
+export function findMemberNodeName({ members, nodeMapping }: Facts, { name, host }: HostFacts): string | null {
+  return members.memberOf(host)?.nodeName ?? nodeMapping.conflicts.get(name)?.expected ?? null;
 }
 
-export function deadVoters(facts: Facts): readonly HostFacts[] {
+export function listDeadVoters(facts: Facts): readonly HostFacts[] {
   return facts.hosts.filter((host) => isDeadVoter(facts, host));
 }
 
@@ -70,7 +70,7 @@ export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean
  * The running agents that are to take the place of a voter that is down. The removal of its member cannot be undone, so
  * it waits until the first of them has passed the preflight checks and has been drained.
  */
-export function awaitedReplacements(facts: Facts, host: HostFacts): readonly HostFacts[] {
+export function listPendingReplacements(facts: Facts, host: HostFacts): readonly HostFacts[] {
   if (!isFailedLeavingVoter(facts, host) || host.node?.removalRequested) return [];
   return facts.hosts.filter((other) => other.needsJoin && other.runningRole === 'agent');
 }

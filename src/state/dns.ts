@@ -1,4 +1,4 @@
-import { isCurrent, type Pod, type SchedulingNode, SYSTEM_NAMESPACE } from './workloads.js';
+import { isActivePod, type Pod, type SchedulingNode, SYSTEM_NAMESPACE } from './workloads.js';
 
 /** The selector of the Service kube-dns. k3s's CoreDNS Deployment has the same label. */
 export const DNS_SELECTOR = 'k8s-app=kube-dns';
@@ -6,7 +6,7 @@ export const DNS_SELECTOR = 'k8s-app=kube-dns';
 export const RELEASED_LABEL = 'fleet-role/pod-template-hash';
 
 export function isDnsPod(pod: Pod): boolean {
-  return pod.namespace === SYSTEM_NAMESPACE && pod.labels['k8s-app'] === 'kube-dns' && isCurrent(pod);
+  return pod.namespace === SYSTEM_NAMESPACE && pod.labels['k8s-app'] === 'kube-dns' && isActivePod(pod);
 }
 
 /** A drain has released the pod from its ReplicaSet, so that it keeps answering while its replacement starts. */

@@ -15,7 +15,7 @@ import type { ClusterState } from './state.js';
 type Servers = Observation['servers'];
 
 /** The state of `hosts` alone. `servers` supplies the members and the records, and may be that of an earlier subset. */
-export function excerptOf(whole: Facts, hosts: readonly HostFacts[], servers: Servers): ClusterState {
+export function buildSubset(whole: Facts, hosts: readonly HostFacts[], servers: Servers): ClusterState {
   const { desired, observed, intent } = whole.state;
   const names = hosts.map(({ name }) => name);
   const observations = new Map<string, HostObservation>();
@@ -26,12 +26,18 @@ export function excerptOf(whole: Facts, hosts: readonly HostFacts[], servers: Se
   return {
     intent,
     desired: { ...desired, hosts: hostsNamed(desired.hosts, names) },
-    observed: { ...observed, hosts: observations, servers: withNodes(servers, nodes), done, ties: whole.ties },
+    observed: {
+      ...observed,
+      hosts: observations,
+      servers: withNodes(servers, nodes),
+      done,
+      nodeMapping: whole.nodeMapping,
+    },
   };
 }
 
 /** The whole observation, with each host and Node as the last of `subsets` that has it shows it. */
-export function mergeExcerpts({ state, members }: Facts, subsets: readonly Facts[]): Observation {
+export function mergeSubsets({ state, members }: Facts, subsets: readonly Facts[]): Observation {
   const { observed } = state;
   const hosts = new Map([...observed.hosts, ...subsets.flatMap((each) => [...each.state.observed.hosts])]);
   const nodes = new Map([...(members.nodes ?? []), ...subsets.flatMap((each) => [...(each.members.nodes ?? [])])]);

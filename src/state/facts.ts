@@ -35,7 +35,7 @@ export class Facts {
   readonly state: ClusterState;
   readonly members: Members;
   /** Which node each host is, and the hosts whose reported name cannot be believed. */
-  readonly ties: NodeMapping;
+  readonly nodeMapping: NodeMapping;
   /** Undefined selects the standard rules. */
   readonly rules: SafetyRules | undefined;
   readonly #byName = new Map<string, HostFacts>();
@@ -45,7 +45,7 @@ export class Facts {
   constructor(state: ClusterState, rules?: SafetyRules) {
     this.rules = rules;
     const resolved = resolveOnce(state);
-    this.ties = resolved.mapping;
+    this.nodeMapping = resolved.mapping;
     this.state = resolved.state;
     this.members = resolved.members;
   }
@@ -111,7 +111,7 @@ function resolveState(state: ClusterState): ResolvedState {
   // An offline plan has nothing to infer names from.
   if (!state.observed.isLive) return applyMapping(state, assumeMapping(state.desired));
   // A simulated state reuses the mapping of the observation that it began with.
-  if (state.observed.ties !== undefined) return applyMapping(state, state.observed.ties);
+  if (state.observed.nodeMapping !== undefined) return applyMapping(state, state.observed.nodeMapping);
   // A lost host that answers but cannot be worked with counts as unreachable, so that its report causes no conflict.
   return inferMapping(withoutUnusableHosts(state, inferMapping));
 }

@@ -18,7 +18,7 @@ import { recoveryFilesOf } from './recovery-history.js';
 import { pendingActivation } from './rollout.js';
 import { rejoinTarget } from './run.js';
 import type { ClusterState, DesiredHost } from './state.js';
-import { ignores } from './turn-checks.js';
+import { ignoresCheck } from './turn-checks.js';
 
 type DrainAction = ClusterAction & { readonly action: 'drain' };
 
@@ -343,7 +343,7 @@ export class HostFacts {
     // datastore, so nothing would lift that cordon once the datastore is set aside. The drain therefore takes it over.
     const endsRegrading = this.needsMemberRemoval && this.service('server')?.regradeLevel !== undefined;
     if (endsRegrading && !this.isTakenOut) action.takesCordon = true;
-    if (ignores(intent, 'cluster-dns')) action.keepsDns = true;
+    if (ignoresCheck(intent, 'cluster-dns')) action.keepsDns = true;
     if (this.desiredRole === 'server' && this.node?.hasServerMetadata === false) action.becomesServer = true;
     return action;
   }
@@ -392,6 +392,6 @@ export class HostFacts {
 }
 
 /** A declared server on which k3s is not installed yet. */
-export function isBareServer(host: HostFacts): boolean {
+export function isUnprovisionedServer(host: HostFacts): boolean {
   return host.desiredRole === 'server' && host.current !== null && !host.isProvisioned;
 }

@@ -1,7 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
-import { joinUrlOf, parseJoinUrl, sameJoinUrl } from '../fleet/join-url.js';
+import { formatJoinUrl, parseJoinUrl, sameJoinUrl } from '../fleet/join-url.js';
 import { hasNewSshAddress, isAddressAssumed } from '../fleet/ssh-address.js';
-import { apiPortOf } from './api-port.js';
+import { inferApiPort } from './api-port.js';
 import { Endpoints } from './endpoints.js';
 import type { HostFacts } from './host-facts.js';
 import { chooseJoinUrl } from './join-url-rules.js';
@@ -31,7 +31,7 @@ export class JoinUrls {
   constructor(hosts: readonly HostFacts[], members: Members, state: ClusterState) {
     this.#hosts = hosts;
     this.#members = members;
-    this.#apiPort = apiPortOf({ hosts, members, state });
+    this.#apiPort = inferApiPort({ hosts, members, state });
     this.#endpoints = new Endpoints({ hosts, members, state });
     this.#isObserved = state.observed.isLive;
   }
@@ -66,7 +66,7 @@ export class JoinUrls {
   }
 
   #urlAt(address: string): string {
-    return joinUrlOf(address, this.#apiPort);
+    return formatJoinUrl(address, this.#apiPort);
   }
 
   /** The host whose address is in the URL; undefined for any other endpoint, such as a load balancer. */

@@ -6,7 +6,7 @@ import type { HostFacts } from './host-facts.js';
 // active host is the one whose restart has begun.
 
 /** The stored record; null if no restart or upgrade is unfinished. */
-export function maintenanceOf({ members, state }: Facts): MaintenanceRecord | null {
+export function currentMaintenance({ members, state }: Facts): MaintenanceRecord | null {
   const record = members.record?.maintenance ?? null;
   const request = state.intent.maintenance;
   if (record === null || request === undefined) return record;
@@ -19,7 +19,7 @@ export function maintenanceOf({ members, state }: Facts): MaintenanceRecord | nu
 
 /** The time until which another run's command may be changing the active host; null if none can be. */
 export function openDeadline(facts: Facts): number | null {
-  const deadline = maintenanceOf(facts)?.active?.deadline ?? null;
+  const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
   return deadline !== null && deadline > (facts.state.observed.time ?? 0) ? deadline : null;
 }
 
@@ -38,7 +38,7 @@ export function stateBeforeRestart(facts: Facts, host: HostFacts): ActiveHost {
     ...nodeBeforeRestart(host),
   };
   const newAttempt = { instance, deadline: null, failed: false, isLate: false };
-  const earlier = maintenanceOf(facts)?.active;
+  const earlier = currentMaintenance(facts)?.active;
   if (earlier?.host !== host.name) return { ...found, ...newAttempt };
   if (earlier.instance === instance) return { ...found, ...earlier, ...newAttempt };
   return { ...found, ...earlier, hasRestarted: true, ...newAttempt };

@@ -32,11 +32,11 @@ export class Members {
   /** All other clusters that respond. A foreign cluster blocks everything except a rejoin. */
   readonly foreignClusters: readonly ServerGroup[];
   /** The servers of the foreign clusters that cannot be the managed one, even if that does not respond. */
-  readonly strayServers: readonly string[];
+  readonly ruledOutServers: readonly string[];
   /** A record on a host or in the cluster shows which cluster is the managed one. False before the first apply. */
   readonly isIdentityRecorded: boolean;
   /** The hosts whose datastore may be the cluster's and conflicts with another, so that the operator must choose. */
-  readonly rivalServers: readonly string[];
+  readonly conflictingDatastores: readonly string[];
   /** The hosts that serve the cluster's API, with declared servers first. */
   readonly apiServers: readonly Host[];
   /** The etcd members; empty on SQLite, and if no server returned the list. */
@@ -61,9 +61,9 @@ export class Members {
     const { managed } = choice;
     this.identity = managed?.identity ?? null;
     this.foreignClusters = choice.foreign;
-    this.strayServers = choice.ruledOut.flatMap(({ hosts }) => hosts);
+    this.ruledOutServers = choice.ruledOut.flatMap(({ hosts }) => hosts);
     this.isIdentityRecorded = choice.isIdentityRecorded;
-    this.rivalServers = choice.conflictingDatastores;
+    this.conflictingDatastores = choice.conflictingDatastores;
     this.datastore = inferDatastore(state, managed);
 
     this.#servers = new Map([...observed.servers].filter(([name]) => managed?.hosts.includes(name)));
@@ -96,7 +96,7 @@ export class Members {
   }
 
   /** A server that starts under a new name registers a second Node, but keeps its member. Returns that member. */
-  memberBehind(node: string): Member | undefined {
+  findMemberUnderOtherName(node: string): Member | undefined {
     const name = this.nodes?.get(node)?.member;
     return this.all.find((member) => member.name === name && member.nodeName !== node);
   }

@@ -158,7 +158,7 @@ function checkRecoveryRecord(sources: NameSources, { entry, reported }: Report):
 /** A server that has started under a new name has a Node to confirm it, but its member has kept the old name. */
 function checkMemberName(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (!sources.hasDatastore(entry)) return null;
-  const earlier = sources.cluster.memberBehind(reported)?.nodeName;
+  const earlier = sources.cluster.findMemberUnderOtherName(reported)?.nodeName;
   return earlier && !sources.isUsedByAnyHost(earlier) ? { kind: 'renamed', expected: earlier } : null;
 }
 

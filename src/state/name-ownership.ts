@@ -2,7 +2,7 @@ import type { NameSources } from './name-sources.js';
 import { compareEvidence, hasAnyAddress, isNamedLike } from './node-evidence.js';
 import { valueOr } from './observation.js';
 import { pendingActivation } from './rollout.js';
-import { isMaintenance } from './run.js';
+import { isNodeOperation } from './run.js';
 import type { DesiredHost } from './state.js';
 
 // Weighs the evidence that a node belongs to the host that reports its name. The rules for name conflicts ask three
@@ -154,6 +154,6 @@ function mayActOnNode(sources: NameSources, entry: DesiredHost, node: string): b
   const works = services?.[host.role].state === 'running' && sources.isReady(node);
   const hasDeclaredRole = sources.isMember(node) === (host.role === 'server');
   const isRolledOut = state.intent.rollout || pendingActivation(state, host.role, current) !== null;
-  const isSelected = isMaintenance(state.intent) && (state.intent.host ?? host.name) === host.name;
+  const isSelected = isNodeOperation(state.intent) && (state.intent.host ?? host.name) === host.name;
   return leaving || isRolledOut || isSelected || !works || !hasDeclaredRole;
 }

@@ -11,7 +11,7 @@ import type { ClusterState, DesiredHost } from './state.js';
 export interface ManagedCluster extends NodeLists {
   readonly apiServers: readonly Host[];
   readonly record: LastAppliedRecord | null;
-  memberBehind(node: string): Member | undefined;
+  findMemberUnderOtherName(node: string): Member | undefined;
 }
 
 /** What the inventory, the hosts and the cluster each say about node names. A `node` parameter is a node name. */

@@ -19,7 +19,7 @@ export interface NodeStorage {
 }
 
 /** Whether the local-path volumes must be copied before k3s may start in `role`. */
-export function needsCarrying(storage: NodeStorage | undefined, role: Role): boolean {
+export function needsVolumeCopy(storage: NodeStorage | undefined, role: Role): boolean {
   return storage?.isSeparate === true && storage.holder !== role;
 }
 

@@ -90,7 +90,7 @@ const REGRADE_LEVELS = ['control-plane', 'etcd-only'] as const;
 export type RegradeLevel = (typeof REGRADE_LEVELS)[number];
 
 /** Any other content of the level file starts the whole server. */
-export function regradeLevelOf(text: string | null | undefined): RegradeLevel | undefined {
+export function parseRegradeLevel(text: string | null | undefined): RegradeLevel | undefined {
   return REGRADE_LEVELS.find((level) => level === text?.trim());
 }
 
@@ -537,7 +537,7 @@ export interface Observation {
    */
   readonly leader?: string | undefined;
   /** Set only in a simulated state, which reuses the host-to-Node mapping of the observation that it began with. */
-  readonly ties?: NodeMapping;
+  readonly nodeMapping?: NodeMapping;
   /** The steps that this run has completed, in order. This list keeps the planner stateless. */
   readonly done: readonly DoneStep[];
 }

@@ -54,7 +54,7 @@ export class RecoveryHistory {
   /** The servers that respond for the cluster as it was before the latest reset. */
   readonly oldServers: ReadonlySet<string>;
   /** The files that are not believed, although they would change the above. They are listed newest first. */
-  readonly stray: readonly UnconfirmedRecovery[];
+  readonly unconfirmedFiles: readonly UnconfirmedRecovery[];
   readonly #desired: Desired;
   readonly #observed: Observation;
 
@@ -79,7 +79,7 @@ export class RecoveryHistory {
 
     const ignoredRecords = records.filter(({ file }) => file.id > lastId && !this.#describesServers(file));
     const ignoredMarkers = openMarkers.filter((held) => !isBelieved(held));
-    this.stray = [...ignoredRecords, ...ignoredMarkers].map(({ file, entry }) => ({
+    this.unconfirmedFiles = [...ignoredRecords, ...ignoredMarkers].map(({ file, entry }) => ({
       holder: entry.host.name,
       record: file,
     }));

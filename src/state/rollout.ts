@@ -9,7 +9,7 @@ import type { ClusterState } from './state.js';
 type RunSettings = Pick<ClusterState, 'desired' | 'intent'>;
 
 /** Whether the run restarts outdated nodes. `servers` leaves out the agents that only lack active guards. */
-export function rolloutOf({ desired, intent }: RunSettings): 'none' | 'servers' | 'all' {
+export function rolloutScope({ desired, intent }: RunSettings): 'none' | 'servers' | 'all' {
   if (intent.skipsRollout) return 'none';
   // The inventory's setting concerns an apply and its plan. A repair must not restart other nodes, or wait for that.
   const { run, report } = COMMANDS[intent.mode];
@@ -21,7 +21,7 @@ export function rolloutOf({ desired, intent }: RunSettings): 'none' | 'servers' 
 
 /** What this run's rollout has to activate on a node that keeps its role, such as `guards`; null if nothing. */
 export function pendingActivation(run: RunSettings, role: Role, host: ReachedHost | null): string | null {
-  const rollout = rolloutOf(run);
+  const rollout = rolloutScope(run);
   if (rollout === 'none' || host === null) return null;
   const lacksGuards = valueOr(host.services, null)?.[role].guarded === false;
   if (role === 'agent') {

@@ -37,7 +37,7 @@ export function rejoinTarget({ mode, host }: Intent): string | null {
  * True for the node operations: restart, upgrade, drain and uncordon. Such a run applies no edit. In contrast,
  * `Intent.maintenance` is set only for restart and upgrade.
  */
-export function isMaintenance({ mode }: Intent): boolean {
+export function isNodeOperation({ mode }: Intent): boolean {
   return ['maintenance', 'drain', 'uncordon'].includes(COMMANDS[mode].run);
 }
 

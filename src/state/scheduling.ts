@@ -62,13 +62,13 @@ export function tolerates(tolerations: readonly Toleration[], taint: Taint): boo
 }
 
 /** The budgets that apply to an eviction of the pod. A Pending pod is exempt. */
-export function budgetsOf(pod: Pod, budgets: readonly DisruptionBudget[]): readonly DisruptionBudget[] {
+export function findBudgets(pod: Pod, budgets: readonly DisruptionBudget[]): readonly DisruptionBudget[] {
   if (pod.phase === 'Pending') return [];
   return budgets.filter(({ namespace, selector }) => namespace === pod.namespace && selects(selector, pod.labels));
 }
 
 /** The node once it is Ready and uncordoned, and Kubernetes has removed the taints for such conditions. */
-export function settled(node: SchedulingNode): SchedulingNode {
+export function asReadyAndUncordoned(node: SchedulingNode): SchedulingNode {
   const taints = node.taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/'));
   return { ...node, taints, ready: true, unschedulable: false };
 }
@@ -79,7 +79,7 @@ const NO_VOLUME = 'without its volume';
  * Why a new `pod` with these `volumes` cannot run on `node`, which already has the pods `residents`; null if no reason
  * is known.
  */
-export function placementObstacle(
+export function whyNotPlaceable(
   pod: Placeable,
   node: SchedulingNode,
   residents: readonly Pod[] = [],
@@ -160,11 +160,11 @@ export class Placement {
     return causes.join('; ');
   }
 
-  /** Returns `placementObstacle` for this pod, with its volumes looked up once for all nodes. */
+  /** Returns `whyNotPlaceable` for this pod, with its volumes looked up once for all nodes. */
   #obstacleFinder(pod: Placeable): (node: SchedulingNode) => string | null {
     const volumes = this.#volumes.filter(
       ({ claim }) => claim?.namespace === pod.namespace && pod.claims.includes(claim.name),
     );
-    return (node) => placementObstacle(pod, node, this.#residents.get(node.name), volumes);
+    return (node) => whyNotPlaceable(pod, node, this.#residents.get(node.name), volumes);
   }
 }

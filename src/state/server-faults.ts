@@ -11,7 +11,7 @@ import { isCrashing } from './voters.js';
 export type ServerFault = 'damaged' | 'crashing';
 
 /** Null if the server has neither fault. Only `status` gathers the `evidence`. */
-export function faultOf(host: HostFacts, evidence: StatusEvidence | undefined): ServerFault | null {
+export function findServerFault(host: HostFacts, evidence: StatusEvidence | undefined): ServerFault | null {
   if (evidence?.datastores.get(host.name)?.isDamaged) return 'damaged';
   const etcdAnswers = evidence !== undefined && metricsOf(evidence, host.name) !== null;
   return isCrashing(host, etcdAnswers) ? 'crashing' : null;

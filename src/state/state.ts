@@ -58,7 +58,7 @@ export interface Intent {
   /** Set for `restart` and `upgrade`, but not for `drain` and `uncordon`. It selects the planner of those two. */
   readonly maintenance?: MaintenanceRequest;
 
-  // --- The rollout. `rolloutOf` combines these three with the inventory's setting.
+  // --- The rollout. `rolloutScope` combines these three with the inventory's setting.
 
   /** `rollout: servers` or `all`: restart the outdated nodes one at a time, except agents that only lack guards. */
   readonly rollout: boolean;
@@ -180,7 +180,7 @@ export function hostsToContact({ cluster, base, hosts }: Desired): readonly Desi
 }
 
 /** The observation of a deleted host whose address another host has taken; null for any other host. */
-export function withoutAddress({ addressTakenBy }: DesiredHost): Unreachable | null {
+export function observationIfAddressTaken({ addressTakenBy }: DesiredHost): Unreachable | null {
   if (addressTakenBy === undefined) return null;
   return { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
 }

@@ -5,4 +5,4 @@ import { memoize } from './memoize.js';
  * The hosts that `fleet-role drain` has taken out of service, and `uncordon` has not returned yet. They may still be
  * running. The list is kept, because the planner asks for it once per host.
  */
-export const takenOutHosts = memoize(({ hosts }: Facts) => hosts.filter((host) => host.isTakenOut));
+export const listTakenOutHosts = memoize(({ hosts }: Facts) => hosts.filter((host) => host.isTakenOut));

@@ -5,19 +5,19 @@ import type { Intent } from './state.js';
  * The checks before and after each node's restart. They are no preflight checks, because they do not run before the
  * first step, but `ignore-preflight` lifts them too.
  */
-export const TURN_CHECKS = ['cordoned-server', 'node-address', 'workloads'] as const;
+export const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'] as const;
 
-export type TurnCheck = (typeof TURN_CHECKS)[number];
+export type RestartCheck = (typeof RESTART_CHECKS)[number];
 
 /** The restart checks, and the preflight checks that apply again at each node's restart. */
-type Check = TurnCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
+type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
 
 /** Whether the operator has lifted the check with `ignore-preflight`. */
-export function ignores({ ignorePreflight }: Intent, check: Check): boolean {
+export function ignoresCheck({ ignorePreflight }: Intent, check: Check): boolean {
   return ignorePreflight?.includes(check) === true;
 }
 
 /** What the user adds to lift the check. */
-export function overrideOf(check: Check): string {
+export function formatIgnoreOption(check: Check): string {
   return optionValue('ignore-preflight', check);
 }

@@ -1,4 +1,4 @@
-import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE, nodeIpAdvice, type Vpn } from '../fleet/known-issues.js';
+import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from '../fleet/known-issues.js';
 import { isMeshAddress } from '../fleet/mesh-address.js';
 import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade-path.js';
 import type { Facts } from './facts.js';
@@ -26,7 +26,7 @@ export const observedExposures = memoize(
 );
 
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
-export function upgradeFaultsOf(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
+export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
   return checkUpgradePath(node?.version ?? '', host.k3sVersion?.text ?? '', isMember, observedExposures(facts));
 }
 
@@ -38,8 +38,8 @@ interface UpgradeIssue {
 }
 
 /** The known issues that the declared version would bring to the host. One that it has already is no reason to stay. */
-export function upgradeIssuesOf(facts: Facts, host: HostFacts): readonly UpgradeIssue[] {
-  const exposures = exposuresOf(host.host, vpnOf(facts, host));
+export function findUpgradeIssues(facts: Facts, host: HostFacts): readonly UpgradeIssue[] {
+  const exposures = listExposures(host.host, vpnOf(facts, host));
   const target = host.host.k3sVersion?.text ?? '';
   const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
   return issuesIn(target, exposures)

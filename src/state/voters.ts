@@ -26,7 +26,7 @@ export interface Membership {
   readonly possible: readonly HostFacts[];
 }
 
-export const membershipOf = memoize((facts: Facts): Membership => {
+export const estimateMembership = memoize((facts: Facts): Membership => {
   const { hosts, members } = facts;
   const { datastore } = members;
   if (members.voters.length > 0 && members.untrustedReason === null) {
@@ -102,16 +102,16 @@ function hasForeignIdentity({ members, hosts }: Facts, host: HostFacts): boolean
 
 /** The hosts that seem to be voters and could form a cluster with this one, including itself. */
 function listPeers(facts: Facts, host: HostFacts): readonly HostFacts[] {
-  return membershipOf(facts).certain.filter(({ current }) => !haveDifferentCas(current, host.current));
+  return estimateMembership(facts).certain.filter(({ current }) => !haveDifferentCas(current, host.current));
 }
 
 /** Whether the host and its peers, once they all run, should be a majority of the cluster. */
 function mayRegainQuorum(facts: Facts, host: HostFacts): boolean {
-  if (facts.members.rivalServers.length > 0) return false;
+  if (facts.members.conflictingDatastores.length > 0) return false;
   const peers = listPeers(facts, host);
   // After a recovery, the inventory may still list the lost servers.
   const hasSurvivor = peers.some(({ name }) => name === facts.members.recoveries.lastReset?.host);
-  return hasSurvivor || peers.length >= quorumOf(membershipOf(facts).expected.length);
+  return hasSurvivor || peers.length >= quorumOf(estimateMembership(facts).expected.length);
 }
 
 /**
@@ -119,12 +119,12 @@ function mayRegainQuorum(facts: Facts, host: HostFacts): boolean {
  * cluster may have quorum on its own. Only those of a majority are then safe to start.
  */
 export function isDisputed(facts: Facts, host: HostFacts): boolean {
-  return listPeers(facts, host).length < membershipOf(facts).certain.length && !mayRegainQuorum(facts, host);
+  return listPeers(facts, host).length < estimateMembership(facts).certain.length && !mayRegainQuorum(facts, host);
 }
 
 /** The stopped voters, if starting them may restore quorum. That loses nothing, so it comes before any reset. */
 export function votersToStart(facts: Facts): readonly HostFacts[] {
-  return membershipOf(facts).certain.filter((host) => !host.isUp('server') && mayRegainQuorum(facts, host));
+  return estimateMembership(facts).certain.filter((host) => !host.isUp('server') && mayRegainQuorum(facts, host));
 }
 
 /**
@@ -137,7 +137,7 @@ export function isCrashing(host: HostFacts, etcdAnswers = false): boolean {
 
 /** The running voters, without those that fail, if they should be enough for quorum; otherwise none. */
 export function runningMajority(facts: Facts, fails: (host: HostFacts) => boolean = isCrashing): readonly HostFacts[] {
-  const { certain, expected } = membershipOf(facts);
+  const { certain, expected } = estimateMembership(facts);
   const running = certain.filter((host) => host.isUp('server') && !fails(host) && !isDisputed(facts, host));
   return running.length >= quorumOf(expected.length) ? running : [];
 }
@@ -174,8 +174,8 @@ export function joinsAfterAdoption({ members, isAdopted }: Facts, host: HostFact
 }
 
 /** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stale one. */
-export function sqliteOwners(facts: Facts): readonly HostFacts[] {
-  const { possible } = membershipOf(facts);
+export function findSqliteServers(facts: Facts): readonly HostFacts[] {
+  const { possible } = estimateMembership(facts);
   const hosts = possible.filter((host) => host.isOnSqlite && !isForeign(facts, host));
   const adopted = hosts.filter(({ current }) => current?.roleFile === 'server');
   if (adopted.length > 0) return adopted;

@@ -128,7 +128,7 @@ export function isTerminating(pod: Pod): boolean {
 }
 
 /** The pod has not finished, and is not being deleted. */
-export function isCurrent(pod: Pod): boolean {
+export function isActivePod(pod: Pod): boolean {
   return !isFinished(pod) && !isTerminating(pod);
 }
 
@@ -144,7 +144,7 @@ export function describeUnready({ name, node, phase, waitingReason }: Pod): stri
  */
 export function isRunningHelm(pod: Pod): boolean {
   const isHelm = pod.controller?.kind === 'Job' && /^helm-(install|delete)-/.test(pod.controller.name);
-  return isHelm && isCurrent(pod) && !/BackOff|Err/.test(pod.waitingReason);
+  return isHelm && isActivePod(pod) && !/BackOff|Err/.test(pod.waitingReason);
 }
 
 /** DaemonSet pods and static pods, which their Node owns, are never evicted. */
@@ -170,7 +170,7 @@ export function isReplica({ controller }: Pick<Pod, 'controller'>): boolean {
 const LIST_LIMIT = 20;
 
 /** Formats a list of Kubernetes objects, of which a message shows more than it does of hosts. */
-export function abbreviate(items: readonly string[]): string {
+export function listObjects(items: readonly string[]): string {
   return listNames(items, LIST_LIMIT);
 }
 

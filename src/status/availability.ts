@@ -3,14 +3,14 @@
 // interfere with that recovery. The explanations are therefore tried from the most specific to the most general.
 
 import { readLog } from '../diagnosis/advice/host-commands.js';
-import { adviseOutage, formerServers, hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
-import { clusterProblemsOf } from '../diagnosis/views/status.js';
+import { adviseOutage, listFormerServers, listHostsWithOrphanedGuards } from '../diagnosis/advice/outage.js';
+import { diagnoseCluster } from '../diagnosis/views/status.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
-import { advisePending, checkRecoveries } from '../plan/recovery/superseded.js';
+import { adviseUnfinishedRecovery, checkRecoveries } from '../plan/recovery/superseded.js';
 import { blockersBesidesOutage } from '../plan/rules/blockers.js';
 import type { Facts } from '../state/facts.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { isForeign, isObserved, membershipOf, sqliteOwners, votersToStart } from '../state/voters.js';
+import { estimateMembership, findSqliteServers, isForeign, isObserved, votersToStart } from '../state/voters.js';
 import { namesOf } from '../text/lists.js';
 import { error, errorFromAdvice, errorFromNotice, type Fault } from './fault.js';
 import { explainLostQuorum } from './quorum.js';
@@ -22,7 +22,7 @@ export function checkAvailability(facts: Facts, readings: ClusterReadings, evide
   if (recoveryErrors.length > 0) return recoveryErrors;
 
   // 2. A cause of the outage that the diagnosis recognizes has a more precise fix than the general ones below.
-  const knownCauses = clusterProblemsOf(facts, 'outage');
+  const knownCauses = diagnoseCluster(facts, 'outage');
   if (knownCauses.length > 0) return knownCauses;
 
   // 3. Blockers are the reasons, besides an outage, for which an apply would refuse the whole cluster. A stale commit
@@ -46,7 +46,8 @@ export function checkAvailability(facts: Facts, readings: ClusterReadings, evide
 
 function listRecoveryErrors(facts: Facts): readonly Fault[] {
   const [marker] = facts.members.recoveries.pending;
-  if (marker !== undefined) return [errorFromAdvice('recovery-pending', [marker.host], advisePending(facts, marker))];
+  if (marker !== undefined)
+    return [errorFromAdvice('recovery-pending', [marker.host], adviseUnfinishedRecovery(facts, marker))];
   return checkRecoveries(facts).map(errorFromNotice);
 }
 
@@ -60,12 +61,12 @@ function blockersExplainOutage(facts: Facts, { quorum }: ClusterReadings, blocke
 
 function explainMissingServers(facts: Facts, evidence: StatusEvidence): Fault | null {
   // No datastore is left, as after an uninstall, but the guards of the former cluster remain.
-  const guarded = hostsWithLeftoverGuards(facts);
+  const guarded = listHostsWithOrphanedGuards(facts);
   if (guarded.length > 0) return errorFromAdvice('no-majority', namesOf(guarded), adviseOutage(facts, evidence));
   // An inventory edit has taken the only hosts with a datastore out of service.
-  const former = formerServers(facts);
+  const former = listFormerServers(facts);
   if (former.length > 0) return errorFromAdvice('api-unavailable', namesOf(former), adviseOutage(facts, evidence));
-  if (membershipOf(facts).expected.length > 0) return null;
+  if (estimateMembership(facts).expected.length > 0) return null;
   const message =
     'No host in the inventory is a server, so the cluster cannot be read. Add its servers to the inventory.';
   return error('api-unavailable', [], message);
@@ -78,14 +79,15 @@ function explainFailingServers(
   blockers: readonly Fault[],
 ): readonly Fault[] {
   // A server that could not be observed, or has no k3s, gets an error of its own and says nothing about quorum.
-  const hasInstalledServer = membershipOf(facts).expected.some((host) => isObserved(host) && host.isProvisioned);
+  const hasInstalledServer = estimateMembership(facts).expected.some((host) => isObserved(host) && host.isProvisioned);
   const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
   if (!hasInstalledServer && !hasSupersededDatastore) return blockers;
   if (quorum !== true && datastore !== 'sqlite') return [...blockers, explainLostQuorum(facts, evidence)];
 
   // The datastore is not the problem, so the fix is in the logs of the running servers. A server with another cluster's
   // datastore is left out, because it would serve that cluster once its error is fixed.
-  const ownHosts = datastore === 'sqlite' ? sqliteOwners(facts) : facts.hosts.filter((host) => !isForeign(facts, host));
+  const ownHosts =
+    datastore === 'sqlite' ? findSqliteServers(facts) : facts.hosts.filter((host) => !isForeign(facts, host));
   const running = ownHosts.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const although = quorum ? ', although etcd has a leader' : '';

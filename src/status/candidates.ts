@@ -5,14 +5,14 @@
 // as its replacement instead, because no server can join beside a voter that is down.
 
 import type { Host } from '../fleet/fleet.js';
-import { joinUrlOf } from '../fleet/join-url.js';
+import { formatJoinUrl } from '../fleet/join-url.js';
 import { asEnabled } from '../fleet/topology/assign-roles.js';
 import { planSteps } from '../plan/plan.js';
 import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
 import { isGivenUp } from '../state/absence.js';
-import { apiPortOf } from '../state/api-port.js';
-import { deadVoters, isDeadVoter, memberNodeOf } from '../state/dead-servers.js';
+import { inferApiPort } from '../state/api-port.js';
+import { findMemberNodeName, isDeadVoter, listDeadVoters } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { known, type Unreachable, valueOr } from '../state/observation.js';
@@ -38,7 +38,7 @@ export interface CheckedCandidate extends Candidate {
 export const MAX_CANDIDATES = 20;
 
 /** The hosts that are agents and stay in the cluster, whether or not they run. */
-export function agentsOf(facts: Facts): readonly HostFacts[] {
+export function listStayingAgents(facts: Facts): readonly HostFacts[] {
   const { hosts, state } = facts;
   if (!state.desired.cluster.valid) return [];
   return hosts.filter(
@@ -53,7 +53,7 @@ export function agentsOf(facts: Facts): readonly HostFacts[] {
 /** The running agents to check, with those that the inventory marks as eligible first. */
 export function agentsToCheck(facts: Facts): readonly HostFacts[] {
   if (facts.members.identity === null) return [];
-  return agentsOf(facts)
+  return listStayingAgents(facts)
     .filter((host) => isRunning(host))
     .toSorted((a, b) => Number(b.host.eligible === true) - Number(a.host.eligible === true))
     .slice(0, MAX_CANDIDATES);
@@ -61,7 +61,7 @@ export function agentsToCheck(facts: Facts): readonly HostFacts[] {
 
 /** Plans the promotion of one agent, as if the cluster were adopted. Dead voters are demoted as lost hosts. */
 export function planPromotion(facts: Facts, agent: HostFacts): Scope {
-  const lost = namesOf(deadVoters(facts));
+  const lost = namesOf(listDeadVoters(facts));
   const edited: ClusterState = {
     desired: declarePromotion(facts, agent, lost),
     observed: observeAsAdopted(facts.state),
@@ -81,7 +81,7 @@ function declarePromotion(facts: Facts, agent: HostFacts, lost: readonly string[
     (host) => host === agent || host.isMember || host.isUp('server') || lost.includes(host.name),
   );
   const survivor = involved.find((host) => host.isHealthyVoter)?.host;
-  const survivorUrl = survivor === undefined ? null : joinUrlOf(survivor.address, apiPortOf(facts));
+  const survivorUrl = survivor === undefined ? null : formatJoinUrl(survivor.address, inferApiPort(facts));
 
   /** As in a move, a URL that names a lost server follows to a healthy one, unless the inventory sets it explicitly. */
   const redirect = (host: Host, url: string | null): string | null => {
@@ -92,7 +92,7 @@ function declarePromotion(facts: Facts, agent: HostFacts, lost: readonly string[
 
   const declare = (hostFacts: HostFacts): Host => {
     const { name, host } = hostFacts;
-    if (lost.includes(name)) return { ...host, role: 'agent', nodeName: memberNodeOf(facts, hostFacts) };
+    if (lost.includes(name)) return { ...host, role: 'agent', nodeName: findMemberNodeName(facts, hostFacts) };
     const joinUrl = redirect(host, host.joinUrl);
     const wouldJoinItself = host === survivor && joinUrl !== host.joinUrl;
     const tlsSans = [...new Set([...host.tlsSans, agent.host.address])];
@@ -121,7 +121,7 @@ function observeAsAdopted({ observed, intent }: ClusterState): ClusterState['obs
 }
 
 /** The verdict on a promotion that the planner refuses; null if the preflight checks decide. */
-export function refusedCandidate(host: string, { joining, refusals }: Scope): CheckedCandidate | null {
+export function judgeRefusedPromotion(host: string, { joining, refusals }: Scope): CheckedCandidate | null {
   if (joining.some(({ name }) => name === host)) return null;
   const ownRefusals = refusals.filter(({ hosts }) => hosts.includes(host));
   const reasons = ownRefusals.length > 0 ? ownRefusals : refusals;
@@ -135,7 +135,7 @@ export function refusedCandidate(host: string, { joining, refusals }: Scope): Ch
 }
 
 /** The verdict that follows from the preflight checks of a promotion. */
-export function checkedCandidate(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
+export function judgeCheckedPromotion(host: string, { results }: Preflight, { facts }: Scope): CheckedCandidate {
   const lost = namesOf(facts.hosts.filter((each) => isGivenUp(facts, each)));
   const blocking = results.filter((result) => countsAgainstCandidate(result, lost));
   const findings = results

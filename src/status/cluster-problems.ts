@@ -1,9 +1,9 @@
 // The problems of a status that concern the cluster as a whole. The checks are independent of each other, and their
 // order is that of the report.
 
-import { versionDifferences } from '../diagnosis/cluster/versions.js';
-import { adviceOf, finding } from '../diagnosis/finding.js';
-import { clusterProblemsOf } from '../diagnosis/views/status.js';
+import { findVersionDifferences } from '../diagnosis/cluster/versions.js';
+import { finding, findingToAdvice } from '../diagnosis/finding.js';
+import { diagnoseCluster } from '../diagnosis/views/status.js';
 import { APPLY, STATUS } from '../operations/remedy.js';
 import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
 import type { Facts } from '../state/facts.js';
@@ -24,7 +24,7 @@ export function findClusterProblems(
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
     // The diagnosed conditions that need no outage or adoption to matter.
-    ...clusterProblemsOf(facts, 'always'),
+    ...diagnoseCluster(facts, 'always'),
     ...checkSnapshotAge(facts, readings, evidence),
     ...checkPlaybook(facts),
     ...checkAdoption(facts, readings),
@@ -64,12 +64,12 @@ function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings):
     return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
   }
   if (!enabled) return [];
-  const guardProblems = clusterProblemsOf(facts, 'adoption');
+  const guardProblems = diagnoseCluster(facts, 'adoption');
   // An adoption is recorded only once the servers' guards are active. If they are installed everywhere and only await a
   // rollout, another plain apply would change nothing, so it is not advised.
   const awaitsRollout = guardProblems.length > 0 && hosts.every(({ current }) => current?.hasGuards !== false);
   if (lastApplied.state === 'found' || awaitsRollout) return guardProblems;
-  const advice = adviceOf(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
+  const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
 }
 
@@ -78,6 +78,8 @@ function checkUnfinishedMaintenance(facts: Facts): readonly Fault[] {
 }
 
 function checkVersions(facts: Facts, { versions }: StatusEvidence): readonly Fault[] {
-  const differences = versionDifferences(facts, versions);
-  return differences.map((difference) => warning('version-differs', difference.hosts, adviceOf(difference).text));
+  const differences = findVersionDifferences(facts, versions);
+  return differences.map((difference) =>
+    warning('version-differs', difference.hosts, findingToAdvice(difference).text),
+  );
 }

@@ -1,13 +1,13 @@
 // The checks of a status that concern etcd's database and its snapshots.
 
-import { withCosts } from '../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../diagnosis/advice/costs.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
 import { type Advice, adviseInWords, quoteCommands } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { valueOr } from '../state/observation.js';
 import type { DatastoreEvidence, StatusEvidence } from '../state/status-evidence.js';
-import { isObserved, membershipOf } from '../state/voters.js';
+import { estimateMembership, isObserved } from '../state/voters.js';
 import { error, errorFromAdvice, type Fault, warning } from './fault.js';
 import type { ClusterReadings } from './status.js';
 
@@ -20,7 +20,7 @@ export function checkDatabase(facts: Facts, { alarms, databaseBytes, quotaBytes 
   if (alarms?.length) {
     return alarms.map((alarm) => {
       const advice = alarm === 'NOSPACE' ? adviseOnNoSpace(facts) : adviseOnCorruption();
-      return errorFromAdvice('etcd-alarm', [], withCosts(facts, advice));
+      return errorFromAdvice('etcd-alarm', [], addDisruptionWarnings(facts, advice));
     });
   }
   const ratio = databaseBytes && quotaBytes ? databaseBytes / quotaBytes : 0;
@@ -33,7 +33,7 @@ export function checkDatabase(facts: Facts, { alarms, databaseBytes, quotaBytes 
 
 /** k3s ships no etcdctl. At each start, it defragments its member and clears that member's NOSPACE alarm. */
 function adviseOnNoSpace(facts: Facts): Advice {
-  const servers = membershipOf(facts).certain.filter((host) => host.isUp('server'));
+  const servers = estimateMembership(facts).certain.filter((host) => host.isUp('server'));
   const restarts = servers.map((host) => restartService(host, 'server'));
   const text =
     'etcd has a NOSPACE alarm and rejects writes. A restart of k3s defragments its member and clears its alarm. ' +
@@ -103,7 +103,7 @@ export function checkSnapshotAge(
   const server = facts.hosts.find((host) => host.isHealthyVoter);
   const isRecent = snapshot.state === 'found' && snapshot.ageSeconds <= SNAPSHOT_MAX_AGE_SECONDS;
   // A server whose snapshots could not be listed, such as one that is asleep, may have the newest snapshot.
-  const areAllListed = membershipOf(facts).expected.every(
+  const areAllListed = estimateMembership(facts).expected.every(
     ({ name }) => evidence.datastores.get(name)?.snapshots.kind === 'known',
   );
   if (server === undefined || isRecent || !areAllListed) return [];

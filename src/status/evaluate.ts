@@ -4,10 +4,10 @@
 // For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
 // both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
 
-import { hostsWithLeftoverGuards } from '../diagnosis/advice/outage.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/advice/outage.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
-import { withObstaclesFirst } from '../plan/fix-order.js';
+import { sortInFixOrder } from '../plan/fix-order.js';
 import { type NextApply, planNextApply } from '../plan/next-apply.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { Facts } from '../state/facts.js';
@@ -21,7 +21,7 @@ import { checkLeftoverKeys } from './leftover-keys.js';
 import { checkLeftoverVolumes } from './leftover-volumes.js';
 import { checkLostHostList } from './lost-hosts.js';
 import { findLeavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
-import { clusterReadings, readHostStatus } from './readings.js';
+import { readClusterValues, readHostStatus } from './readings.js';
 import { explainBySituation, findSituation } from './situation.js';
 import type { ClusterReadings, ClusterStatus } from './status.js';
 import { findWorkloadProblems } from './workload-problems.js';
@@ -36,7 +36,7 @@ export function evaluateStatus(
   const facts = new Facts(state);
   const { cluster } = state.desired;
   const enabled = cluster.isEnabled === true && !input.preview;
-  const readings = clusterReadings(facts, evidence, enabled);
+  const readings = readClusterValues(facts, evidence, enabled);
 
   // 1. Find the problems, with the fixes that the next apply would make or ask for.
   const apply = planNextApply(input, state, readings.lock.state === 'held');
@@ -46,7 +46,7 @@ export function evaluateStatus(
   const healthy = readings.quorum === true && !hasError && situation?.kind !== 'slow-api';
 
   // 2. State each fix once, and put the problems first that would get another problem's fix refused.
-  let problems = withObstaclesFirst(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
+  let problems = sortInFixOrder(facts, withEachFixOnce(found), ({ advice }) => advice.remedy);
   // The advice on leftover keys depends on the cluster's health, so that check comes last.
   problems = [...problems, ...checkLeftoverKeys(facts, evidence, healthy)];
 
@@ -98,10 +98,10 @@ function findProblemsOfHosts(
 ): readonly Fault[] {
   if (!facts.state.desired.cluster.valid || facts.hosts.length === 0) return [];
   // If only the guards are left of a cluster, as after an uninstall, the problems of its hosts would bury that cause.
-  if (hostsWithLeftoverGuards(facts).length > 0) return [];
+  if (listHostsWithOrphanedGuards(facts).length > 0) return [];
   return facts.hosts.flatMap((host) => {
     // A host that reports another's node name puts that one in doubt too, so it keeps its error even while it leaves.
-    const hasNameConflict = facts.ties.conflicts.has(host.name);
+    const hasNameConflict = facts.nodeMapping.conflicts.has(host.name);
     if (host.entry.leaving && !hasNameConflict) return findLeavingHostProblem(host, apply) ?? [];
     const problem = findHostProblem(facts, readings, host);
     if (problem === null) return [];

@@ -1,5 +1,5 @@
-import { adviceIn, type Note, type Refusal } from '../operations/refusal.js';
-import { type Advice, advise, commandsOf, type RemedyAction } from '../operations/remedy.js';
+import { type Note, noticeAsAdvice, type Refusal } from '../operations/refusal.js';
+import { type Advice, advise, formatActionCommands, type RemedyAction } from '../operations/remedy.js';
 import { type Warning, withLocation } from '../problem.js';
 import type { StatusProblem } from './status.js';
 
@@ -15,7 +15,7 @@ export interface Fault extends Pick<StatusProblem, 'code' | 'severity' | 'hosts'
 
 export function toStatusProblem({ code, severity, hosts, advice, symptom }: Fault): StatusProblem {
   const { text, shown, remedy } = advice;
-  const problem = { code, severity, hosts, message: text, commands: commandsOf(shown), remedy };
+  const problem = { code, severity, hosts, message: text, commands: formatActionCommands(shown), remedy };
   return symptom ? { ...problem, symptom } : problem;
 }
 
@@ -48,7 +48,7 @@ export function errorFromAdvice(code: Code, hosts: readonly string[], advice: Ad
 }
 
 export function errorFromNotice(notice: Refusal | Note): Fault {
-  return errorFromAdvice(notice.code, notice.hosts, adviceIn(notice));
+  return errorFromAdvice(notice.code, notice.hosts, noticeAsAdvice(notice));
 }
 
 export function errorFromInventory(problem: Warning & { readonly code: Code }): Fault {

@@ -1,29 +1,29 @@
-import { clusterProblemsOf, hostProblemOf, rootCauseOf } from '../diagnosis/views/status.js';
-import { adviceIn } from '../operations/refusal.js';
+import { createHostProblemCheck, diagnoseCluster, findRootCause } from '../diagnosis/views/status.js';
+import { noticeAsAdvice } from '../operations/refusal.js';
 import { withCause } from '../operations/remedy.js';
-import { checkDeadline } from '../plan/maintenance/unfinished.js';
+import { checkCommandDeadline } from '../plan/maintenance/unfinished.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
-import { mayBeServer, sqliteOwners } from '../state/voters.js';
+import { findSqliteServers, mayBeServer } from '../state/voters.js';
 import { errorFromAdvice, type Fault } from './fault.js';
 import type { ClusterReadings } from './status.js';
 
 /** Why the host cannot be reached or read, if that is so. */
-const findAccessProblem = hostProblemOf('access');
+const findAccessProblem = createHostProblemCheck('access');
 /** What would go wrong later on a host whose k3s works. */
-const findLatentProblem = hostProblemOf('leftover');
-const listOutageCauses = memoize((facts: Facts) => clusterProblemsOf(facts, 'outage'));
+const findLatentProblem = createHostProblemCheck('leftover');
+const listOutageCauses = memoize((facts: Facts) => diagnoseCluster(facts, 'outage'));
 
 /** The first problem of a host. Later ones usually follow from it. */
 export function findHostProblem(facts: Facts, readings: ClusterReadings, host: HostFacts): Fault | null {
   if (isCoveredByClusterProblem(facts, readings, host)) return findAccessProblem(facts, host);
-  const problem = rootCauseOf(facts, host);
+  const problem = findRootCause(facts, host);
   if (problem === null) return findLatentProblem(facts, host);
   // If an interrupted restart may still be at work on the host, the fix is to wait for it.
-  const runningRestart = checkDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
+  const runningRestart = checkCommandDeadline(facts).find(({ hosts }) => hosts.includes(host.name));
   if (runningRestart === undefined) return problem;
-  const advice = withCause(`${host.name} is out of service.`, adviceIn(runningRestart));
+  const advice = withCause(`${host.name} is out of service.`, noticeAsAdvice(runningRestart));
   return errorFromAdvice(runningRestart.code, runningRestart.hosts, advice);
 }
 
@@ -34,11 +34,11 @@ export function findHostProblem(facts: Facts, readings: ClusterReadings, host: H
 function isCoveredByClusterProblem(facts: Facts, { quorum }: ClusterReadings, host: HostFacts): boolean {
   const { isSqlite, recoveries } = facts.members;
   // A SQLite server needs no quorum.
-  const awaitsQuorum = quorum !== true && !(isSqlite && sqliteOwners(facts).includes(host)) && mayBeServer(host);
+  const awaitsQuorum = quorum !== true && !(isSqlite && findSqliteServers(facts).includes(host)) && mayBeServer(host);
   // A flag such as `disable-etcd` makes a server run only a part of its role.
   const isPartialServer = host.isUp('server') && host.service('server')?.splitFlag !== undefined;
   const isInDiagnosedOutage = listOutageCauses(facts).length > 0 && host.isUp('server');
-  const isRecoveryUnresolved = recoveries.pending.length > 0 || recoveries.stray.length > 0;
+  const isRecoveryUnresolved = recoveries.pending.length > 0 || recoveries.unconfirmedFiles.length > 0;
   return (
     awaitsQuorum ||
     isPartialServer ||
@@ -53,7 +53,7 @@ function isCoveredByClusterProblem(facts: Facts, { quorum }: ClusterReadings, ho
  * Whether the host has changed its node name, or another host reports that name too. What the cluster shows under the
  * name may then not be about this host.
  */
-function hasDoubtfulName({ ties, members }: Facts, { name }: HostFacts): boolean {
+function hasDoubtfulName({ nodeMapping, members }: Facts, { name }: HostFacts): boolean {
   if (members.misnamedServers.some((each) => each.name === name)) return true;
   return [...ties.conflicts.values()].some(({ other }) => other === name);
 }

@@ -1,6 +1,6 @@
 import type { Facts } from '../state/facts.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
-import { abbreviate } from '../state/workloads.js';
+import { listObjects } from '../state/workloads.js';
 import { type Fault, warning } from './fault.js';
 
 /**
@@ -16,7 +16,7 @@ export function checkLeftoverVolumes({ hosts }: Facts, { volumes }: StatusEviden
     }
     return (found?.value ?? []).map(({ source, names, isDuplicate, command }) => {
       const place = source.startsWith('/') ? source : `the Docker volume ${source}`;
-      const directories = abbreviate(names.map((each) => `storage/${each}`));
+      const directories = listObjects(names.map((each) => `storage/${each}`));
       const cause = `A role change on ${name} left data behind in ${place}: ${directories}.`;
       const fix = isDuplicate
         ? 'The node has other data there now. Copy what you still need. To set the old data aside, run:'

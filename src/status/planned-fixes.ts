@@ -6,8 +6,8 @@
 // For example, if k3s is stopped on n2, the detector advises starting it. If an apply would start it, the status
 // advises "fleet-role apply", and keeps the detector's command as the fallback.
 
-import { hostProblemOf } from '../diagnosis/views/status.js';
-import { adviceIn, type Refusal } from '../operations/refusal.js';
+import { createHostProblemCheck } from '../diagnosis/views/status.js';
+import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
 import {
   type Advice,
   APPLY,
@@ -19,11 +19,11 @@ import {
   withFallback,
 } from '../operations/remedy.js';
 import type { Action } from '../operations/step.js';
-import { type NextApply, rootRefusal } from '../plan/next-apply.js';
+import { findRootRefusal, type NextApply } from '../plan/next-apply.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Fault } from './fault.js';
 
-const findAnyProblem = hostProblemOf('access', 'health', 'leftover');
+const findAnyProblem = createHostProblemCheck('access', 'health', 'leftover');
 
 /** These steps repair nothing, so a host that has no others still needs the detector's fix. */
 const PASSIVE_ACTIONS: readonly Action[] = ['await-ready', 'await-voter', 'await-workloads', 'settle', 'snapshot'];
@@ -32,7 +32,7 @@ export function withPlannedFix(problem: Fault, { name }: HostFacts, apply: NextA
   const { cause, remedy } = problem.advice;
   // The fix can be replaced only if the advice has its cause as a separate part.
   if (cause === undefined) return problem;
-  const refusal = rootRefusal(apply, [name]);
+  const refusal = findRootRefusal(apply, [name]);
   if (refusal === undefined || problem.severity !== 'error') {
     if (advisesApply(remedy) || !isRepairedByApply(problem, name, apply)) return problem;
     const fix = withFallback(advise('To correct that, run:', APPLY), ...remedy.actions);
@@ -41,9 +41,9 @@ export function withPlannedFix(problem: Fault, { name }: HostFacts, apply: NextA
 
   // The problem is an error, and a refusal keeps an apply from changing the host.
   if (isSameRemedy(refusal.remedy, remedy)) return problem;
-  if (isRefusalOfHost(refusal, name)) return { ...problem, advice: adviceIn(refusal) };
+  if (isRefusalOfHost(refusal, name)) return { ...problem, advice: noticeAsAdvice(refusal) };
   if (!mustWaitForRefusal(remedy, name, apply)) return problem;
-  return { ...problem, advice: withCause(cause, adviceIn(refusal)), symptom: true };
+  return { ...problem, advice: withCause(cause, noticeAsAdvice(refusal)), symptom: true };
 }
 
 function advisesApply({ actions }: Remedy): boolean {
@@ -106,8 +106,8 @@ export function findLeavingHostProblem({ name, isMember }: HostFacts, apply: Nex
   const isPlanned =
     apply.steps.some(({ host }) => host === name) || apply.refusals.some(({ hosts }) => hosts[0] === name);
   if (!isPlanned && !isMember) return null;
-  const refusal = rootRefusal(apply, [name]);
-  const fix: Advice = refusal === undefined ? advise('To remove it, run:', APPLY) : adviceIn(refusal);
+  const refusal = findRootRefusal(apply, [name]);
+  const fix: Advice = refusal === undefined ? advise('To remove it, run:', APPLY) : noticeAsAdvice(refusal);
   const advice = withCause(`${name} has left the inventory, but not ${isMember ? 'etcd' : 'the cluster'}.`, fix);
   if (isMember) return { code: 'ghost-member', severity: 'error', hosts: [name], advice };
   return { code: 'unlisted-node', severity: 'warning', hosts: [name], advice };

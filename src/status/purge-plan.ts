@@ -1,8 +1,8 @@
 // Deleting a former server's files cannot be undone, so the plan rests on the whole status. If every member of etcd is
 // healthy and the host runs no server, none of its files can belong to a member, whatever names the hosts report.
 
-import { finding, reportOf } from '../diagnosis/finding.js';
-import { clusterBlockersOf } from '../diagnosis/views/blockers.js';
+import { finding, findingToNotice } from '../diagnosis/finding.js';
+import { findClusterBlockers } from '../diagnosis/views/blockers.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
@@ -45,11 +45,11 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
 function findRefusal(name: string, facts: Facts, { healthy, voters, problems }: ClusterStatus): Refusal | null {
   const host = facts.host(name);
   // In a stale clone, the inventory may call a server an agent.
-  const [staleCommit] = healthy ? [] : clusterBlockersOf(facts, 'commit');
+  const [staleCommit] = healthy ? [] : findClusterBlockers(facts, 'commit');
   if (staleCommit !== undefined) return staleCommit;
   if (host?.isUp('server') || host?.isMember) {
     const found = finding(`${name} is still a server.`, 'To finish its demotion first, run:', APPLY);
-    return reportOf('still-server', { ...found, hosts: [name] });
+    return findingToNotice('still-server', { ...found, hosts: [name] });
   }
   if (healthy && voters?.healthy === voters?.total && host != null && isOnlyAgent(host)) return null;
   const problem = problems.find(({ severity, hosts }) => severity === 'error' || hosts.includes(name));

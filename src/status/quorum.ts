@@ -4,9 +4,9 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { valueOr } from '../state/observation.js';
-import { faultOf } from '../state/server-faults.js';
+import { findServerFault } from '../state/server-faults.js';
 import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
-import { isForeign, isObserved, membershipOf } from '../state/voters.js';
+import { estimateMembership, isForeign, isObserved } from '../state/voters.js';
 import { namesOf } from '../text/lists.js';
 import { errorFromAdvice, type Fault } from './fault.js';
 
@@ -18,11 +18,11 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
   if (responses.some(({ ready }) => valueOr(ready, false))) return true;
 
   // If the hosts have conflicting datastores, it is unknown which of them belong to this cluster.
-  const hasConflict = members.foreignClusters.length > 0 || members.rivalServers.length > 0;
+  const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
   if (members.identity === null && hasConflict) return null;
 
   // etcd's own metrics say whether a member sees a leader.
-  const { expected, possible } = membershipOf(facts);
+  const { expected, possible } = estimateMembership(facts);
   const possibleVoters = possible.filter((host) => !isForeign(facts, host));
   const seesLeader = ({ name }: HostFacts): boolean | null => isInQuorum(evidence.datastores.get(name));
   if (possibleVoters.some(seesLeader)) return true;
@@ -30,15 +30,15 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
 
   // Without metrics, quorum is known to be lost only if too few servers could be voting.
   const mayVote = possibleVoters.filter(
-    (host) => !isObserved(host) || (host.isUp('server') && faultOf(host, evidence) !== 'damaged'),
+    (host) => !isObserved(host) || (host.isUp('server') && findServerFault(host, evidence) !== 'damaged'),
   );
   return expected.length > 0 && mayVote.length < quorumOf(expected.length) ? false : null;
 }
 
 /** Explains an etcd cluster without proven quorum, with the least destructive way to restore it. */
 export function explainLostQuorum(facts: Facts, evidence: StatusEvidence): Fault {
-  const { certain, expected } = membershipOf(facts);
-  const running = certain.filter((host) => host.isUp('server') && faultOf(host, evidence) === null).length;
+  const { certain, expected } = estimateMembership(facts);
+  const running = certain.filter((host) => host.isUp('server') && findServerFault(host, evidence) === null).length;
   const verdict = hasQuorum(facts, evidence) === false ? 'etcd has lost quorum' : 'etcd may have lost quorum';
   const cause =
     `${verdict}: it needs ${quorumOf(expected.length)} of ${expected.length} servers, ` +

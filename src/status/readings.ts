@@ -1,20 +1,20 @@
 // The values that a status shows for the cluster and for each host, without any judgement. Null means unknown.
 
 import { ROLES } from '../fleet/fleet.js';
-import { clocksOf } from '../state/clocks.js';
+import { compareClocks } from '../state/clocks.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
 import { type ServiceObservation, valueOr } from '../state/observation.js';
 import { type DatastoreEvidence, metricsOf, newestSnapshot, type StatusEvidence } from '../state/status-evidence.js';
-import { isForeign, isObserved, membershipOf } from '../state/voters.js';
+import { estimateMembership, isForeign, isObserved } from '../state/voters.js';
 import { hasQuorum } from './quorum.js';
 import type { ClusterReadings, HostStatus } from './status.js';
 
 /** The values that describe the whole cluster. Servers of another cluster contribute nothing. */
-export function clusterReadings(facts: Facts, evidence: StatusEvidence, enabled: boolean): ClusterReadings {
+export function readClusterValues(facts: Facts, evidence: StatusEvidence, enabled: boolean): ClusterReadings {
   const { members } = facts;
-  const { datastore, expected } = membershipOf(facts);
+  const { datastore, expected } = estimateMembership(facts);
   const servers = expected.filter((host) => !isForeign(facts, host));
   const probes = servers.flatMap(({ name }) => evidence.datastores.get(name) ?? []);
   const quorum = hasQuorum(facts, evidence);
@@ -79,7 +79,7 @@ function readLock(facts: Facts, { lock, now }: StatusEvidence): ClusterReadings[
   if (holder === null) return { state: 'free' };
   // The holder has computed the expiry from its own clock, which may agree with this machine or with the hosts. The
   // lock counts as expired only if it has by both.
-  const earliestNow = now - Math.max(0, clocksOf(facts).runnerError);
+  const earliestNow = now - Math.max(0, compareClocks(facts).runnerError);
   return { state: expiresAt < earliestNow ? 'expired' : 'held', holder };
 }
 

@@ -1,5 +1,5 @@
 import type { Cluster } from '../fleet/fleet.js';
-import { deadVoters } from '../state/dead-servers.js';
+import { listDeadVoters } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Replacement } from '../state/observation.js';
@@ -21,7 +21,7 @@ interface AssessedAgent {
  * then those that the inventory marks as eligible. The inventory's order decides the rest, so that every run names the
  * same agent. `latest` is the inventory that the operator would edit.
  */
-export function replacementsFor(
+export function chooseReplacements(
   facts: Facts,
   candidates: readonly CheckedCandidate[],
   latest: Cluster = facts.state.desired.cluster,
@@ -33,7 +33,7 @@ export function replacementsFor(
     .filter(({ whyUnusable }) => whyUnusable === null)
     .toSorted((a, b) => Number(a.mayBlockDrain) - Number(b.mayBlockDrain));
   const why = explainLackOfAgents(agents);
-  const deadServers = deadVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
+  const deadServers = listDeadVoters(facts).filter(({ desiredRole }) => desiredRole === 'server');
   return new Map(
     deadServers.map(({ name }, index): [string, Replacement] => {
       const agent = usable[index];

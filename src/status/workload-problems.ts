@@ -6,7 +6,7 @@ import type { HostCommand } from '../operations/remedy.js';
 import { DNS_SELECTOR, isDnsPod, readyDnsPods, scaleDnsArguments } from '../state/dns.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { describeStranded } from '../state/stranded.js';
+import { describeUnschedulable } from '../state/stranded.js';
 import { describeUnready, SYSTEM_NAMESPACE, type Workloads } from '../state/workloads.js';
 import { error, type Fault, warning } from './fault.js';
 
@@ -15,7 +15,7 @@ export function findWorkloadProblems(facts: Facts, workloads: Workloads | null):
   const server = facts.host(facts.members.apiServers[0]?.name ?? '');
   if (workloads === null || server === undefined) return [];
   const problems = [...checkDns(server, workloads)];
-  const unschedulable = describeStranded(workloads);
+  const unschedulable = describeUnschedulable(workloads);
   if (unschedulable !== null) problems.push(warning('pods-stranded', [], unschedulable));
   return problems;
 }

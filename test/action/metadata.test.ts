@@ -6,7 +6,7 @@ import { writeOutputs } from '../../src/github/outputs.js';
 import { COMMANDS, MODES } from '../../src/operations/command-properties.js';
 import type { OptionName } from '../../src/options.js';
 import { DEPRECATED_INPUTS } from '../../src/settings/deprecated-inputs.js';
-import { readSettings, secretsOf } from '../../src/settings/settings.js';
+import { listSecretInputs, readSettings } from '../../src/settings/settings.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -75,7 +75,7 @@ describe('action.yml', () => {
   });
 
   test('declares every masked input', () => {
-    const read = namesReadBy(secretsOf);
+    const read = namesReadBy(listSecretInputs);
     expect(read.size).toBeGreaterThan(0);
     for (const name of read) expect(Object.keys(action.inputs), name).toContain(name);
   });

@@ -13,9 +13,9 @@ import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { Inventory } from '../../src/inventory/inventory.js';
 import * as sopsModule from '../../src/loading/sops.js';
 import { shellWords } from '../../src/operations/remedy.js';
-import { annotationsOf } from '../../src/report/annotations.js';
-import { briefOf } from '../../src/report/brief.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildAnnotations } from '../../src/report/annotations.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
+import { buildDocument } from '../../src/report/document.js';
 import { planToJson } from '../../src/report/plan-json.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { commitOf } from '../helpers/commit-files.js';
@@ -85,8 +85,8 @@ async function outputsOf(commits, inputs = {}, hostSays = '', operator = {}) {
   if (report.name === 'UserError') return { text: report.message };
   if (report instanceof Error) throw report;
   const json = validPlan(planToJson(report.plan));
-  const brief = briefOf(report, { host: null, wasShown: () => false });
-  const all = [json, documentOf(report), brief, checkRunOutput(report, null), annotationsOf(report.plan), logger];
+  const brief = buildTerminalReport(report, { host: null, wasShown: () => false });
+  const all = [json, buildDocument(report), brief, checkRunOutput(report, null), buildAnnotations(report.plan), logger];
   return { text: JSON.stringify(all), cluster: json.clusters[0], masked };
 }
 

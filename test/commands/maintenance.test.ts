@@ -4,8 +4,8 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as clusterModule from '../../src/cluster/cluster.js';
 import { readEvent } from '../../src/github/events.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { briefOf } from '../../src/report/brief.js';
-import { documentOf, titleOf } from '../../src/report/document.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
+import { buildDocument, formatTitle } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { readSettings } from '../../src/settings/settings.js';
@@ -40,8 +40,11 @@ async function simulatedFleet(variables = 'fleet_role_enabled=true token=abc', f
   vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
   const run = async (inputs: Record<string, string>) => {
     const { verdict, json, report } = await runHere({ repository: folder, ref: commit, ...KNOWN_HOSTS, ...inputs });
-    const brief = toTerminal(briefOf(report, { host: null, wasShown: () => false }), { columns: 200, colours: false });
-    return { ...json.clusters[0], result: verdict.result, title: titleOf(report), brief };
+    const brief = toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false }), {
+      columns: 200,
+      colours: false,
+    });
+    return { ...json.clusters[0], result: verdict.result, title: formatTitle(report), brief };
   };
   return { folder, simulation, hosts, run };
 }
@@ -253,9 +256,9 @@ test.each(['true', 'false'])('with dry-run %s, an http mirror is a warning in bo
     'dry-run': dryRun,
   });
   expect(verdict.exitCode).toBe(0);
-  const brief = briefOf(report, { host: null, wasShown: () => false });
+  const brief = buildTerminalReport(report, { host: null, wasShown: () => false });
   expect(toTerminal(brief, { columns: 200, colours: false }).match(/uses plain http/g)).toHaveLength(1);
-  expect(toMarkdown(documentOf(report), 60_000, null)).toContain('uses plain http');
+  expect(toMarkdown(buildDocument(report), 60_000, null)).toContain('uses plain http');
 });
 
 test('an upgrade whose binary is not available offers no override, because it would drain a node in vain', async () => {

@@ -5,9 +5,9 @@ import type { Io } from '../../src/commands/io.js';
 import { run } from '../../src/commands/run.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildDocument } from '../../src/report/document.js';
 import { planToJson } from '../../src/report/plan-json.js';
-import { verdictOf } from '../../src/report/result.js';
+import { computeVerdict } from '../../src/report/result.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known, unknown } from '../../src/state/observation.js';
 import { SimulatedFleet } from '../demo/simulated-fleet.js';
@@ -63,7 +63,7 @@ async function moveDuringUpgrade(inputs: Readonly<Record<string, string>>, io: P
   });
   const { results = [] } = validPlan(planToJson(report.plan)).clusters[0]?.preflight ?? {};
   const check = results.find(({ code }) => code === 'upgrade-running');
-  return { result: verdictOf(report).result, effect: check?.effect, text: JSON.stringify(documentOf(report)) };
+  return { result: computeVerdict(report).result, effect: check?.effect, text: JSON.stringify(buildDocument(report)) };
 }
 
 test.each<Record<string, string>>([{}, { 'dry-run': 'true' }, { mode: 'plan', observe: 'true' }])(

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { liveText, phaseView } from '../../src/cli/live-progress.js';
+import { formatLiveText, phaseView } from '../../src/cli/live-progress.js';
 import { toFailure } from '../../src/commands/failures.js';
-import { type Activity, Progress, type ProgressView, stepLog } from '../../src/commands/progress.js';
+import { type Activity, createStepLog, Progress, type ProgressView } from '../../src/commands/progress.js';
 import type { Logger } from '../../src/log.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import type { RunReport } from '../../src/report/run.js';
@@ -28,7 +28,7 @@ async function failPromotion(view: ProgressView) {
 
 test('a failed promotion keeps one total, marks its rollback and names the failed step', async () => {
   const { lines, logger } = recorder();
-  const { failures } = await failPromotion(stepLog(logger));
+  const { failures } = await failPromotion(createStepLog(logger));
   const prefixes = lines.map((line) => line.replace(/^\d+| .*/g, ''));
   expect([...new Set(prefixes)]).toEqual([expect.stringMatching(/^\/\d+$/), 'Rollback:']);
   expect(lines).toContain('Rollback: Start the k3s agent on n4');
@@ -46,7 +46,7 @@ test('a phase leaves one line with its duration, and only the failed step leaves
 
 test.each([40, 80])('the live text breaks between words within %i columns, and ends with the time', (columns) => {
   const text = `Verify that all servers stay healthy for 5 seconds after changing ${'mini-1 '.repeat(40)}`;
-  const lines = `⠋ ${liveText({ text, time: '2s of 10m' }, columns)}`.split('\n');
+  const lines = `⠋ ${formatLiveText({ text, time: '2s of 10m' }, columns)}`.split('\n');
   expect(lines).toEqual([
     expect.stringMatching(/^⠋ Verify(?!.*10m)/),
     expect.any(String),
@@ -72,7 +72,7 @@ describe('during a wait', () => {
 
   test.each([
     ['a pipe', (logger: Logger) => phaseView(logger, PIPE)],
-    ["the Action's log", stepLog],
+    ["the Action's log", createStepLog],
   ])('%s gets a line at least every 30 seconds, and none afterwards', async (_title, createView) => {
     const { lines, logger } = recorder();
     await new Progress(createView(logger), TIMEOUTS).during('Observing 4 hosts', async () => {
@@ -113,7 +113,7 @@ describe('during a wait', () => {
 test('a wait before the first step is wrapped, and shows its own limit', async () => {
   vi.useFakeTimers();
   const { lines, logger } = recorder();
-  const progress = new Progress(stepLog(logger, 40), TIMEOUTS);
+  const progress = new Progress(createStepLog(logger, 40), TIMEOUTS);
   await progress.during('Checking the cluster', async () => {
     progress.wait('Waiting for a run outside GitHub to release the lock.', 1800);
     vi.advanceTimersByTime(26_000);

@@ -8,7 +8,7 @@ import { connectGitHub } from '../../src/github/client.js';
 import { type RunContext, readEvent } from '../../src/github/events.js';
 import { findReview, type ReviewQuery } from '../../src/github/reviewed-plan.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
-import { verdictOf } from '../../src/report/result.js';
+import { computeVerdict } from '../../src/report/result.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known } from '../../src/state/observation.js';
 import { SimulatedFleet } from '../demo/simulated-fleet.js';
@@ -118,7 +118,7 @@ async function apply(
   });
   const { steps = [], refusals = [] } = report.plan.clusters[0] ?? {};
   return {
-    result: verdictOf(report).result,
+    result: computeVerdict(report).result,
     done: steps.filter(({ state }) => state === 'done').map(({ action, host }) => `${action} ${host}`),
     refused: refusals.map(({ code, hosts: names }) => `${code} ${names}`),
     roles: fleet.describe(),

@@ -9,7 +9,7 @@ import { readFleets } from '../../src/loading/read-fleets.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { assess } from '../../src/reconcile/assess.js';
 import { applyCluster } from '../../src/reconcile/execute.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildDocument } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { describeStep } from '../../src/report/text.js';
 import { readSettings } from '../../src/settings/settings.js';
@@ -60,7 +60,7 @@ ${hosts(agents)}
 /** Prints the plan without its table of steps, which the apply lists. */
 async function plan(base: string, head: string): Promise<void> {
   const { report } = await runHere({ mode: 'plan', repository: directory, 'base-ref': base, ref: head });
-  const summary = documentOf(report).filter(({ kind }) => kind !== 'table');
+  const summary = buildDocument(report).filter(({ kind }) => kind !== 'table');
   console.log(toTerminal(summary, { columns: Math.min(process.stdout.columns || 120, 120), colours: false }));
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { finding, reportOf } from '../../src/diagnosis/finding.js';
+import { finding, findingToNotice } from '../../src/diagnosis/finding.js';
 import { describeWait } from '../../src/diagnosis/views/waits.js';
 import { hostKeyFailure } from '../../src/hosts/ssh/failures.js';
 import { wrap } from '../../src/report/paragraph.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, type Observation, valueOr } from '../../src/state/observation.js';
-import { clusterReadings } from '../../src/status/readings.js';
+import { readClusterValues } from '../../src/status/readings.js';
 import { sentence } from '../../src/text/sentences.js';
 import { adopted, flat } from '../commands/five-hosts.js';
 import { applyToModel } from '../model/apply.js';
@@ -50,7 +50,7 @@ test.each([
   [-60_000, 'expired'],
 ])("with the operator's clock ahead, a lock that ends in %d ms is %s", async (expiresAt, state) => {
   const evidence = { datastores: new Map(), lock: known({ holder: 'a run', expiresAt }), now: 300_000 };
-  expect(clusterReadings(await factsOf(clocks(-300, -300, -300, -300)), evidence, true).lock.state).toBe(state);
+  expect(readClusterValues(await factsOf(clocks(-300, -300, -300, -300)), evidence, true).lock.state).toBe(state);
 });
 
 test.each(['status', 'drift'])('%s names pressure and a wrong clock, and still passes', async (command) => {
@@ -109,7 +109,7 @@ test('a run that never got the lock says nothing about the nodes of its holder',
 test('a wait names its cause, and not only the host that waits', async () => {
   const cause = 'n4 cannot be changed while server n2 is unhealthy.';
   const refusal = {
-    ...reportOf('unhealthy-voter', { ...finding(cause, 'Repair it.'), hosts: ['n4'] }),
+    ...findingToNotice('unhealthy-voter', { ...finding(cause, 'Repair it.'), hosts: ['n4'] }),
     retryable: true,
   } as const;
   expect(describeWait(await factsOf((each) => each), [refusal])).toBe(`Checking again until this clears: ${cause}`);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { assessFitness, type Fitness, suggestSwap } from '../../src/fitness/fitness.js';
-import { readPublished } from '../../src/fitness/published.js';
-import { withFitness } from '../../src/report/fitness.js';
+import { parsePublishedFitness } from '../../src/fitness/published.js';
+import { withFitnessWarnings } from '../../src/report/fitness.js';
 
 const DISK = 'etcd_disk_wal_fsync_duration_seconds';
 const COMMIT = 'etcd_disk_backend_commit_duration_seconds';
@@ -127,15 +127,15 @@ test("the collection's published verdicts are used until they are stale", () => 
     blocks: [],
   };
   const at = Date.parse(status.last_run);
-  const found = readPublished(JSON.stringify(status), at + 60_000);
+  const found = parsePublishedFitness(JSON.stringify(status), at + 60_000);
   expect(found?.get('n2')).toMatchObject({ isServer: true, verdict: 'unfit', reasons, disk: 40 });
   expect(found?.get('n4')).toMatchObject({ isServer: false, verdict: 'unknown', disk: null });
   expect(found?.get('n5')).toMatchObject({
     disk: 3,
     metrics: ['rtt p99 ms 1.2', 'fdatasync p99 ms 3', 'leader changes 0', 'restarts 0'],
   });
-  expect(readPublished(JSON.stringify(status), at + 3_600_000)).toBeNull();
-  expect(['', 'null', '{}', '[]', '{"hosts": 1}'].map((text) => readPublished(text, at))).toEqual([
+  expect(parsePublishedFitness(JSON.stringify(status), at + 3_600_000)).toBeNull();
+  expect(['', 'null', '{}', '[]', '{"hosts": 1}'].map((text) => parsePublishedFitness(text, at))).toEqual([
     null,
     null,
     null,
@@ -151,9 +151,12 @@ test.each([
   const buckets = Object.entries({ '0.001': 0, '0.002': fastWrites, '0.016': fastWrites, '0.032': 1000, '+Inf': 1000 });
   const lines = buckets.map(([le, n]) => `etcd_disk_wal_fsync_duration_seconds_bucket{le="${le}"} ${n}`);
   const writes = Array.from({ length: 101 }, (_, i) => `2300 bytes copied, ${i % 20 === 19 ? 0.03 : 0.002} s, 1 MB/s`);
-  const { cluster } = withFitness({ cluster: { hosts: [{ name: 'n3', role: 'server' }], warnings: [] } } as never, [
-    assessFitness('n3', true, ['now 9000', 'process_start_time_seconds 1000', ...lines].join('\n')),
-    assessFitness('n4', false, writes.join('\n')),
-  ]);
+  const { cluster } = withFitnessWarnings(
+    { cluster: { hosts: [{ name: 'n3', role: 'server' }], warnings: [] } } as never,
+    [
+      assessFitness('n3', true, ['now 9000', 'process_start_time_seconds 1000', ...lines].join('\n')),
+      assessFitness('n4', false, writes.join('\n')),
+    ],
+  );
   expect(cluster.warnings[0]?.message).toMatch(message);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { documentOf } from '../../src/report/document.js';
+import { buildDocument } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { expectPlan, withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
@@ -10,7 +10,7 @@ import { EDITS } from './cases/edits.js';
 // test/e2e/edits.e2e.ts runs the same cases through the bundle.
 test.each(sweep(EDITS))('$name', async (edit) => {
   const { report, verdict, json } = await withEdit(edit, runHere);
-  expectPlan(edit, verdict.exitCode, json, toTerminal(documentOf(report), { columns: 200, colours: false }));
+  expectPlan(edit, verdict.exitCode, json, toTerminal(buildDocument(report), { columns: 200, colours: false }));
 });
 
 const CASES = readFileSync(new URL('cases/edits.jsonl', import.meta.url), 'utf8')
@@ -23,7 +23,7 @@ test.each(CASES)(
   '$name',
   async ({ expect: { refused_naming: phrase, not_naming: omitted, servers, agents }, ...edit }) => {
     const { report, verdict, json } = await withEdit(edit, runHere);
-    const text = toTerminal(documentOf(report), { columns: 200, colours: false });
+    const text = toTerminal(buildDocument(report), { columns: 200, colours: false });
     if (phrase !== undefined) expect(text).toContain(phrase);
     else if (omitted !== undefined) expect(text).not.toContain(omitted);
     else

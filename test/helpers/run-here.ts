@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { run } from '../../src/commands/run.js';
 import { readEvent } from '../../src/github/events.js';
 import { planToJson } from '../../src/report/plan-json.js';
-import { type Verdict, verdictOf } from '../../src/report/result.js';
+import { computeVerdict, type Verdict } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
@@ -34,5 +34,5 @@ export async function runHere(inputs: Readonly<Record<string, string>>): Promise
     during: (_text, work) => work(),
     progress: () => {},
   }).finally(() => rm(temp, { recursive: true, force: true }));
-  return { report, verdict: verdictOf(report), json: validPlan(planToJson(report.plan)), masked };
+  return { report, verdict: computeVerdict(report), json: validPlan(planToJson(report.plan)), masked };
 }

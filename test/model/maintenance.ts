@@ -6,7 +6,7 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { applyCluster } from '../../src/reconcile/execute.js';
 import { type Clients, type CommandRequest, observe } from '../../src/reconcile/observe.js';
 import { readStatus } from '../../src/reconcile/status.js';
-import { verdictOf } from '../../src/report/result.js';
+import { computeVerdict } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
 import type { MaintenanceRequest } from '../../src/state/maintenance-request.js';
 import type { Intent } from '../../src/state/state.js';
@@ -142,7 +142,11 @@ export class MaintainedFleet {
     }
     ({ state: this.state, configMap: this.configMap, now: this.now } = simulation);
     const cancelled = kill.signal.aborted;
-    const { result } = verdictOf({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);
+    const { result } = computeVerdict({
+      plan: { mode, clusters: [plan] },
+      failures,
+      cancelled,
+    } as unknown as RunReport);
     const predicted = makePlan(first.input, first.intent, first.observed).steps;
     return { ...plan, result, failures, cancelled, predicted, log: simulation.log };
   }

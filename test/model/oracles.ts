@@ -1,8 +1,8 @@
 import type { Mode } from '../../src/operations/command-properties.js';
-import { commandOf, commandsOf } from '../../src/operations/remedy.js';
+import { formatActionCommand, formatActionCommands } from '../../src/operations/remedy.js';
 import type { Step } from '../../src/operations/step.js';
 import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
-import { briefOf } from '../../src/report/brief.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { planOf, reportOf } from '../report/builders.js';
 import { type Inventory, powerOff } from './events.js';
@@ -221,10 +221,10 @@ export function checkSpared({ step, machine, before }: Effect, start: State, slo
 export function checkNotRedirected(command: Command, { plan, failures, effects }: Outcome): void {
   const [refusal] = plan.refusals;
   const actions = refusal?.remedy?.actions ?? [];
-  if (effects.length + failures.length > 0 || commandsOf(actions.slice(0, 1)).length === 0) return;
+  if (effects.length + failures.length > 0 || formatActionCommands(actions.slice(0, 1)).length === 0) return;
   // Before a reset, a recovery inspects every host and datastore, which no other command does.
   if (command.kind === 'recover') return;
-  if (commandsOf(actions).at(-1)?.command !== commandOf(command).command)
+  if (formatActionCommands(actions).at(-1)?.command !== formatActionCommand(command).command)
     throw new Violation('bad advice', `${command.kind} is refused in favour of ${actions[0]?.kind} (${refusal?.code})`);
 }
 
@@ -258,7 +258,7 @@ export function checkAnnounced(dryRun: ClusterPlan, effects: readonly Effect[]):
 /** What the terminal says about a plan, without the lists of findings, which may name a host for another reason. */
 function screenOf(mode: Mode, plan: ClusterPlan, isPrelude: boolean): string {
   const report = reportOf(planOf({ mode, observed: true, clusters: [plan] }), { dryRun: isPrelude });
-  const blocks = briefOf(report, { host: null, wasShown: () => false, isPrelude });
+  const blocks = buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude });
   return toTerminal(
     blocks.filter(({ kind }) => kind !== 'list'),
     { columns: 9999, colours: false },

@@ -78,7 +78,7 @@ test.each([
       serverBundle: { keys: [host.serverCa], issuedAt: name === 'n4' ? issuedAt : 2 },
     });
   const desired = desiredOf(['SS', 'SS', 'SS', 'AA']);
-  expect(new Members({ desired, observed, intent: { mode: 'apply' } }).rivalServers).toEqual(rivals);
+  expect(new Members({ desired, observed, intent: { mode: 'apply' } }).conflictingDatastores).toEqual(rivals);
 });
 
 test('the plan of an adoption under systemd asks for no rollout', async () => {

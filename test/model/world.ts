@@ -14,7 +14,7 @@ import { planWithPreflight } from '../../src/reconcile/preflight.js';
 import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
 import { findReplacements } from '../../src/reconcile/replacements.js';
 import { readStatus } from '../../src/reconcile/status.js';
-import { verdictOf } from '../../src/report/result.js';
+import { computeVerdict } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
 import type { Intent } from '../../src/state/state.js';
 import type { ClusterStatus } from '../../src/status/status.js';
@@ -303,7 +303,7 @@ type Noting = { readonly notes: readonly { readonly message: string }[] };
 const isNoted = ({ notes }: Noting, name: string): boolean => notes.some(({ message }) => message.includes(name));
 
 function verdictFor(mode: Intent['mode'], { plan, failures }: ApplyResult, cancelled = false) {
-  return verdictOf({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);
+  return computeVerdict({ plan: { mode, clusters: [plan] }, failures, cancelled } as unknown as RunReport);
 }
 
 export function summarize(problems: readonly { code: string; hosts: readonly string[] }[]): string {

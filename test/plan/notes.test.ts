@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { notesOf } from '../../src/plan/notes.js';
+import { collectStateNotes } from '../../src/plan/notes.js';
 import { powerOff } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
@@ -15,7 +15,7 @@ test.each([
   for (const { nodes } of state.observed.servers.values()) {
     for (const node of nodes.value.values()) node.version = version;
   }
-  expect(notesOf(state).flatMap((note) => (note.code === 'key-rotation' ? note.hosts : []))).toEqual(hosts);
+  expect(collectStateNotes(state).flatMap((note) => (note.code === 'key-rotation' ? note.hosts : []))).toEqual(hosts);
 });
 
 test.each([
@@ -28,7 +28,9 @@ test.each([
   host.services.value.server.guarded = false;
   host.takenDown = takenDown;
   if (takenDown) host.services.value.server.state = 'stopped';
-  expect(notesOf(state).flatMap((note) => (note.code === 'guards-not-in-force' ? note.hosts : []))).toEqual(hosts);
+  expect(collectStateNotes(state).flatMap((note) => (note.code === 'guards-not-in-force' ? note.hosts : []))).toEqual(
+    hosts,
+  );
 });
 
 test.each([
@@ -37,5 +39,5 @@ test.each([
 ])('a removed host that is off, with force-unreachable %s: %s', (forceUnreachable, advice) => {
   const change = ['SS', 'SS', 'S-', 'AS'];
   const state = clusterStateOf(powerOff(fleetOf(change), 'n3'), desiredOf(change), { ...INTENT, forceUnreachable }, []);
-  expect(notesOf(state).find(({ code }) => code === 'unreachable').message).toContain(advice);
+  expect(collectStateNotes(state).find(({ code }) => code === 'unreachable').message).toContain(advice);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { commandsOf } from '../../src/operations/remedy.js';
+import { formatActionCommands } from '../../src/operations/remedy.js';
 import { checkMemberRemoval } from '../../src/plan/rules/membership.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, unknown } from '../../src/state/observation.js';
@@ -143,7 +143,9 @@ describe.each([[['n2', 'n3']], [['n1', 'n2', 'n3']]])('no recovery is advised if
     for (const findings of [problems, plan.refusals]) {
       expect(findings).not.toEqual([]);
       expect(JSON.stringify(findings)).not.toContain('recover');
-      expect(findings.flatMap(({ remedy }) => commandsOf(remedy.actions))).toEqual(expect.arrayContaining(commands));
+      expect(findings.flatMap(({ remedy }) => formatActionCommands(remedy.actions))).toEqual(
+        expect.arrayContaining(commands),
+      );
     }
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
-import { disruption } from '../../src/report/impact.js';
+import { describeDisruption } from '../../src/report/impact.js';
 import {
   known,
   type NodeObservation,
@@ -84,7 +84,9 @@ describe('role taints', () => {
     expect(actions(SCHEDULING, 'sssa', 'ssas', onServers({ node, service }))).toBe(
       `drain n4, uncordon n4, ${inTurn('n3', 'n4')}`,
     );
-    expect(disruption(planFor('sssa', 'ssas', onServers({ node, service })))).toContain('second drain follows on n4');
+    expect(describeDisruption(planFor('sssa', 'ssas', onServers({ node, service })))).toContain(
+      'second drain follows on n4',
+    );
   });
 
   test('are repaired in both directions', () => {

@@ -33,7 +33,7 @@ test.each([
   const starts = configured.map((each) => ({
     host,
     role,
-    isBinary: true,
+    restartsUnit: true,
     evidence: known({ token: digestOfToken(each) }),
   }));
   expect(checkTokens(scope, starts, probes)[0].status).toBe(status);

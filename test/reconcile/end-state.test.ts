@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { differencesOf } from '../../src/plan/differences.js';
+import { describeHostDrift } from '../../src/plan/differences.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, type Observation, type ReachedHost, valueOr } from '../../src/state/observation.js';
@@ -132,7 +132,7 @@ describe('drift', () => {
   test('does not call the current join URL a difference when a plan changes it back', () => {
     const facts = new Facts({ desired: desiredOf(STEADY), intent: INTENT, observed: healthy });
     const steps = ['https://n2:6443', 'https://n1:6443'].map((url) => ({ action: 'write-join-url', url }));
-    expect(differencesOf(facts, facts.host('n4'), steps)).toEqual([
+    expect(describeHostDrift(facts, facts.host('n4'), steps)).toEqual([
       'the join URL is https://n1:6443 instead of https://n2:6443',
     ]);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measure } from '../../src/reconcile/measure.js';
+import { measureFitness } from '../../src/reconcile/measure.js';
 import { unknown } from '../../src/state/observation.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { withHost } from '../model/support.js';
@@ -23,7 +23,7 @@ test('a host whose Docker engine is hung is not asked for measurements', async (
       },
     },
   };
-  const [first] = await measure({ input: { desired: desiredOf(change) }, observed }, clients, false);
+  const [first] = await measureFitness({ input: { desired: desiredOf(change) }, observed }, clients, false);
   expect(new Set(asked)).toEqual(new Set(['n2', 'n3']));
   expect(JSON.stringify(first)).toContain('its Docker engine is hung');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { annotationsOf } from '../../src/report/annotations.js';
+import { buildAnnotations } from '../../src/report/annotations.js';
 import { changeOf, clusterOf, clusterPlanOf, hostOf, planOf } from './builders.js';
 import { HOSTILE, hiddenIn } from './hostile.js';
 
@@ -13,7 +13,7 @@ test('annotations point to their source lines, most severe first and without dup
   const one = clusterPlanOf({ cluster, changes: [changeOf('node4')], refusals });
   const other = clusterPlanOf({ cluster: clusterOf({ problems: [problem] }) });
   expect(
-    annotationsOf(planOf({ clusters: [one, other] })).map(({ level, line, title }) => [level, line, title]),
+    buildAnnotations(planOf({ clusters: [one, other] })).map(({ level, line, title }) => [level, line, title]),
   ).toEqual([
     ['failure', 7, 'unknown-role'],
     ['failure', 9, 'unreachable'],
@@ -25,15 +25,15 @@ test('annotations point to their source lines, most severe first and without dup
 test('changes are not annotated on base lines, without a base, or in drift mode', () => {
   const change = changeOf('node4');
   const ofBase = { ...change, cause: { ...change.cause, commit: 'base' as const } };
-  expect(annotationsOf(planOf({ clusters: [clusterPlanOf({ changes: [ofBase] })] }))).toEqual([]);
-  expect(annotationsOf(planOf({ clusters: [clusterPlanOf({ base: null, changes: [change] })] }))).toEqual([]);
-  expect(annotationsOf(planOf({ mode: 'drift', clusters: [clusterPlanOf({ changes: [change] })] }))).toEqual([]);
+  expect(buildAnnotations(planOf({ clusters: [clusterPlanOf({ changes: [ofBase] })] }))).toEqual([]);
+  expect(buildAnnotations(planOf({ clusters: [clusterPlanOf({ base: null, changes: [change] })] }))).toEqual([]);
+  expect(buildAnnotations(planOf({ mode: 'drift', clusters: [clusterPlanOf({ changes: [change] })] }))).toEqual([]);
 });
 
 test('there are at most 50 annotations', () => {
   const warnings = Array.from({ length: 300 }, (_, at) => ({ ...warning, line: at + 1 }));
   const cluster = clusterOf({ warnings, problems: [problem] });
-  const shown = annotationsOf(planOf({ clusters: [clusterPlanOf({ cluster })] }));
+  const shown = buildAnnotations(planOf({ clusters: [clusterPlanOf({ cluster })] }));
   expect({ count: shown.length, firstLevel: shown[0]?.level }).toEqual({ count: 50, firstLevel: 'failure' });
 });
 
@@ -42,7 +42,7 @@ test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
   (_, text) => {
     const cluster = clusterOf({ hosts: [hostOf(text)], problems: [{ ...problem, message: text }] });
     const changes = [changeOf(text, { cause: { ...changeOf('x').cause, reason: text } })];
-    for (const { title, message } of annotationsOf(planOf({ clusters: [clusterPlanOf({ cluster, changes })] }))) {
+    for (const { title, message } of buildAnnotations(planOf({ clusters: [clusterPlanOf({ cluster, changes })] }))) {
       expect(hiddenIn(title + message)).toEqual([]);
       expect(title).not.toContain('\n');
       expect(Buffer.byteLength(title)).toBeLessThanOrEqual(255);

@@ -4,7 +4,7 @@ import { toFailure } from '../../src/commands/failures.js';
 import { Progress } from '../../src/commands/progress.js';
 import type { Logger } from '../../src/log.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
-import { briefOf } from '../../src/report/brief.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
 import type { RunReport } from '../../src/report/run.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import type { Scenario } from '../model/apply.js';
@@ -19,7 +19,10 @@ function reportOf(plan: ClusterPlan, more: object = {}) {
 }
 
 const render = (report: RunReport, isPrelude = false) =>
-  toTerminal(briefOf(report, { host: null, wasShown: () => false, isPrelude }), { columns: 80, colours: false });
+  toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude }), {
+    columns: 80,
+    colours: false,
+  });
 
 /** What a pipe gets for a move on the model: the plan, the phases and the ending. */
 async function move(scenario: Scenario = {}, signal = new AbortController().signal, change = MOVE) {

@@ -1,11 +1,11 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import { checkRunOutput } from '../../src/github/publish.js';
-import { outlineOf } from '../../src/plan/make-plan.js';
-import { annotationsOf } from '../../src/report/annotations.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildPlanOutline } from '../../src/plan/make-plan.js';
+import { buildAnnotations } from '../../src/report/annotations.js';
+import { buildDocument } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
-import { summaryOf } from '../../src/report/summary.js';
+import { listSummaryLines } from '../../src/report/summary.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { Facts } from '../../src/state/facts.js';
 import { withEdit } from '../helpers/edits.js';
@@ -46,7 +46,7 @@ test('a diff counts and colours the changes, with removals first', async () => {
     '! c  server → agent',
     '+ f  new agent',
   ]);
-  expect(toTerminal(documentOf(report), { columns: 80, colours: true })).toContain('\x1b[31m- e');
+  expect(toTerminal(buildDocument(report), { columns: 80, colours: true })).toContain('\x1b[31m- e');
   expect(summary).toContain(`[\`hosts.ini:7\`](${repositoryUrl}/blob/${report.plan.base}/hosts.ini#L7)`);
   expect(summary).toContain(`[\`hosts.ini:4\`](${repositoryUrl}/blob/${report.plan.head}/hosts.ini#L4)`);
 });
@@ -87,7 +87,7 @@ test('a title states the result or the error', async () => {
 
 test('a removed host that is still in the inventory gets a warning on its line', async () => {
   const { report, summary } = await check('a | b c', 'a | b [spare] c');
-  expect(annotationsOf(report.plan)[0]).toMatchObject({ level: 'warning', title: 'removed-still-listed', line: 6 });
+  expect(buildAnnotations(report.plan)[0]).toMatchObject({ level: 'warning', title: 'removed-still-listed', line: 6 });
   expect(summary).toMatch(/^- Warning: .*\(messages.md#removed-still-listed\)/m);
 });
 
@@ -103,14 +103,16 @@ test('an unreachable agent in a successful run is a warning, and is not said to 
   const notes = [{ code: 'unreachable', message: 'node3 is asleep.', hosts: ['node3'] }] as const;
   const plan = planOf({ mode: 'apply', observed: true, clusters: [clusterPlanOf({ notes }), clusterPlanOf()] });
   expect(checkRunOutput(reportOf(plan), null).summary).toMatch(/every host except node3.*\nWarning: node3 is asleep/);
-  expect(annotationsOf(plan)).toMatchObject([{ level: 'warning', title: 'unreachable' }]);
+  expect(buildAnnotations(plan)).toMatchObject([{ level: 'warning', title: 'unreachable' }]);
 });
 
 test('newer guards are not drift, and stopping an idle service interrupts nothing', () => {
   const facts = new Facts(clusterStateOf(fleetOf(['SS', 'AA']), desiredOf(['SS', 'AA']), INTENT, []));
   const summaryWith = (step: Parameters<typeof stepOf>[2]) =>
-    checkRunOutput(reportOf(planOf({ clusters: [clusterPlanOf(outlineOf(facts, [], [stepOf(1, 'n2', step)]))] })), null)
-      .summary;
+    checkRunOutput(
+      reportOf(planOf({ clusters: [clusterPlanOf(buildPlanOutline(facts, [], [stepOf(1, 'n2', step)]))] })),
+      null,
+    ).summary;
   expect(summaryWith({ action: 'install-guards' })).toMatch(/^\*\*Update the start-up guards on n2/);
   expect(summaryWith({ action: 'stop-service', role: 'server', isIdle: true })).toContain('no jobs are interrupted');
 });
@@ -142,7 +144,7 @@ test('any file name links into the repository and nowhere else', () => {
 test('a restart that is cancelled during its last step is not to be repeated', () => {
   const cluster = clusterPlanOf({ steps: [stepOf(1, 'n1', { action: 'end-maintenance', state: 'done' })] });
   const report = reportOf(planOf({ mode: 'restart', clusters: [cluster] }), { isFinished: true, cancelled: true });
-  expect(JSON.stringify(summaryOf(report, cluster))).toContain('Nothing is left to resume');
+  expect(JSON.stringify(listSummaryLines(report, cluster))).toContain('Nothing is left to resume');
 });
 
 test('an agent that is added beside a move gets a pull request of its own, with any tool', async () => {

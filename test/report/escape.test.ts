@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { code, logText, plain, prose, visible } from '../../src/report/escape.js';
+import { code, escapeForLog, escapeInvisible, escapePlainText, escapeProse } from '../../src/report/escape.js';
 import { cellsOf, commandsIn, forgedIn, HOSTILE, hiddenIn, outsideCode } from './hostile.js';
 
 describe('visible', () => {
@@ -13,12 +13,12 @@ describe('visible', () => {
     ['no\u00a0break', 'no\\xa0break'],
     ['\ud800', '\\ud800'],
   ])('shows %j as %j', (text, shown) => {
-    expect(visible(text)).toBe(shown);
+    expect(escapeInvisible(text)).toBe(shown);
   });
 
   test('truncates without splitting a character', () => {
-    expect(visible('abcdef', 4)).toBe('abcd…');
-    expect(visible('abc😀', 4)).toBe('abc…');
+    expect(escapeInvisible('abcdef', 4)).toBe('abcd…');
+    expect(escapeInvisible('abc😀', 4)).toBe('abc…');
   });
 });
 
@@ -36,7 +36,7 @@ describe('prose', () => {
     ['@octocat #1', '`@octocat` `#1`'],
     ['an odd ` backtick', 'an odd `` ` `` backtick'],
   ])('writes %j as %j', (text, markdown) => {
-    expect(prose(text)).toBe(markdown);
+    expect(escapeProse(text)).toBe(markdown);
   });
 });
 
@@ -61,7 +61,7 @@ describe('logText', () => {
     ['##[error]x', '#\\x23[error]x'],
     ['\tfile', '  file'],
   ])('writes %j as %j', (text, shown) => {
-    expect(logText(text)).toBe(shown);
+    expect(escapeForLog(text)).toBe(shown);
   });
 });
 
@@ -69,7 +69,7 @@ describe('hostile text', () => {
   test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
     'is escaped in every output format: %j',
     (_short, text) => {
-      for (const markdown of [code(text), prose(text)]) {
+      for (const markdown of [code(text), escapeProse(text)]) {
         expect(forgedIn(markdown)).toEqual([]);
         expect(markdown).not.toContain('\n');
         expect(cellsOf(`| x | ${markdown} | y |`)).toBe(3);
@@ -78,11 +78,11 @@ describe('hostile text', () => {
         expect(forgedIn(`- ${code('a')}: ${markdown} (${code('b')})`)).toEqual([]);
       }
       expect(outsideCode(code(text))).toBe('\ufffc');
-      expect(hiddenIn(visible(text))).toEqual([]);
-      expect(visible(text)).not.toContain('\n');
-      expect(hiddenIn(plain(text))).toEqual([]);
-      expect(hiddenIn(logText(text))).toEqual([]);
-      expect(commandsIn(logText(text))).toEqual([]);
+      expect(hiddenIn(escapeInvisible(text))).toEqual([]);
+      expect(escapeInvisible(text)).not.toContain('\n');
+      expect(hiddenIn(escapePlainText(text))).toEqual([]);
+      expect(hiddenIn(escapeForLog(text))).toEqual([]);
+      expect(commandsIn(escapeForLog(text))).toEqual([]);
     },
   );
 });

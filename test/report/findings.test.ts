@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Refusal } from '../../src/operations/refusal.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildDocument } from '../../src/report/document.js';
 import { groupFindings } from '../../src/report/findings.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';
 import { planToJson } from '../../src/report/plan-json.js';
@@ -23,7 +23,7 @@ const problem = (host: string, line: number) => ({
 
 function render(cluster: Partial<ClusterPlan>) {
   const plan = planOf({ clusters: [clusterPlanOf(cluster)] });
-  const blocks = documentOf(reportOf(plan));
+  const blocks = buildDocument(reportOf(plan));
   return {
     terminal: toTerminal(blocks, { columns: 200, colours: false }),
     markdown: toMarkdown(blocks, LIMITS.checkRun, 'messages.md'),

@@ -1,8 +1,8 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import type { Block } from '../../src/report/block.js';
-import { documentOf, titleOf } from '../../src/report/document.js';
-import { visible } from '../../src/report/escape.js';
+import { buildDocument, formatTitle } from '../../src/report/document.js';
+import { escapeInvisible } from '../../src/report/escape.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';
 import { statusToTerminal } from '../../src/report/status-terminal.js';
 import { toTerminal } from '../../src/report/terminal.js';
@@ -26,7 +26,7 @@ test.each([LIMITS.checkRun, 2_000, 300])(
     const plan = planOf({
       clusters: [clusterPlanOf({ cluster, changes: names.map((name) => changeOf(name)), steps })],
     });
-    const text = toMarkdown(documentOf(reportOf(plan)), bytes, null);
+    const text = toMarkdown(buildDocument(reportOf(plan)), bytes, null);
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(bytes);
     expect(text).toMatch(/and \d+ more|…$/);
   },
@@ -49,10 +49,10 @@ test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report escapes %j
   const failures = [{ step: `drain ${text}`, reason: text, advice: text }];
   const plan = planOf({ mode: 'apply', inventory: text, clusters });
   for (const report of [reportOf(plan), reportOf(plan, { failures }), reportOf({ ...plan, mode: 'plan' })]) {
-    const blocks = documentOf(report);
+    const blocks = buildDocument(report);
     expect(forgedIn(toMarkdown(blocks, LIMITS.checkRun, null))).toEqual([]);
     expect(hiddenIn(toTerminal(blocks, { columns: 100, colours: false }))).toEqual([]);
-    expect(hiddenIn(visible(titleOf(report)))).toEqual([]);
+    expect(hiddenIn(escapeInvisible(formatTitle(report)))).toEqual([]);
   }
 });
 

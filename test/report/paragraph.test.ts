@@ -5,10 +5,10 @@ import { MODES } from '../../src/operations/command-properties.js';
 import { shellWords } from '../../src/operations/remedy.js';
 import { setFrontEnd } from '../../src/options.js';
 import type { Block, Item } from '../../src/report/block.js';
-import { commandLines } from '../../src/report/command-lines.js';
+import { wrapCommand } from '../../src/report/command-lines.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { findCommand } from '../../src/report/own-commands.js';
-import { paragraph, unwrapped } from '../../src/report/paragraph.js';
+import { layOutParagraph, layOutWithoutWrapping } from '../../src/report/paragraph.js';
 import { statusToTerminal } from '../../src/report/status-terminal.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { commandBlocks, pastedWords } from '../helpers/paste.js';
@@ -29,7 +29,7 @@ function useOptions(options: string): void {
 
 test.each([join, shellWords])('a shell reads the same words at every width: quoting %#', (quote) => {
   for (let columns = 20; columns <= 80; columns++) {
-    const lines = commandLines(quote(WORDS), columns, '    ');
+    const lines = wrapCommand(quote(WORDS), columns, '    ');
     expect(pastedWords(lines.join('\n'))).toEqual(WORDS);
     for (const word of WORDS.slice(2))
       expect(lines.map((line) => line.replace(/^ +| \\$/g, ''))).toContain(quote([word]));
@@ -58,13 +58,13 @@ test.each([
 ])('the options are added to %s', (command) => {
   const options = '-i inventories/production/hosts.yml';
   useOptions(options);
-  expect(unwrapped(`Run "${command}".`, 200)).toBe(`Run:\n  ${command} ${options}`);
+  expect(layOutWithoutWrapping(`Run "${command}".`, 200)).toBe(`Run:\n  ${command} ${options}`);
 });
 
 test('only fleet-role gets the options, and only on a terminal', () => {
   useOptions("-i 'my fleet/hosts.yml' --ssh-user deploy");
   const text = `- Run "docker start k3s" on n2, then "fleet-role apply". Wait.`;
-  expect(paragraph(text, 60, '  ')).toEqual([
+  expect(layOutParagraph(text, 60, '  ')).toEqual([
     '- Run "docker start k3s" on n2, then:',
     "    fleet-role apply -i 'my fleet/hosts.yml' \\",
     '    --ssh-user deploy',
@@ -83,7 +83,7 @@ test.each([
   'fleet-role unknown',
 ])("a host's text is only quoted: %s", (command) => {
   useOptions('-i prod.yml');
-  expect(paragraph(`Output: "${command}".`, 80, '')).toEqual([`Output: "${command}".`]);
+  expect(layOutParagraph(`Output: "${command}".`, 80, '')).toEqual([`Output: "${command}".`]);
 });
 
 test('every fleet-role command that a message advises is known as ours', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterPlan, Plan, StepState } from '../../src/plan/plan.js';
-import { type Result, verdictOf } from '../../src/report/result.js';
+import { computeVerdict, type Result } from '../../src/report/result.js';
 import type { RunReport } from '../../src/report/run.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.js';
 
@@ -36,7 +36,7 @@ test.each<Case>([
   ['apply', [steps('failed')], { failures }, 'failed', false],
   ['apply', [steps('done')], { cancelled: true }, 'failed', true],
 ])('%s of %j with %j is %s', (mode, clusters, overrides, result, changed) => {
-  const verdict = verdictOf(reportOf(planOf({ mode, clusters: clusters.map(clusterPlanOf) }), overrides));
+  const verdict = computeVerdict(reportOf(planOf({ mode, clusters: clusters.map(clusterPlanOf) }), overrides));
   const isSuccess = ['unchanged', 'planned', 'applied'].includes(result);
   const conclusion = overrides.cancelled ? 'cancelled' : isSuccess ? 'success' : 'failure';
   expect(verdict).toEqual({ result, changed, exitCode: isSuccess ? 0 : 1, conclusion });

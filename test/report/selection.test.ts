@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { NOTE_CODES, REFUSAL_CODES } from '../../src/operations/refusal.js';
 import { APPLY, remedyOf } from '../../src/operations/remedy.js';
-import { briefOf } from '../../src/report/brief.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
+import { buildDocument } from '../../src/report/document.js';
 import { LIMITS, toMarkdown } from '../../src/report/markdown.js';
 import type { RunReport } from '../../src/report/run.js';
 import { toTerminal } from '../../src/report/terminal.js';
@@ -25,8 +25,11 @@ const failures = ['First fault', 'Second fault'].map((reason) => ({
 }));
 
 function expectInBoth(report: RunReport, texts: readonly string[]): void {
-  const terminal = toTerminal(briefOf(report, { host: null, wasShown: () => false }), { columns: 999, colours: false });
-  const markdown = toMarkdown(documentOf(report), LIMITS.jobSummary, null).replace(/[`\\]/g, '');
+  const terminal = toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false }), {
+    columns: 999,
+    colours: false,
+  });
+  const markdown = toMarkdown(buildDocument(report), LIMITS.jobSummary, null).replace(/[`\\]/g, '');
   const missingIn = (output: string) => texts.filter((text) => !output.includes(text));
   expect({ terminal: missingIn(terminal), markdown: missingIn(markdown) }).toEqual({ terminal: [], markdown: [] });
 }

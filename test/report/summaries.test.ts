@@ -5,8 +5,8 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
 import { lineText } from '../../src/report/block.js';
 import type { RunReport } from '../../src/report/run.js';
-import { summaryOf } from '../../src/report/summary.js';
-import { timelineOf } from '../../src/report/timeline.js';
+import { listSummaryLines } from '../../src/report/summary.js';
+import { drawTimeline } from '../../src/report/timeline.js';
 import type { Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 
@@ -172,8 +172,8 @@ async function summarize([, edit, start = (text) => text]: Edit, intent: Partial
   };
   return clusters
     .flatMap((cluster) => [
-      ...summaryOf(report, cluster).map(lineText),
-      ...timelineOf(cluster).map((line) => `    ${line}`),
+      ...listSummaryLines(report, cluster).map(lineText),
+      ...drawTimeline(cluster).map((line) => `    ${line}`),
     ])
     .join('\n');
 }

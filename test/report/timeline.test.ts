@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planSteps } from '../../src/plan/plan.js';
-import { timelineOf } from '../../src/report/timeline.js';
+import { drawTimeline } from '../../src/report/timeline.js';
 import { INTENT } from '../model/explore.js';
 import type { State } from '../model/fleet.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
@@ -11,7 +11,7 @@ test('the timeline counts the members and does not depend on the order of the et
   const state = fleetOf(change);
   const reversed = { ...state, clusters: state.clusters.map((members) => members.toReversed()) };
   const [done, toCome] = [steps(state), steps(reversed)];
-  const picture = timelineOf({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
+  const picture = drawTimeline({ steps: [...done.slice(0, 3), ...toCome.slice(3)] } as never);
   expect(picture).toEqual([
     'etcd members  3 → 4 → 3',
     'n1            ●───●───●',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../src/errors.js';
-import { readSettings, secretsOf } from '../../src/settings/settings.js';
+import { listSecretInputs, readSettings } from '../../src/settings/settings.js';
 
 const read = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');
 
@@ -45,5 +45,5 @@ it('masks every secret and each line of a multiline secret', () => {
     'become-password': 'for-sudo',
     'ssh-private-key': key,
   };
-  expect(secretsOf((name) => inputs[name] ?? '')).toEqual(['a-token', 'for-vault', 'for-sudo', key, 'c2VjcmV0']);
+  expect(listSecretInputs((name) => inputs[name] ?? '')).toEqual(['a-token', 'for-vault', 'for-sudo', key, 'c2VjcmV0']);
 });

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import { observe } from '../../src/reconcile/observe.js';
 import { planWithPreflight } from '../../src/reconcile/preflight.js';
-import { briefOf } from '../../src/report/brief.js';
-import { documentOf } from '../../src/report/document.js';
+import { buildTerminalReport } from '../../src/report/brief.js';
+import { buildDocument } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { known, valueOr } from '../../src/state/observation.js';
@@ -53,7 +53,10 @@ test.each([
 ])('with the commands %j, a dry run follows %s and warns of %j', async (agents, peer, warned) => {
   const { templates, report } = await dryRun(agents);
   expect(templates).toEqual([peer]);
-  const brief = briefOf(report, { host: null, wasShown: () => false, isPrelude: false });
-  for (const text of [toTerminal(brief, { columns: 80, colours: false }), toMarkdown(documentOf(report), 65_000, null)])
+  const brief = buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude: false });
+  for (const text of [
+    toTerminal(brief, { columns: 80, colours: false }),
+    toMarkdown(buildDocument(report), 65_000, null),
+  ])
     expect([...new Set(text.match(/(?<=Copies )\w/g))]).toEqual(warned);
 });

@@ -79,7 +79,7 @@ function factsOf({ nodes = 'n1 n2 n3 n4 n5', network = 'lan', change = 'SS SS SS
 }
 
 const conflictsOf = (fleet: Fleet) =>
-  [...factsOf(fleet).ties.conflicts].map(([host, { kind, other }]) => `${host} ${kind} ${other ?? ''}`.trim());
+  [...factsOf(fleet).nodeMapping.conflicts].map(([host, { kind, other }]) => `${host} ${kind} ${other ?? ''}`.trim());
 
 const UNRELATED = 'a b c d e';
 const MOVE = 'SS SS SA AS AA';
@@ -94,9 +94,9 @@ describe.each(['lan', 'mesh', 'nat'] as const)('on a %s', (network) => {
     ['an agent is reinstalled', { nodes: UNRELATED, passwords: { n4: 'new' }, notReady: 'n4' }],
     ['a reinstalled agent is still Ready', { nodes: UNRELATED, passwords: { n4: 'new' }, change: MOVE }],
   ])('every reachable host keeps its name if %s', (_, fleet) => {
-    const { hosts, ties } = factsOf({ ...fleet, network });
+    const { hosts, nodeMapping } = factsOf({ ...fleet, network });
     const reached = hosts.filter(({ current }) => current !== null);
-    expect(ties.conflicts).toEqual(new Map());
+    expect(nodeMapping.conflicts).toEqual(new Map());
     expect(reached.map(({ host }) => host.nodeName)).toEqual(reached.map(({ current }) => current?.nodeName));
   });
 
@@ -121,13 +121,13 @@ describe.each(['lan', 'mesh', 'nat'] as const)('on a %s', (network) => {
   });
 
   test('a server that has registered a Node under a new name is still tied to its member', () => {
-    const { conflicts } = factsOf({ network, nodes: UNRELATED, formerName: 'old' }).ties;
+    const { conflicts } = factsOf({ network, nodes: UNRELATED, formerName: 'old' }).nodeMapping;
     expect([...conflicts]).toMatchObject([['n3', { kind: 'renamed', reported: 'c', expected: 'old' }]]);
   });
 
   test("a clone with a sleeping server's password does not get its member", () => {
     const facts = factsOf({ network, nodes: UNRELATED, reports: { n3: null, n4: 'c' }, passwords: { n4: 'n3' } });
-    expect([facts.ties.conflicts.has('n4'), facts.host('n4')?.isMember]).toEqual([true, false]);
+    expect([facts.nodeMapping.conflicts.has('n4'), facts.host('n4')?.isMember]).toEqual([true, false]);
   });
 });
 

@@ -4,7 +4,7 @@ import { inspectMachine } from '../../src/hosts/systemd/inspect.js';
 import { buildObservation } from '../../src/hosts/systemd/observe.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { findingsOf } from '../../src/report/selection.js';
+import { selectFindings } from '../../src/report/selection.js';
 import type { ReachedHost } from '../../src/state/observation.js';
 import { CONFIG, DATA, machineOf, type Setup, UNITS } from '../hosts/systemd/machine.js';
 import { INTENT } from '../model/explore.js';
@@ -87,7 +87,7 @@ describe('a cluster with a readable token', () => {
   test.each(['plan', 'drift'] as const)('has the repair in its %s', (mode) => {
     const input = { desired: desiredOf(STEADY), preview: false, baseCommit: 'base', changes: [], notes: [] };
     const plan = makePlan(input, { ...INTENT, mode }, observeFleet(start));
-    expect(findingsOf(plan).warnings).toMatchObject([{ code: note.code, text: note.message }]);
+    expect(selectFindings(plan).warnings).toMatchObject([{ code: note.code, text: note.message }]);
     expect(plan).toMatchObject({
       steps: [{ action: 'protect-secrets', host: 'n4' }],
       changes: [{ host: 'n4', cause: { reason: `other users can read a secret in ${CONFIG}` } }],

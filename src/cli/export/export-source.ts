@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { UserError } from '../../errors.js';
-import { checksumOf, exportPathOf } from '../../inventory/exports.js';
+import { computeExportChecksum, exportPathOf } from '../../inventory/exports.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { listInventory } from './ansible.js';
 import { contribution, formatExport, hostsIn, type Listing } from './listing.js';
@@ -30,7 +30,7 @@ export function exportSource(
   const { listing, dependsOn } = listSource(checkout, sources, source, vaultPassword);
   const before = checkout.read(path);
   if (hostsIn(listing).size === 0) rejectEmptyListing(sources, source, path, before);
-  const checksum = checksumOf([...dependsOn, source].map((file) => checkout.read(file) ?? ''));
+  const checksum = computeExportChecksum([...dependsOn, source].map((file) => checkout.read(file) ?? ''));
   return { path, before, after: formatExport(listing, checksum), listing };
 }
 

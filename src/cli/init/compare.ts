@@ -12,9 +12,9 @@ import { parseJoinUrl } from '../../fleet/join-url.js';
 import { localRun } from '../../github/events.js';
 import { terminalOptions } from '../../github/logger.js';
 import type { Assessment } from '../../reconcile/assess.js';
-import { documentOf } from '../../report/document.js';
+import { buildDocument } from '../../report/document.js';
 import { statusToTerminal } from '../../report/status-terminal.js';
-import { joinUrlsOf } from '../../report/topology.js';
+import { listJoinUrls } from '../../report/topology.js';
 import { formatList } from '../../text/lists.js';
 import { withWorkTree } from '../editing.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
@@ -79,7 +79,7 @@ async function compareWithCluster(context: CommandContext, offeredAddress: strin
   const report = await withConfidentialOutput({ ...context, io }, (hiding) =>
     status(hiding, (each) => assessments.push(each)),
   );
-  print(statusToTerminal(documentOf(report), terminalOptions()));
+  print(statusToTerminal(buildDocument(report), terminalOptions()));
   if (report.status?.healthy !== true) {
     throw new UserError(
       'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',
@@ -116,6 +116,6 @@ function findUndeclaredUrls(
   urls: readonly string[],
   offeredAddress: string | null,
 ): readonly string[] {
-  const declared = ['', ...joinUrlsOf(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
+  const declared = ['', ...listJoinUrls(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
   return [...new Set(urls)].filter((url) => !declared.includes(url) && parseJoinUrl(url)?.host !== offeredAddress);
 }

@@ -1,10 +1,10 @@
-import { oldVersion } from '../../fleet/diff/version-edits.js';
+import { oldVersionWarnings } from '../../fleet/diff/version-edits.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { DATASTORE, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
 import type { Warning } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { groupFindings } from '../../report/findings.js';
-import { agentsOf, describeDatastore, describeJoinUrls } from '../../report/topology.js';
+import { describeDatastore, describeJoinUrls, listAgentNames } from '../../report/topology.js';
 import type { Project } from '../inventory-editor/project.js';
 
 /**
@@ -37,7 +37,7 @@ function describeCluster(cluster: Cluster, offersEndpoint: boolean): Lines {
   const lines = [
     `Cluster: ${cluster.name}`,
     `Servers: ${listAll(cluster.servers)}`,
-    `Agents: ${listAll(agentsOf(cluster))}`,
+    `Agents: ${listAll(listAgentNames(cluster))}`,
     `Join address: ${listAll(describeJoinUrls(cluster))}`,
     `Datastore: ${describeDatastore(cluster)}`,
   ];
@@ -47,7 +47,7 @@ function describeCluster(cluster: Cluster, offersEndpoint: boolean): Lines {
   lines.push(cluster.discoverySummary);
 
   const unhandled = cluster.warnings.filter((warning) => !isHandledByInit(warning, offersEndpoint));
-  const warnings = groupFindings([...oldVersion(cluster.hosts), ...unhandled], cluster);
+  const warnings = groupFindings([...oldVersionWarnings(cluster.hosts), ...unhandled], cluster);
   return [...lines, ...warnings.map((item) => ({ ...item, text: `Warning: ${item.text}` }))];
 }
 

@@ -11,7 +11,7 @@ import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/
 import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-settings.js';
 import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
-import { replaceDump, secretsIn } from '../../fleet/export-warnings.js';
+import { adviseReplacingDump, describeSecretsInDump } from '../../fleet/export-warnings.js';
 import { allHosts, type Cluster, type Host } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
@@ -91,9 +91,11 @@ async function describeManualEdit({ before: project, whyGenerated }: Draft, vari
  */
 async function refuseNewSecrets({ files, source, inventory, checkout }: Project): Promise<void> {
   for (const dump of await findDumps(files, source)) {
-    const [secrets] = secretsIn(dump.file, inventory);
+    const [secrets] = describeSecretsInDump(dump.file, inventory);
     if (secrets !== undefined && checkout.uncommitted().has(dump.file))
-      throw new UserError(`Nothing was written. Do not commit ${dump.file}, which holds secrets. ${replaceDump(dump)}`);
+      throw new UserError(
+        `Nothing was written. Do not commit ${dump.file}, which holds secrets. ${adviseReplacingDump(dump)}`,
+      );
   }
 }
 

@@ -7,7 +7,7 @@
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { readFleet } from '../../fleet/read-fleet.js';
-import { assignment, type Literal } from '../../fleet/topology/playbook-checks/rejection.js';
+import { formatAssignment, type Literal } from '../../fleet/topology/playbook-checks/rejection.js';
 import { hasCredential } from '../../inventory/credentials.js';
 import { exportCommand, exportedSource } from '../../inventory/exports.js';
 import { isOwn, type Variable } from '../../inventory/inventory.js';
@@ -197,5 +197,5 @@ function describePlace({ source, file }: Variable): string {
 /** An assignment in the syntax of the file, or only the variable's name if its value may be a secret. */
 function describeAssignment(file: string | null, name: string, value: Value): string {
   if (isCredentialName(name) || hasCredential(value)) return name;
-  return assignment({ file, line: null }, name, value as Literal);
+  return formatAssignment({ file, line: null }, name, value as Literal);
 }

@@ -1,7 +1,7 @@
 // `move` edits only the groups from which fleet-role takes the roles. A playbook may use others too, so these warnings
 // point the operator to them.
 
-import { isK3sName, roleName } from '../../fleet/discovery/role-groups.js';
+import { isK3sName, parseRoleGroupName } from '../../fleet/discovery/role-groups.js';
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Draft } from '../inventory-editor/draft.js';
@@ -24,7 +24,7 @@ function uneditedRoleGroups({ before, after }: Draft, { from, to, cluster }: Mov
     const nodes = members.flatMap((host) => hostIn(cluster, host) ?? []);
     if (nodes.some((node) => node.role !== role)) return false;
     const isForFirstServer = isK3sName(group) && members.join() === from && cluster.servers[0] === from;
-    const roleInName = generalRoleOf(group) ?? roleName(group)?.role;
+    const roleInName = generalRoleOf(group) ?? parseRoleGroupName(group)?.role;
     return isForFirstServer || roleInName === role;
   };
   const stillListed = (host: string, oldRole: Role, newRole: Role): readonly string[] =>

@@ -7,7 +7,7 @@
 // that has the cluster's data, called the survivor below. With `[primary] red` and `[secondary] green blue`, `move red
 // pink` gives `[primary] green` and `[secondary] blue pink`.
 
-import { marksFirst, meansFirstServer, roleName } from '../../fleet/discovery/role-groups.js';
+import { marksFirst, meansFirstServer, parseRoleGroupName } from '../../fleet/discovery/role-groups.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Place, Relocation } from './relocate.js';
 import type { Move } from './request.js';
@@ -54,14 +54,14 @@ function findFirstServerGroups(
   serverGroups: readonly string[],
 ): readonly string[] {
   const pinned = pinnedGroups(inventory, cluster, 'server');
-  const qualifiers = pinned.flatMap((group) => roleName(group)?.qualifier ?? []);
+  const qualifiers = pinned.flatMap((group) => parseRoleGroupName(group)?.qualifier ?? []);
   return inventory.groups.directGroupsOf(from).filter((group) => {
     const hasOnlyOldServer = listedIn(inventory, group).join() === from;
     if (group === 'all' || !hasOnlyOldServer) return false;
     // A group that gives no role counts only if its name says so, as `k3s_init` does, but not `dns_primary`.
     if (!serverGroups.includes(group)) return meansFirstServer(group, qualifiers);
     // A pinned group may also have a child for each rack or kind of hardware, which says nothing about the order.
-    const isRoleGroup = pinned.includes(group) || roleName(group) !== null;
+    const isRoleGroup = pinned.includes(group) || parseRoleGroupName(group) !== null;
     return marksFirst(group) || (cluster.servers[0] === from && isRoleGroup);
   });
 }

@@ -11,9 +11,9 @@ import { localRun } from '../../github/events.js';
 import { Confidential } from '../../loading/confidential.js';
 import type { Logger } from '../../log.js';
 import { type Block, retryBlock } from '../../report/block.js';
-import { documentOf } from '../../report/document.js';
+import { buildDocument } from '../../report/document.js';
 import { withLegend } from '../../report/legend.js';
-import { verdictOf } from '../../report/result.js';
+import { computeVerdict } from '../../report/result.js';
 import type { RunReport } from '../../report/run.js';
 import type { Settings } from '../../settings/settings.js';
 import { readSettings } from '../../settings/settings.js';
@@ -84,8 +84,8 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
 
   // 3. Plan the edit offline, and stop if an apply would refuse it.
   const report = await planDraft(session, draft);
-  const verdict = verdictOf(report);
-  const planBlocks = (frontEnd.terminal?.blocksOf ?? documentOf)(report);
+  const verdict = computeVerdict(report);
+  const planBlocks = (frontEnd.terminal?.blocksOf ?? buildDocument)(report);
   if (isRefusedAsAdoption(report) && settings.baseRef === null) {
     showMasked(text(...ADOPT_FIRST));
     return 1;

@@ -1,7 +1,7 @@
 // A play with `hosts: red`, a load balancer's backends or a Terraform module selects a server by its name or address,
 // and not through a group. `move` cannot tell what such a line means, so it only says where the lines are.
 
-import { aliasesOf, mentions } from '../../fleet/host-aliases.js';
+import { listHostAliases, mentions } from '../../fleet/host-aliases.js';
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import type { Block } from '../../report/block.js';
 import { count } from '../../text/sentences.js';
@@ -24,7 +24,7 @@ export function referenceBlocks(draft: Draft, { from, cluster }: Move, reported:
   const { checkout, inventory, source } = draft.before;
   const host = hostIn(cluster, from);
   const otherHosts = cluster.hosts.filter((each) => each !== host);
-  const aliases = host === undefined ? [from.toLowerCase()] : aliasesOf(inventory, host, otherHosts);
+  const aliases = host === undefined ? [from.toLowerCase()] : listHostAliases(inventory, host, otherHosts);
   const depthOf = (path: string): number => path.split('/').length;
   const found = trackedFilesWith(checkout, aliases)
     .filter((path) => !source.files.includes(path) && !reported.includes(path) && !isInHostVarsOf(from, path))

@@ -1,10 +1,10 @@
 // Finds the groups that give a host its role. Such a group is named by the cluster's pin in `fleet_role_clusters`, or
 // sets a role variable such as `k3s_control_node`, or is a child of a group that does either.
 
-import { withoutPins } from '../../fleet/discovery/find-clusters.js';
-import { counterpartOf } from '../../fleet/discovery/pinned-clusters.js';
+import { discoverWithoutPins } from '../../fleet/discovery/find-clusters.js';
+import { findDiscoveredCounterpart } from '../../fleet/discovery/pinned-clusters.js';
 import { hasAutoAgents } from '../../fleet/discovery/pins.js';
-import { roleName } from '../../fleet/discovery/role-groups.js';
+import { parseRoleGroupName } from '../../fleet/discovery/role-groups.js';
 import type { Cluster, Role } from '../../fleet/fleet.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import type { Move } from './request.js';
@@ -20,7 +20,7 @@ export function pinnedGroups(inventory: Inventory, cluster: Cluster, role: Role)
   const pin = cluster.groups ?? {};
   if (role === 'server') return pin.servers ?? [];
   if (!hasAutoAgents(inventory, pin)) return pin.agents ?? [];
-  const discovered = counterpartOf(cluster.hosts, withoutPins(inventory));
+  const discovered = findDiscoveredCounterpart(cluster.hosts, discoverWithoutPins(inventory));
   return discovered?.pin?.agents ?? [];
 }
 
@@ -90,7 +90,7 @@ function repeatsRoleVariable({ groups }: Inventory, cluster: Cluster, group: str
 
 /** The role that a group's name means. Null if it means none, or says more than a role, as `k3s_nfs_server` does. */
 export function generalRoleOf(group: string): Role | null {
-  const name = roleName(group.replace('etcd', 'server'));
+  const name = parseRoleGroupName(group.replace('etcd', 'server'));
   return name?.qualifier === '' ? name.role : null;
 }
 

@@ -1,4 +1,4 @@
-import { type Advice, advise, hasCommands, inline, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, advise, hasCommands, inlineCommands, STATUS, withFallback } from '../../operations/remedy.js';
 import { isDeadVoter } from '../../state/dead-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -27,8 +27,8 @@ function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
 }
 
 /** Before adoption, no guard is known to keep the server from starting, so it can be given up only once it is off. */
-function addPowerOff({ ties }: Facts, host: HostFacts, repair: Advice): Advice {
-  const mayBeOtherMachine = host.current === null || ties.conflicts.has(host.name);
+function addPowerOff({ nodeMapping }: Facts, host: HostFacts, repair: Advice): Advice {
+  const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
   if (mayBeOtherMachine) return repair;
   const text = `If ${host.name} is beyond repair, power it off and run this again. ${repair.text}`;
   return withFallback({ ...repair, text }, powerOff(host), STATUS);
@@ -41,7 +41,7 @@ function addFallback(repair: Advice, giveUp: GiveUpAdvice): Advice {
   if (!hasCommands(repair)) return { ...repair, text: `${repair.text} ${giveUp.text}`, shown, remedy };
 
   // Only one set of commands can follow the text. The repair is the likelier one, so the other is quoted in a sentence.
-  const giveUpInWords = inline({ ...advise(giveUp.text), shown }).message;
+  const giveUpInWords = inlineCommands({ ...advise(giveUp.text), shown }).message;
   const repairClause = repair.text.charAt(0).toLowerCase() + repair.text.slice(1);
   return { ...repair, text: `${giveUpInWords} Otherwise, ${repairClause}`, remedy };
 }

@@ -1,4 +1,11 @@
-import { type Advice, type HostCommand, hasCommands, inline, quoteCommands, STATUS } from '../../operations/remedy.js';
+import {
+  type Advice,
+  type HostCommand,
+  hasCommands,
+  inlineCommands,
+  quoteCommands,
+  STATUS,
+} from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
@@ -18,7 +25,7 @@ interface Stop {
 }
 
 /** Adds warnings about the jobs and the quorum that the advice's commands disrupt. */
-export function withCosts(facts: Facts, advice: Advice): Advice {
+export function addDisruptionWarnings(facts: Facts, advice: Advice): Advice {
   const stops = listStops(facts, advice);
   const jobWarnings = warnAboutJobs(facts, stops);
   const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
@@ -51,7 +58,7 @@ function adviseRestoringVotersFirst(
   // a block of commands. If they follow a manual step, they make no sense without the words for that step.
   const hasManualStep = advice.shown.some(({ kind }) => kind === 'manual');
   const lastResort = hasManualStep
-    ? `Until then, the following fix causes an outage. ${inline(advice).message}`
+    ? `Until then, the following fix causes an outage. ${inlineCommands(advice).message}`
     : `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
   const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(reconnect);
   return {

@@ -100,7 +100,7 @@ export function adviseLog(host: HostFacts): Advice {
  * - `start`: k3s can safely start.
  * - `create-container`: the host only gets a stopped container, with which fleet-role can inspect and fence it.
  */
-export function startProject(host: HostFacts): RemedyAction | null {
+export function chooseActionForMissingContainer(host: HostFacts): RemedyAction | null {
   const project = host.current?.takenDown;
   if (project === undefined) return null;
   const { role, start, create } = project;

@@ -12,7 +12,7 @@ import { removeIdentity } from './host-commands.js';
  *
  * `mismatched` is a host whose database was read, and does not have the identity that the host has recorded.
  */
-export function unlessLeftOver({ hosts, state }: Facts, advice: Advice, mismatched?: HostFacts): Advice {
+export function addStaleIdentityAdvice({ hosts, state }: Facts, advice: Advice, mismatched?: HostFacts): Advice {
   const identityOf = ({ name, current }: HostFacts): string | null | undefined => {
     const served = state.observed.servers.get(name)?.identity;
     return served?.kind === 'known' ? served.value : current?.clusterId;

@@ -1,4 +1,4 @@
-import { holdPlaybook } from '../../fleet/tools/advice.js';
+import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME } from '../../fleet/variables.js';
 import {
   type Advice,
@@ -93,7 +93,7 @@ function giveUpDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
   // A server that a recovery has left out may still have its old datastore.
   const mayBeSuperseded = facts.members.recoveries.lastReset !== null && host.member === 'none';
   if (!mayBeSuperseded) return byEdit;
-  const ifBack = `If it boots again, run ${quoteCommands(APPLY)} at once. ${holdPlaybook(host.host)}`;
+  const ifBack = `If it boots again, run ${quoteCommands(APPLY)} at once. ${adviseAgainstPlaybook(host.host)}`;
   return { text: `${byEdit.text} ${ifBack}`, actions: byEdit.actions };
 }
 
@@ -157,7 +157,7 @@ function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
 }
 
 /** The condition under which to give the host up, such as `n3 stays off`. */
-function describeLoss({ ties }: Facts, { name, answersSsh }: HostFacts): string {
-  if (ties.conflicts.has(name)) return `${name} is dead and another machine has its address`;
+function describeLoss({ nodeMapping }: Facts, { name, answersSsh }: HostFacts): string {
+  if (nodeMapping.conflicts.has(name)) return `${name} is dead and another machine has its address`;
   return answersSsh ? `${name} is beyond repair` : `${name} stays off`;
 }

@@ -1,7 +1,7 @@
 import {
   type Advice,
   advise,
-  inline,
+  inlineCommands,
   quoteCommands,
   type RemedyAction,
   STATUS,
@@ -11,14 +11,14 @@ import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
-import { faultOf, type ServerFault } from '../../state/server-faults.js';
+import { findServerFault, type ServerFault } from '../../state/server-faults.js';
 import type { StatusEvidence } from '../../state/status-evidence.js';
-import { membershipOf, runningMajority } from '../../state/voters.js';
+import { estimateMembership, runningMajority } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
 import { powerOff, reconnect } from './actions.js';
 import { readLog } from './host-commands.js';
-import { unlessLeftOver } from './leftover-identity.js';
+import { addStaleIdentityAdvice } from './leftover-identity.js';
 import { adviseRebuild } from './rebuild.js';
 
 // The advice on an outage that starting a server would not end. A rebuild of the control plane can lose the latest
@@ -42,9 +42,9 @@ export function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefi
   const fix = chooseFix(facts, evidence);
   const advice = { ...fix, text: [...describeFaults(facts, evidence), fix.text].join(' ') };
   // A SQLite server may be the cluster's, with nothing against it but an identity left over from another cluster.
-  const { certain, possible } = membershipOf(facts);
+  const { certain, possible } = estimateMembership(facts);
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
-  return mayBeSqlite ? unlessLeftOver(facts, advice) : advice;
+  return mayBeSqlite ? addStaleIdentityAdvice(facts, advice) : advice;
 }
 
 function describeFaults(facts: Facts, evidence: StatusEvidence | undefined): readonly string[] {
@@ -57,9 +57,9 @@ function describeFaults(facts: Facts, evidence: StatusEvidence | undefined): rea
 }
 
 function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
-  const { possible } = membershipOf(facts);
+  const { possible } = estimateMembership(facts);
   const unreachable = possible.filter((host) => host.current === null);
-  const running = runningMajority(facts, (host) => faultOf(host, evidence) === 'damaged');
+  const running = runningMajority(facts, (host) => findServerFault(host, evidence) === 'damaged');
   const rebuild = adviseRebuild(facts, evidence);
   const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
   if (running.length === 0) return adviseWithoutMajority(outage);
@@ -67,7 +67,7 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
   // A majority of the expected servers runs. If the unreachable hosts vote too, it may not be a majority of etcd.
   const mayLackVoters = unreachable.length > 0 && running.length < quorumOf(possible.length);
   if (mayLackVoters && !hasManagedHost(facts)) return adviseReconnectBeforeAdoption(outage);
-  const faultless = runningMajority(facts, (host) => faultOf(host, evidence) !== null);
+  const faultless = runningMajority(facts, (host) => findServerFault(host, evidence) !== null);
   if (running.length > 1 && faultless.length === 0)
     return adviseFixingCrashes(outage, listVotersWithFault('crashing', facts, evidence));
   return adviseCheckingPeers(outage, mayLackVoters);
@@ -113,7 +113,7 @@ function adviseFixingCrashes(outage: Outage, crashing: readonly HostFacts[]): Ad
   const { unreachable, running, rebuild, lastResort } = outage;
   const parts = [
     'Try to fix that first, because a rebuild can lose the latest writes.',
-    `Only if you cannot, rebuild the control plane ${inline(rebuild).message}`,
+    `Only if you cannot, rebuild the control plane ${inlineCommands(rebuild).message}`,
     'To avoid that,',
   ];
   if (unreachable.length > 0) parts.push(`${describeHowToReach(unreachable)}, or`);
@@ -148,7 +148,7 @@ export function listVotersWithFault(
   facts: Facts,
   evidence: StatusEvidence | undefined,
 ): readonly HostFacts[] {
-  return membershipOf(facts).certain.filter((host) => faultOf(host, evidence) === fault);
+  return estimateMembership(facts).certain.filter((host) => findServerFault(host, evidence) === fault);
 }
 
 /**

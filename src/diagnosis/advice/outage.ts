@@ -12,10 +12,10 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { isDisplacedServer } from '../../state/rivals.js';
 import { newestSnapshot, type StatusEvidence } from '../../state/status-evidence.js';
-import { isObserved, membershipOf, sqliteOwners, votersToStart } from '../../state/voters.js';
+import { estimateMembership, findSqliteServers, isObserved, votersToStart } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
 import { declareRole, reconnect } from './actions.js';
-import { readLog, releaseGuards, startProject, startService, stopService } from './host-commands.js';
+import { chooseActionForMissingContainer, readLog, releaseGuards, startService, stopService } from './host-commands.js';
 import { adviseLostQuorum, describeHowToReach, hasManagedHost, listVotersWithFault } from './lost-quorum.js';
 import { adviseRebuild } from './rebuild.js';
 
@@ -35,7 +35,7 @@ const OUTAGE_RULES: readonly OutageRule[] = [
   adviseFixingSqliteServer,
   adviseFormerServers,
   adviseInspectingServers,
-  adviseLeftoverGuards,
+  adviseOrphanedGuards,
 ];
 
 /**
@@ -52,7 +52,7 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
 
 /** After `docker compose down`, a possible server has no container, and it may not be safe simply to start one. */
 function adviseRecreatingContainers(facts: Facts): Advice | null {
-  const actions = membershipOf(facts).possible.flatMap((host) => startProject(host) ?? []);
+  const actions = estimateMembership(facts).possible.flatMap((host) => chooseActionForMissingContainer(host) ?? []);
   const declarations = actions.filter((action) => action.kind === 'declare');
   if (declarations.length > 0) {
     const names = declarations.map(({ host }) => host).join(', ');
@@ -64,8 +64,8 @@ function adviseRecreatingContainers(facts: Facts): Advice | null {
 }
 
 function adviseStartingServers(facts: Facts, evidence: StatusEvidence | undefined): Advice | null {
-  const { expected, possible } = membershipOf(facts);
-  const withoutContainer = possible.filter((host) => startProject(host) !== null);
+  const { expected, possible } = estimateMembership(facts);
+  const withoutContainer = possible.filter((host) => chooseActionForMissingContainer(host) !== null);
   const stoppedSqlite = listSqliteServers(facts).filter((host) => !host.isUp('server'));
   const stopped = [...new Set([...withoutContainer, ...listVotersWorthStarting(facts, evidence), ...stoppedSqlite])];
   if (stopped.length === 0) return null;
@@ -86,7 +86,7 @@ function adviseStartingServers(facts: Facts, evidence: StatusEvidence | undefine
 
 /** The stopped voters with an undamaged database. Empty if too few voters are undamaged to form a quorum. */
 function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefined): readonly HostFacts[] {
-  const { certain, expected } = membershipOf(facts);
+  const { certain, expected } = estimateMembership(facts);
   const damaged = listVotersWithFault('damaged', facts, evidence);
   // After a recovery, the cluster may have fewer members than the inventory has servers.
   const needed = facts.members.recoveries.lastReset === null ? quorumOf(expected.length) : 1;
@@ -96,7 +96,7 @@ function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefi
 
 /** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */
 export function startServers(hosts: readonly HostFacts[]): readonly RemedyAction[] {
-  const starts = hosts.map((host) => startProject(host) ?? startService(host, 'server'));
+  const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));
   const direct = starts.filter((action) => action !== APPLY);
   return starts.includes(APPLY) ? [...direct, APPLY] : direct;
 }
@@ -109,12 +109,12 @@ function adviseFixingSqliteServer(facts: Facts): Advice | null {
 }
 
 function listSqliteServers(facts: Facts): readonly HostFacts[] {
-  return membershipOf(facts).datastore === 'sqlite' ? sqliteOwners(facts) : [];
+  return estimateMembership(facts).datastore === 'sqlite' ? findSqliteServers(facts) : [];
 }
 
 /** A server that answers SSH but could not be inspected may be intact, so nothing justifies a rebuild yet. */
 function adviseInspectingServers(facts: Facts): Advice | null {
-  const uninspected = membershipOf(facts).expected.filter((host) => host.answersSsh && !isObserved(host));
+  const uninspected = estimateMembership(facts).expected.filter((host) => host.answersSsh && !isObserved(host));
   if (uninspected.length === 0) return null;
   const cause = `The state of ${listOf(uninspected)} is unknown, and the cluster may be intact.`;
   return advise(`${cause} Fix the error reported there first.`);
@@ -124,9 +124,9 @@ function adviseInspectingServers(facts: Facts): Advice | null {
  * The hosts that hold the only datastores, although they are not among the cluster's known servers. That happens if the
  * inventory is edited before adoption, and a playbook then makes the old servers agents. Empty while the API responds.
  */
-export function formerServers(facts: Facts): readonly HostFacts[] {
+export function listFormerServers(facts: Facts): readonly HostFacts[] {
   const { members, hosts } = facts;
-  const knownServers = members.isSqlite ? sqliteOwners(facts) : membershipOf(facts).certain;
+  const knownServers = members.isSqlite ? findSqliteServers(facts) : estimateMembership(facts).certain;
   if (members.identity !== null || knownServers.length > 0) return [];
   const displaced = hosts.filter(({ current }) => current !== null && isDisplacedServer(current));
   // k3s never migrates from etcd back to SQLite, so if the cluster has used etcd, no SQLite datastore is its own.
@@ -140,7 +140,7 @@ export function formerServers(facts: Facts): readonly HostFacts[] {
  * left over from another cluster. Only the operator can tell, so the advice is conditional.
  */
 export function adviseFormerServers(facts: Facts): Advice | null {
-  const former = formerServers(facts);
+  const former = listFormerServers(facts);
   if (former.length === 0) return null;
   const lead = `No server is known to have a datastore, but one is on ${listOf(former)}. If it is this cluster's,`;
   const newServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !former.includes(host));
@@ -167,11 +167,11 @@ export function adviseFormerServers(facts: Facts): Advice | null {
  * The hosts whose guards still belong to a cluster of which no datastore is left, as after an uninstall of k3s. Empty
  * unless every possible server was inspected, because any other host could still have a datastore.
  */
-export function hostsWithLeftoverGuards(facts: Facts): readonly HostFacts[] {
+export function listHostsWithOrphanedGuards(facts: Facts): readonly HostFacts[] {
   const { hosts, members } = facts;
   const anyApiResponds = members.identity !== null || members.foreignClusters.length > 0;
   if (anyApiResponds) return [];
-  const { possible } = membershipOf(facts);
+  const { possible } = estimateMembership(facts);
   if (possible.length === 0 || !possible.every(isObserved) || hosts.some((host) => host.hasServerData)) return [];
   return hosts.filter(({ current, recovery }) => {
     if (current?.managedFiles !== 'own') return false;
@@ -184,8 +184,8 @@ export function hostsWithLeftoverGuards(facts: Facts): readonly HostFacts[] {
  * Advises on a cluster of which only the guards are left; null for any other. Either the data was lost or k3s was
  * uninstalled on purpose. If a snapshot is known, the printed command restores it. Otherwise it removes the guards.
  */
-export function adviseLeftoverGuards(facts: Facts, evidence: StatusEvidence | undefined): Advice | null {
-  const guarded = hostsWithLeftoverGuards(facts);
+export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | undefined): Advice | null {
+  const guarded = listHostsWithOrphanedGuards(facts);
   if (guarded.length === 0) return null;
   const removals = guarded.map(releaseGuards);
   const cause =

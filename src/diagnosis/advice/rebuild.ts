@@ -2,9 +2,9 @@ import { type Advice, advise, type RemedyAction, STATUS } from '../../operations
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observation.js';
-import { faultOf } from '../../state/server-faults.js';
+import { findServerFault } from '../../state/server-faults.js';
 import { metricsOf, newestSnapshot, type StatusEvidence } from '../../state/status-evidence.js';
-import { isForeign, isObserved, membershipOf } from '../../state/voters.js';
+import { estimateMembership, isForeign, isObserved } from '../../state/voters.js';
 import { declareRole } from './actions.js';
 
 // Chooses what `fleet-role recover` should rebuild the control plane from. The sources, from best to worst, are:
@@ -20,7 +20,7 @@ const NO_DATASTORE = 'because no reachable server has a usable datastore';
 
 /** Only `fleet-role status` has the `evidence` that is needed to compare datastores and to find snapshots. */
 export function adviseRebuild(facts: Facts, evidence: StatusEvidence | undefined): Advice {
-  const voters = membershipOf(facts).certain;
+  const voters = estimateMembership(facts).certain;
   if (evidence === undefined) {
     const [only] = voters;
     if (only !== undefined && voters.length === 1) return adviseFromDatastore(only);
@@ -31,7 +31,7 @@ export function adviseRebuild(facts: Facts, evidence: StatusEvidence | undefined
 }
 
 function adviseWithoutSurvivor(facts: Facts, evidence: StatusEvidence): Advice {
-  const servers = membershipOf(facts).expected.filter((host) => isObserved(host) && !isForeign(facts, host));
+  const servers = estimateMembership(facts).expected.filter((host) => isObserved(host) && !isForeign(facts, host));
   const restorable = servers.filter(canRestoreSnapshot);
   const snapshot = newestSnapshot(evidence, servers);
   if (snapshot !== null) {
@@ -73,7 +73,7 @@ function adviseFromDatastore(host: HostFacts, caveat = ''): Advice {
 function findBestDatastore(hosts: readonly HostFacts[], evidence: StatusEvidence): HostFacts | undefined {
   // A damaged database is never used. A server that keeps exiting may have damage that no check finds, so it is a
   // candidate only if no server is free of faults.
-  const { faultless, crashing } = Object.groupBy(hosts, (host) => faultOf(host, evidence) ?? 'faultless');
+  const { faultless, crashing } = Object.groupBy(hosts, (host) => findServerFault(host, evidence) ?? 'faultless');
   const candidates = faultless ?? crashing ?? [];
 
   // Commit indexes are exact. If some are unknown, the times of the last write are compared, provided all are known.

@@ -70,7 +70,8 @@ function findUnusedName({ members, hosts }: Facts, { name }: HostFacts): string 
  */
 export function findSecondNode({ members }: Facts, rightName: string | null): string | undefined {
   const others = [...(members.nodes ?? [])].filter(([name, { ready }]) => ready && name !== rightName);
-  if (!members.isSqlite) return others.find(([name]) => members.memberBehind(name)?.nodeName === rightName)?.[0];
+  if (!members.isSqlite)
+    return others.find(([name]) => members.findMemberUnderOtherName(name)?.nodeName === rightName)?.[0];
   // No etcd member links the two Nodes. A SQLite cluster has only one server, so a shared address is enough.
   const address = members.nodes?.get(rightName ?? '')?.address;
   return address && others.find(([, node]) => node.hasServerMetadata && node.address === address)?.[0];

@@ -1,4 +1,4 @@
-import { clocksOf } from '../../state/clocks.js';
+import { compareClocks } from '../../state/clocks.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { formatAge } from '../age.js';
@@ -13,7 +13,7 @@ function describeError(milliseconds: number): string {
 }
 
 export function wrongClock(facts: Facts, { name, runsUnderSystemd }: HostFacts): Finding | null {
-  const { hostErrors, isCertain } = clocksOf(facts);
+  const { hostErrors, isCertain } = compareClocks(facts);
   const error = hostErrors.get(name);
   if (error === undefined) return null;
   const cause = `The clock of ${name} is ${describeError(error)}`;
@@ -31,7 +31,7 @@ export const wrongClocks: ClusterDetector = (facts) => {
     const found = wrongClock(facts, host);
     return found === null ? [] : { ...found, hosts: [host.name] };
   });
-  const { runnerError } = clocksOf(facts);
+  const { runnerError } = compareClocks(facts);
   if (runnerError === 0) return ofHosts;
   const cause = `The clock of the machine that runs fleet-role is ${describeError(runnerError)} the hosts' clocks.`;
   return [...ofHosts, { ...finding(cause, 'Synchronize it with NTP, or the hosts if it is right.'), hosts: [] }];

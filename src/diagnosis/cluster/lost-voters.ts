@@ -10,7 +10,7 @@ import { describeTakenOut } from '../taken-out.js';
 // Summarizes the etcd voters that do not work, and what that leaves of the cluster's fault tolerance. For example:
 // "The server n2 has been down for 3 hours. The cluster has no fault tolerance left."
 
-export interface LostVoters {
+export interface FailedVoterSummary {
   readonly names: readonly string[];
   /** How many of them are known to be down. The others may only be out of fleet-role's reach. */
   readonly down: number;
@@ -27,7 +27,7 @@ interface FailedVoter {
 }
 
 /** The etcd voters that are not known to work; null if there are none, or if the members are unknown. */
-export function lostVoters(facts: Facts): LostVoters | null {
+export function summarizeFailedVoters(facts: Facts): FailedVoterSummary | null {
   const { voters, untrustedReason } = facts.members;
   if (untrustedReason !== null) return null;
   const failed = voters.flatMap((member) => checkVoter(facts, member) ?? []);

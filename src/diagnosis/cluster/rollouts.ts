@@ -17,7 +17,7 @@ function isUnguardedAgentContainer(host: HostFacts): boolean {
 }
 
 /** The one command that rolls out pending settings, and activates the guards on all of these hosts. */
-export function rolloutFor({ desired }: ClusterState, hosts: readonly HostFacts[]): FleetRoleCommand {
+export function buildRolloutCommand({ desired }: ClusterState, hosts: readonly HostFacts[]): FleetRoleCommand {
   if (desired.cluster.settings?.rollsOut) return APPLY;
   const rollout = { ...APPLY, rollout: true };
   return hosts.some(isUnguardedAgentContainer) ? { ...rollout, rolloutAgents: true } : rollout;
@@ -51,7 +51,7 @@ export const inactiveGuards: ClusterDetector = (facts) => {
     ? 'To activate them, which may restart one server at a time, run:'
     : `Your playbook may recreate these containers ${describeUndrainedRestart(facts)}. ` +
       'To drain and restart one node at a time first, run:';
-  return [{ ...finding(cause, fix, rolloutFor(facts.state, hosts)), hosts: namesOf(hosts) }];
+  return [{ ...finding(cause, fix, buildRolloutCommand(facts.state, hosts)), hosts: namesOf(hosts) }];
 };
 
 /** Running nodes whose settings have changed since they started. */
@@ -79,5 +79,5 @@ function adviseRollout(facts: Facts): Advice {
       'Your playbook restarts them without a drain, so drain each node first and limit the playbook to it.',
     );
   const risk = `Your playbook would restart them ${describeUndrainedRestart(facts)}.`;
-  return advise(`${risk} To drain and restart them first, run:`, rolloutFor(facts.state, []));
+  return advise(`${risk} To drain and restart them first, run:`, buildRolloutCommand(facts.state, []));
 }

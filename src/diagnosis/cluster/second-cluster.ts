@@ -6,7 +6,7 @@ import { rejoinTarget } from '../../state/run.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { declareRole } from '../advice/actions.js';
 import { stopServer } from '../advice/host-commands.js';
-import { unlessLeftOver } from '../advice/leftover-identity.js';
+import { addStaleIdentityAdvice } from '../advice/leftover-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
 // The hosts of one inventory belong to more than one cluster. For example, the server n1 is wiped, and a playbook
@@ -16,8 +16,9 @@ import { type ClusterDetector, type Finding, finding } from '../finding.js';
 // wrong choice would discard the cluster's data, so the finding gives the evidence and the operator decides.
 
 export const secondCluster: ClusterDetector = (facts) => {
-  const { foreignClusters, rivalServers } = facts.members;
-  const hosts = foreignClusters.length > 0 ? foreignClusters.flatMap((cluster) => cluster.hosts) : rivalServers;
+  const { foreignClusters, conflictingDatastores } = facts.members;
+  const hosts =
+    foreignClusters.length > 0 ? foreignClusters.flatMap((cluster) => cluster.hosts) : conflictingDatastores;
   return hosts.length === 0 ? [] : [{ ...explain(facts), hosts }];
 };
 
@@ -33,7 +34,7 @@ function explain(facts: Facts): Finding {
   // These hosts serve an API that is not known to be the managed cluster's.
   const responding = hosts.filter((host) => members.servesForeignCluster(host.name));
   if (members.identity !== null) return explainForeignServers(facts, responding);
-  if (members.rivalServers.length === 0) return explainDisagreeingServers(facts, responding);
+  if (members.conflictingDatastores.length === 0) return explainDisagreeingServers(facts, responding);
   const { name } = state.desired.cluster;
   return {
     cause: `fleet-role cannot determine which cluster is ${name}: ${describeConflictingDatastores(facts)}.`,
@@ -60,7 +61,7 @@ function explainForeignServers(facts: Facts, foreign: readonly HostFacts[]): Fin
 /** A clause with the evidence that some datastores belong to different clusters, or are diverged copies of one. */
 function describeConflictingDatastores(facts: Facts): string {
   const { members, hosts } = facts;
-  const conflicting = hosts.filter(({ name }) => members.rivalServers.includes(name));
+  const conflicting = hosts.filter(({ name }) => members.conflictingDatastores.includes(name));
   const responding = hosts.filter((host) => members.servesForeignCluster(host.name) && !conflicting.includes(host));
   if (responding.length === 0) return describeStoppedDatastores(conflicting);
 
@@ -97,7 +98,7 @@ function describeStoppedDatastores(conflicting: readonly HostFacts[]): string {
  * operator then chooses the cluster that responds by declaring its host as a server.
  */
 function adviseChoice({ members, hosts }: Facts, responding: readonly HostFacts[]): Advice {
-  const hasDataToMove = hosts.some((host) => members.rivalServers.includes(host.name) && host.hasServerData);
+  const hasDataToMove = hosts.some((host) => members.conflictingDatastores.includes(host.name) && host.hasServerData);
   if (hasDataToMove || responding.length === 0 || responding.some(({ desiredRole }) => desiredRole === 'server'))
     return advise(CHOOSE);
   const text = `${CHOOSE} To keep the one on ${listOf(responding)}, declare that host as a server.`;
@@ -112,12 +113,12 @@ function explainDisagreeingServers(facts: Facts, responding: readonly HostFacts[
     `fleet-role cannot determine which cluster is ${name}, ` +
     `because its servers disagree on the cluster identity or members (${groups}).`;
   const ruledOut = listRuledOutServers(facts, responding);
-  if (ruledOut.length > 0) return { cause, fix: unlessLeftOver(facts, adviseStopping(ruledOut)) };
+  if (ruledOut.length > 0) return { cause, fix: addStaleIdentityAdvice(facts, adviseStopping(ruledOut)) };
   if (responding.every((host) => host.name === rejoinTarget(facts.state.intent))) {
     const noPeer = `${groups} cannot rejoin, because no other server of ${name} responds.`;
     return finding(noPeer, 'Leave it running, and run:', STATUS);
   }
-  return { cause, fix: unlessLeftOver(facts, advise(CHOOSE)) };
+  return { cause, fix: addStaleIdentityAdvice(facts, advise(CHOOSE)) };
 }
 
 /** The servers whose cluster cannot be the managed one, and whose identity no host has recorded. */
@@ -126,7 +127,7 @@ function listRuledOutServers({ members, hosts }: Facts, responding: readonly Hos
   const recorded = new Set(hosts.flatMap(({ current }) => current?.clusterId ?? []));
   const unrecorded = members.foreignClusters.filter(({ identity }) => !recorded.has(identity));
   return responding.filter(
-    ({ name }) => members.strayServers.includes(name) && unrecorded.some((cluster) => cluster.hosts.includes(name)),
+    ({ name }) => members.ruledOutServers.includes(name) && unrecorded.some((cluster) => cluster.hosts.includes(name)),
   );
 }
 

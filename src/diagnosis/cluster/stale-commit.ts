@@ -14,7 +14,7 @@ type AppliedCommit = NonNullable<Intent['appliedCommit']>;
 
 export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
   const { intent, observed, desired } = state;
-  if (!observed.isLive || members.identity === null || intent.allowRollback || !isStale(intent)) return [];
+  if (!observed.isLive || members.identity === null || intent.allowRollback || !isCommitStale(intent)) return [];
   const { cause, fix } =
     intent.appliedCommit === undefined
       ? explainUnreadRecord(desired.cluster.name)
@@ -22,7 +22,7 @@ export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
   return [{ cause, fix: withFallback(fix, ROLL_BACK), hosts: namesOf(hosts) }];
 };
 
-export function isStale({ relation }: Pick<Intent, 'relation'>): boolean {
+export function isCommitStale({ relation }: Pick<Intent, 'relation'>): boolean {
   return relation === 'behind' || relation === 'diverged' || relation === 'unknown';
 }
 

@@ -17,8 +17,8 @@ export function listsWholeCluster({ state }: Facts): boolean {
   return state.desired.cluster.bootstrap !== null;
 }
 
-function hasWrongName({ ties, members }: Facts): boolean {
-  return ties.conflicts.size > 0 || members.misnamedServers.length > 0;
+function hasWrongName({ nodeMapping, members }: Facts): boolean {
+  return nodeMapping.conflicts.size > 0 || members.misnamedServers.length > 0;
 }
 
 /** Whether every host with k3s has a trusted node name. If not, an unmatched member or Node may still be a host's. */
@@ -30,7 +30,7 @@ export function knowsAllNodeNames(facts: Facts): boolean {
 /**
  * The operator must supply the node name of a lost machine, because its inventory name and address need not show it.
  */
-export function removeUnlistedMember(): string {
+export function describeUnlistedMemberRemoval(): string {
   return (
     'To remove it, declare its host as an agent. If the machine is permanently lost, ' +
     `also set its ${NODE_NAME}, and apply with ${optionValue('force-unreachable', true)}.`
@@ -44,7 +44,7 @@ export const ghostMembers: ClusterDetector = (facts) => {
   if (ghosts.length === 0 || hasWrongName(facts)) return [];
   const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
   const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
-  const text = `To keep a member, declare its host as a server. ${removeUnlistedMember()}`;
+  const text = `To keep a member, declare its host as a server. ${describeUnlistedMemberRemoval()}`;
   const removal = [...names.map((host): RemedyAction => ({ kind: 'declare', host, role: 'agent' })), APPLY];
   return [{ cause, fix: adviseInWords(text, ...removal), hosts: [] }];
 };
@@ -82,7 +82,7 @@ type Explanation = Finding | 'reported-by-host' | null;
 
 /** A server that starts under a wrong name registers a second Node, which names the server's etcd member. */
 function explainSecondNode({ members, hosts }: Facts, node: string): Explanation {
-  const member = members.memberBehind(node);
+  const member = members.findMemberUnderOtherName(node);
   if (member === undefined) return null;
   const apiServer = hosts.find(({ isApiReady }) => isApiReady);
   // While the server still runs under that name, it has an error of its own, and would restore the etcd label.

@@ -2,18 +2,18 @@ import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
-import { upgradeFaultsOf, upgradeIssuesOf } from '../../state/upgrade-faults.js';
+import { currentMaintenance } from '../../state/maintenance.js';
+import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade-faults.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
 
 /** The hosts that run another k3s than the declared one. `versions` stands in for Nodes that could not be read. */
-export function versionDifferences(
+export function findVersionDifferences(
   facts: Facts,
   versions?: ReadonlyMap<string, string | null>,
 ): readonly ClusterFinding[] {
   // An unfinished upgrade explains the differences, and has a report of its own.
-  if (maintenanceOf(facts)?.target) return [];
+  if (currentMaintenance(facts)?.target) return [];
   // A sleeping agent cannot be upgraded, and may never return.
   const hosts = facts.hosts.filter((host) => !isDeferred(facts, host));
   const differences = hosts.flatMap((host) => {
@@ -31,14 +31,14 @@ export function versionDifferences(
 
 /** An upgrade is advised only if its preflight checks would accept the declared version. */
 function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
-  const faults = hosts.flatMap((host) => upgradeFaultsOf(facts, host));
+  const faults = hosts.flatMap((host) => findUpgradeFaults(facts, host));
   if (faults.some(({ kind }) => kind === 'downgrade'))
     return 'k3s cannot be downgraded, so declare the version that runs.';
   if (faults[0] !== undefined) return faults[0].message;
   // The servers are upgraded first, so their issue is the next one to deal with.
   const issue = hosts
     .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-    .flatMap((host) => upgradeIssuesOf(facts, host))
+    .flatMap((host) => findUpgradeIssues(facts, host))
     .find(({ isInferred }) => !isInferred);
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
   const afterPlaybook = hosts.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';

@@ -7,7 +7,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { Unreachable } from '../../state/observation.js';
 import { sentence } from '../../text/sentences.js';
 import { declareRole, powerOff, reconnect } from '../advice/actions.js';
-import { startProject } from '../advice/host-commands.js';
+import { chooseActionForMissingContainer } from '../advice/host-commands.js';
 import { adviseIfLost } from '../advice/lost-host.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
@@ -96,7 +96,7 @@ export const engineDown: HostDetector = (_facts, { name, host, current }) => {
 };
 
 export const takenDown: HostDetector = (_facts, host) => {
-  const start = startProject(host);
+  const start = chooseActionForMissingContainer(host);
   if (start === null) return null;
   const cause = `${host.name} has no k3s container, as after "docker compose down".`;
   if (start.kind === 'declare')

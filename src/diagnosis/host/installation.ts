@@ -3,7 +3,7 @@ import {
   addAgentBeforeApply,
   addAgents,
   addAgentThrough,
-  holdPlaybook,
+  adviseAgainstPlaybook,
   reinstallServer,
 } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
@@ -39,7 +39,7 @@ function adviseInstallation(facts: Facts, host: HostFacts): Advice {
 /** An agent can be installed at any time, provided that the server which it would join serves this cluster. */
 function adviseInstallingAgent(facts: Facts, host: HostFacts): Advice {
   const instructions = describeAgentInstallation(facts, host);
-  if (instructions === null) return advise(`${holdPlaybook(host.host)} Repair the servers, then run:`, STATUS);
+  if (instructions === null) return advise(`${adviseAgainstPlaybook(host.host)} Repair the servers, then run:`, STATUS);
   return advise(`Install it, or remove the host from the inventory. ${instructions}`, installK3s(host));
 }
 

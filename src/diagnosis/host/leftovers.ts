@@ -1,5 +1,5 @@
 import { APPLY } from '../../operations/remedy.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import { finding, type HostDetector } from '../finding.js';
 
 // What an interrupted run, a repair or an earlier release has left to do on a host that otherwise works.
@@ -19,7 +19,7 @@ export const removalRequested: HostDetector = (_facts, { name, isMember, node })
 export const leftCordoned: HostDetector = (facts, { name, isCordonedByUs }) => {
   if (!isCordonedByUs) return null;
   // An unfinished restart or upgrade has a report of its own, which covers the cordon of the node in progress.
-  const maintenance = maintenanceOf(facts);
+  const maintenance = currentMaintenance(facts);
   const inProgress =
     maintenance?.active?.host ?? maintenance?.pending.find((each) => facts.host(each)?.current != null);
   if (name === inProgress) return null;

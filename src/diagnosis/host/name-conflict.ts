@@ -20,7 +20,7 @@ const IF_EXCHANGED = 'If their addresses were exchanged, correct ansible_host fo
 /** The machine at the host's address may not be the host's node, so a step could change the wrong machine. */
 export const wrongMachine: HostDetector = (facts, host) => {
   if (host.current === null) return null;
-  const conflict = facts.ties.conflicts.get(host.name);
+  const conflict = facts.nodeMapping.conflicts.get(host.name);
   const duplicate = facts.sameMachineAs(host.host);
   if (duplicate !== undefined && conflict?.kind !== 'declared') {
     const cause = `${host.name} and ${duplicate.name} are the same machine.`;
@@ -80,7 +80,7 @@ function explainUndeclaredName(facts: Facts, host: HostFacts, conflict: NameConf
   if (isExpectedServer(facts, host, conflict) || isDistinctFromOwner(facts, host, conflict))
     return adviseRename(facts, host, cause, expected);
   const rename = describeRename(host, expected);
-  const reportEachOthersNames = facts.ties.conflicts.get(other ?? '')?.other === host.name;
+  const reportEachOthersNames = facts.nodeMapping.conflicts.get(other ?? '')?.other === host.name;
   const fix = reportEachOthersNames
     ? `${IF_EXCHANGED} If the machine is ${host.name}, ${rename}.`
     : `Correct its ansible_host or ${NODE_NAME}. If both are right, ${rename}.`;
@@ -91,7 +91,7 @@ function explainUndeclaredName(facts: Facts, host: HostFacts, conflict: NameConf
 function explainChangedName(facts: Facts, host: HostFacts, conflict: NameConflict): Finding {
   const { reported, expected } = conflict;
   const { nodes } = facts.members;
-  const withCommands = adviseRenamed(facts, host, reported, expected);
+  const withCommands = explainRenamedHost(facts, host, reported, expected);
   // If the expected Node works although k3s does not run here, that Node is on another machine.
   const runsElsewhere = host.runningRole === null && nodes?.get(expected ?? '')?.ready === true;
   const mayBeOtherNode = nodes?.has(reported) === true && !isExpectedServer(facts, host, conflict);
@@ -105,7 +105,7 @@ function explainChangedName(facts: Facts, host: HostFacts, conflict: NameConflic
 }
 
 /** For a host that is known to have changed its node name from `expected` to `reported`. */
-export function adviseRenamed(facts: Facts, host: HostFacts, reported: string, expected: string | null): Finding {
+export function explainRenamedHost(facts: Facts, host: HostFacts, reported: string, expected: string | null): Finding {
   const cause = `${host.name} reports the node name ${reported}, but the cluster has it as ${expected}.`;
   return adviseRename(facts, host, cause, expected);
 }
@@ -120,7 +120,7 @@ function isMemberName({ members }: Facts, name: string | null): boolean {
 
 /** Whether the reported Node is a second Node of the expected server. The right machine has then answered. */
 function isExpectedServer(facts: Facts, host: HostFacts, { reported, expected }: NameConflict): boolean {
-  if (facts.members.memberBehind(reported)?.nodeName === expected) return true;
+  if (facts.members.findMemberUnderOtherName(reported)?.nodeName === expected) return true;
   return host.isOnSqlite && findSecondNode(facts, expected) === reported;
 }
 
@@ -148,7 +148,7 @@ export function describeRenamedServer(facts: Facts): Finding | null {
   if (host === undefined || !memberName) return null;
   const { name, nodeName, sources } = host.host;
   const isNameDeclared = sources.has(NODE_NAME);
-  if (!isNameDeclared) return adviseRenamed(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), memberName);
+  if (!isNameDeclared) return explainRenamedHost(facts, host, (nodeName ?? '').slice(0, MAX_NAME_LENGTH), memberName);
   const cause =
     `The inventory declares ${name} as node ${nodeName}, ` +
     `but its etcd member has the name ${memberName}, and cannot be renamed.`;

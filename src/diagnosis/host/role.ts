@@ -1,5 +1,5 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
-import { roleEdit, sideEffectsOf } from '../../fleet/topology/role-edit.js';
+import { predictRoleSideEffects, roleEdit } from '../../fleet/topology/role-edit.js';
 import { type Advice, APPLY, advise, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { byFrontEnd, commandFor } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
@@ -37,7 +37,7 @@ function describeDeclaringRole({ hosts, state }: Facts, { name, host }: HostFact
   }
   differingRoles.set(name, role);
   // Where roles follow the order of the hosts, editing one line may change other hosts, so no line is suggested.
-  const { moved, servers } = sideEffectsOf(cluster, differingRoles);
+  const { moved, servers } = predictRoleSideEffects(cluster, differingRoles);
   if (moved.length > 0) return "Declare each host's running role in the inventory.";
 
   const { file, line, text } = roleEdit(cluster, host, role);

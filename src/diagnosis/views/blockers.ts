@@ -1,5 +1,5 @@
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { absenceOf } from '../../state/absence.js';
+import { findAbsence } from '../../state/absence.js';
 import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -13,7 +13,7 @@ import {
   type HostView,
   listRows,
 } from '../conditions.js';
-import { reportOf } from '../finding.js';
+import { findingToNotice } from '../finding.js';
 
 // The conditions that forbid every step on a host, or in a cluster, and the codes of their refusals. The rows are in
 // order of priority, and only the first that holds is reported.
@@ -37,7 +37,7 @@ interface HostBlocker extends HostRow {
 
 /** An unreachable host is never assumed to match the inventory, unless it has left or the operator calls it lost. */
 function mustBeReached(facts: Facts, host: HostFacts): boolean {
-  return host.observation !== null && absenceOf(facts, host)?.treatment !== 'removed';
+  return host.observation !== null && findAbsence(facts, host)?.treatment !== 'removed';
 }
 
 const HOST_BLOCKERS: HostView<HostBlocker> = {
@@ -93,12 +93,14 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
 };
 
 /** Returns a function that gives a host's first blocker among those with these concerns, or null. */
-export function hostBlockerOf(...concerns: readonly HostConcern[]): (facts: Facts, host: HostFacts) => Refusal | null {
+export function createHostBlockerCheck(
+  ...concerns: readonly HostConcern[]
+): (facts: Facts, host: HostFacts) => Refusal | null {
   const rows = listRows(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
   return (facts, host) => {
     const found = detectFirstOnHost(rows, facts, host);
     if (found === null) return null;
-    return reportOf(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
+    return findingToNotice(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
   };
 }
 
@@ -155,7 +157,7 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
 };
 
 /** The refusals of the cluster's first blocker with this concern; empty if it has none. */
-export function clusterBlockersOf(facts: Facts, concern: ClusterConcern): readonly Refusal[] {
+export function findClusterBlockers(facts: Facts, concern: ClusterConcern): readonly Refusal[] {
   const rows = listRows(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
   const found = detectAllInCluster(rows, facts);
   const hasStarted = facts.state.observed.done.length > 0;
@@ -163,7 +165,7 @@ export function clusterBlockersOf(facts: Facts, concern: ClusterConcern): readon
   return found
     .filter(({ row }) => row === firstRow)
     .map(({ row, ...each }) => {
-      let refusal: Refusal = reportOf(row.code, each);
+      let refusal: Refusal = findingToNotice(row.code, each);
       if (row.situation !== undefined) refusal = { ...refusal, situation: row.situation };
       const mayClear = row.mayClear === 'always' || (row.mayClear === 'after-steps' && hasStarted);
       return mayClear ? { ...refusal, retryable: true } : refusal;

@@ -1,14 +1,14 @@
-import { adviceIn, type Note, type NoteCode, type Refusal } from '../../operations/refusal.js';
-import { APPLY, inline } from '../../operations/remedy.js';
+import { type Note, type NoteCode, noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
+import { APPLY, inlineCommands } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
-import { takenOutHosts } from '../../state/taken-out.js';
-import { isObserved, membershipOf } from '../../state/voters.js';
+import { listTakenOutHosts } from '../../state/taken-out.js';
+import { estimateMembership, isObserved } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { type LostVoters, lostVoters } from '../cluster/lost-voters.js';
-import { versionDifferences } from '../cluster/versions.js';
-import { finding, reportOf } from '../finding.js';
+import { type FailedVoterSummary, summarizeFailedVoters } from '../cluster/lost-voters.js';
+import { findVersionDifferences } from '../cluster/versions.js';
+import { finding, findingToNotice } from '../finding.js';
 import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situation.js';
 import { describeTakenOut } from '../taken-out.js';
 
@@ -56,7 +56,7 @@ export function withSituation(
   const situationNote: Note = {
     code: situation.kind === 'stale-commit' ? 'rollback' : (unapplied?.code ?? 'pending-change'),
     hosts: unapplied?.hosts ?? situation.hosts,
-    ...inline(situation.advice),
+    ...inlineCommands(situation.advice),
     isSituation: true,
   };
   const otherNotes = notes.filter((note) => note !== unapplied);
@@ -78,8 +78,8 @@ function deferToSituation<T extends Refusal | Note>(notice: T, situation: Situat
   }
   if (notice.code === 'base-unreadable') return asSymptom(notice, situation);
   // The hosts were compared with the applied commit, so the fault is real. Only its fix has to wait.
-  const advice = adviceIn(notice);
-  return dependsOnCommit(advice) ? { ...notice, ...inline(causeOnly(advice, situation)) } : notice;
+  const advice = noticeAsAdvice(notice);
+  return dependsOnCommit(advice) ? { ...notice, ...inlineCommands(causeOnly(advice, situation)) } : notice;
 }
 
 /** First rules out the cases in which nothing can be compared, and then goes from the worst severity to the mildest. */
@@ -89,7 +89,7 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   const differs = steps.length + refusals.length > 0;
   if (!cluster.valid) return rating('unknown');
   if (cluster.isEnabled !== true) return rating(differs ? 'error' : 'none');
-  const failedVoters = lostVoters(facts);
+  const failedVoters = summarizeFailedVoters(facts);
   // A stale commit or a slow API hides any drift, but not a server that is down.
   const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
   if (isCheckRefused && !failedVoters?.down) return rating('unknown');
@@ -108,14 +108,14 @@ function rating(severity: Severity, headline: string | null = null, servers: rea
   return { severity, headline, servers };
 }
 
-function rateFailedVoters({ hasQuorum, down, text, names }: LostVoters): DriftRating {
+function rateFailedVoters({ hasQuorum, down, text, names }: FailedVoterSummary): DriftRating {
   if (!hasQuorum) return rating('outage', text, names);
   return rating(down > 0 ? 'degraded' : 'error', text, names);
 }
 
 /** One sentence for each node that is taken out, and one for each other kind of pending work. */
 function describePendingWork(facts: Facts, notes: readonly Note[]): readonly string[] {
-  const sentences = takenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`);
+  const sentences = listTakenOutHosts(facts).map((host) => `${describeTakenOut(facts, host)}.`);
   const relevant = notes.filter(({ code }) => !(code === 'guards-not-in-force' && facts.state.intent.skipGuards));
   for (const [work, group] of Map.groupBy(relevant, ({ code }) => PENDING[code])) {
     if (work === undefined) continue;
@@ -135,7 +135,7 @@ const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
 };
 
 function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRating {
-  const { expected, datastore } = membershipOf(facts);
+  const { expected, datastore } = estimateMembership(facts);
   const servers = namesOf(expected.filter((host) => !host.isSteady));
   const has = (wanted: Refusal['code']): boolean => refusals.some(({ code }) => code === wanted);
   if (has('no-majority') || has('certificate-expired') || steps.some((step) => 'restoresApi' in step)) {
@@ -156,19 +156,19 @@ export function isUnapplied({ code }: Note): boolean {
  * The notes on a commit that may not have been applied yet. `latest` is the cluster as `commit` declares it, and
  * `changed` has the hosts that differ from the last applied commit.
  */
-export function driftNotes(latest: Facts, commit: string, changed: readonly string[]): readonly Note[] {
+export function buildDriftNotes(latest: Facts, commit: string, changed: readonly string[]): readonly Note[] {
   const { valid, problems } = latest.state.desired.cluster;
   const inventory = `The inventory at ${commit.slice(0, 12)}`;
   if (!valid) {
     const invalid = finding(`${inventory} cannot be applied.`, problems[0]?.message ?? '');
-    return [reportOf('not-applied', { ...invalid, hosts: [] })];
+    return [findingToNotice('not-applied', { ...invalid, hosts: [] })];
   }
-  const versionNotes = versionDifferences(latest).map((each): Note => reportOf('version-differs', each));
+  const versionNotes = findVersionDifferences(latest).map((each): Note => findingToNotice('version-differs', each));
   if (changed.length === 0) return versionNotes;
   const unapplied = finding(
     `${inventory} changes ${changed.toSorted().join(', ')}.`,
     'Your playbook must wait for its apply. Unless that is about to start, run:',
     APPLY,
   );
-  return [reportOf('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
+  return [findingToNotice('not-applied', { ...unapplied, hosts: changed }), ...versionNotes];
 }

@@ -1,5 +1,5 @@
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { inline } from '../../operations/remedy.js';
+import { inlineCommands } from '../../operations/remedy.js';
 import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -14,8 +14,8 @@ import {
   type HostView,
   listRows,
 } from '../conditions.js';
-import { adviceOf, type Finding, reportOf } from '../finding.js';
-import { rootCauseOf } from './status.js';
+import { type Finding, findingToAdvice, findingToNotice } from '../finding.js';
+import { findRootCause } from './status.js';
 
 // The conditions that a successful run must not leave behind. A plan applies this check to the predicted state, and a
 // run to the observed one. It does not depend on the planner, so a host that has no step cannot pass unnoticed.
@@ -107,7 +107,7 @@ const HOST_ROWS = listRows(HOST_END_STATE);
 export type UnmetEndState = Finding & { readonly row: EndStateRow };
 
 /** Null if the host is observed to work in its declared role, or to have left. */
-export function unmetEndState(facts: Facts, host: HostFacts): UnmetEndState | null {
+export function findUnmetEndState(facts: Facts, host: HostFacts): UnmetEndState | null {
   return hasLeft(host) ? null : detectFirstOnHost(HOST_ROWS, facts, host);
 }
 
@@ -120,7 +120,7 @@ export function isTolerated(facts: Facts, host: HostFacts, { row }: UnmetEndStat
 /** The code says what the run has missed. The message gives the root cause, whose fix has to come first. */
 export function refuseUnmet(facts: Facts, host: HostFacts, unmet: UnmetEndState): Refusal {
   const { code, mayClear } = unmet.row;
-  const problem = inline(rootCauseOf(facts, host)?.advice ?? adviceOf(unmet));
+  const problem = inlineCommands(findRootCause(facts, host)?.advice ?? findingToAdvice(unmet));
   const refusal: Refusal = { code: typeof code === 'string' ? code : code(host), hosts: [host.name], ...problem };
   // A run that has changed nothing has no reason to expect an improvement.
   const hasTakenStep = facts.state.observed.done.length > 0;
@@ -133,17 +133,19 @@ export function refuseUnmet(facts: Facts, host: HostFacts, unmet: UnmetEndState)
  * those that the run is responsible for. The cluster's member and Node lists must have been read.
  */
 export function checkEndState(facts: Facts, hosts: readonly HostFacts[] = facts.hosts): readonly Refusal[] {
-  return [...checkHosts(facts, hosts), ...checkCluster(facts)];
+  return [...checkHostEndStates(facts, hosts), ...checkCluster(facts)];
 }
 
 /** The part of the check that concerns single hosts. */
-export function checkHosts(facts: Facts, hosts: readonly HostFacts[]): readonly Refusal[] {
+export function checkHostEndStates(facts: Facts, hosts: readonly HostFacts[]): readonly Refusal[] {
   return hosts.flatMap((host) => {
-    const unmet = unmetEndState(facts, host);
+    const unmet = findUnmetEndState(facts, host);
     return unmet === null || isTolerated(facts, host, unmet) ? [] : refuseUnmet(facts, host, unmet);
   });
 }
 
 function checkCluster(facts: Facts): readonly Refusal[] {
-  return detectAllInCluster(listRows(CLUSTER_END_STATE), facts).map(({ row, ...found }) => reportOf(row.code, found));
+  return detectAllInCluster(listRows(CLUSTER_END_STATE), facts).map(({ row, ...found }) =>
+    findingToNotice(row.code, found),
+  );
 }

@@ -1,7 +1,7 @@
 import type { Note, NoteCode } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rolloutOf } from '../../state/rollout.js';
+import { rolloutScope } from '../../state/rollout.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
 import {
   type ClusterRow,
@@ -12,7 +12,7 @@ import {
   type PartialClusterView,
   type PartialHostView,
 } from '../conditions.js';
-import { reportOf } from '../finding.js';
+import { findingToNotice } from '../finding.js';
 
 // The conditions that a run neither repairs nor fails on, and that the operator should still act on. Each becomes a
 // note in the run's report. Other conditions are not listed, because a run is refused for those that matter to it.
@@ -24,11 +24,11 @@ const HOST_NOTES: PartialHostView<HostRow & { readonly code: NoteCode }> = {
   'missing-services': { code: 'missing-services' },
 };
 
-export function hostNotes(facts: Facts, hosts: readonly HostFacts[]): readonly Note[] {
+export function buildHostConditionNotes(facts: Facts, hosts: readonly HostFacts[]): readonly Note[] {
   const rows = listRows(HOST_NOTES);
   return hosts.flatMap((host) => {
     const found = detectFirstOnHost(rows, facts, host);
-    return found === null ? [] : reportOf(found.row.code, { ...found, hosts: [host.name] });
+    return found === null ? [] : findingToNotice(found.row.code, { ...found, hosts: [host.name] });
   });
 }
 
@@ -42,7 +42,7 @@ const CLUSTER_NOTES: PartialClusterView<ClusterRow & { readonly code: NoteCode }
   // A run with a rollout lists these restarts as steps, so it needs no note.
   'pending-rollout': {
     code: 'restart-pending',
-    applies: (facts) => !(isEnabled(facts) && rolloutOf(facts.state) !== 'none'),
+    applies: (facts) => !(isEnabled(facts) && rolloutScope(facts.state) !== 'none'),
   },
   'ghost-member': { code: 'ghost-member' },
   'unlisted-node': { code: 'unlisted-node', applies: (facts) => isEnabled(facts) && listsWholeCluster(facts) },
@@ -53,6 +53,8 @@ const CLUSTER_NOTES: PartialClusterView<ClusterRow & { readonly code: NoteCode }
   'certificates-expiring': { code: 'certificate-expiring', applies: ({ state }) => !state.intent.maintenance },
 };
 
-export function clusterNotes(facts: Facts): readonly Note[] {
-  return detectAllInCluster(listRows(CLUSTER_NOTES), facts).map(({ row, ...found }) => reportOf(row.code, found));
+export function buildClusterConditionNotes(facts: Facts): readonly Note[] {
+  return detectAllInCluster(listRows(CLUSTER_NOTES), facts).map(({ row, ...found }) =>
+    findingToNotice(row.code, found),
+  );
 }

@@ -15,7 +15,7 @@ import {
   type HostView,
   listRows,
 } from '../conditions.js';
-import { adviceOf } from '../finding.js';
+import { findingToAdvice } from '../finding.js';
 
 // What a status reports, with root causes first. The order is the order in which the fixes are safe: for example, a
 // server without its datastore must rejoin and must not be started. Refusals therefore take their advice from here too.
@@ -113,22 +113,24 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
 export type Diagnosis = StatusRow & { readonly hosts: readonly string[]; readonly advice: Advice };
 
 /** Returns a function that gives a host's first problem among those of these stages, or null. */
-export function hostProblemOf(...stages: readonly Stage[]): (facts: Facts, host: HostFacts) => Diagnosis | null {
+export function createHostProblemCheck(
+  ...stages: readonly Stage[]
+): (facts: Facts, host: HostFacts) => Diagnosis | null {
   const rows = listRows(HOST_PROBLEMS).filter(([, { stage }]) => stages.includes(stage));
   return (facts, host) => {
     const found = detectFirstOnHost(rows, facts, host);
     if (found === null) return null;
     const severity = found.row.isMinor?.(facts, host) ? 'warning' : found.row.severity;
-    return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: adviceOf(found) };
+    return { ...found.row, severity, hosts: [host.name, ...(found.others ?? [])], advice: findingToAdvice(found) };
   };
 }
 
 /** Why the host does not work in its declared role; null if no reason was observed. */
-export const rootCauseOf = hostProblemOf('access', 'health');
+export const findRootCause = createHostProblemCheck('access', 'health');
 
 /** The cause and the fix, for a refusal that an unhealthy host causes. */
-export function repairOf(facts: Facts, host: HostFacts): Advice {
-  return rootCauseOf(facts, host)?.advice ?? adviseLog(host);
+export function adviseHostRepair(facts: Facts, host: HostFacts): Advice {
+  return findRootCause(facts, host)?.advice ?? adviseLog(host);
 }
 
 /**
@@ -161,11 +163,11 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'nodes-unknown': null,
 };
 
-export function clusterProblemsOf(facts: Facts, stage: ClusterStage): readonly Diagnosis[] {
+export function diagnoseCluster(facts: Facts, stage: ClusterStage): readonly Diagnosis[] {
   const rows = listRows(CLUSTER_PROBLEMS).filter(([, row]) => row.stage === stage);
   return detectAllInCluster(rows, facts).map((found) => ({
     ...found.row,
     hosts: found.hosts,
-    advice: adviceOf(found),
+    advice: findingToAdvice(found),
   }));
 }

@@ -1,10 +1,10 @@
 import type { Refusal } from '../../operations/refusal.js';
-import { inline, quoteCommands } from '../../operations/remedy.js';
+import { inlineCommands, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { readLog } from '../advice/host-commands.js';
 import { detectFirstOnHost, type HostRow, listRows, type PartialHostView } from '../conditions.js';
-import { adviceOf } from '../finding.js';
+import { findingToAdvice } from '../finding.js';
 import { unreachable } from '../host/access.js';
 
 // Why a node has not come up while a step waited for it. The node is half way through a change, so its role and its
@@ -54,7 +54,7 @@ export function explainTimeout(facts: Facts, before: Facts, names: readonly stri
     const found = detectFirstOnHost(listRows(WAIT_CAUSES), facts, host);
     if (found === null) return [];
     const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host);
-    return fix === undefined ? inline(adviceOf(found)).message : `${found.cause} ${fix}`;
+    return fix === undefined ? inlineCommands(findingToAdvice(found)).message : `${found.cause} ${fix}`;
   });
   if (causes.length > 0) return causes.join(' ');
   const suspect = hosts.find((host) => !host.isInService) ?? hosts[0];

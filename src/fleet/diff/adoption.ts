@@ -1,5 +1,5 @@
 import { doubtedMembers } from '../discovery/doubts.js';
-import { withoutPins } from '../discovery/find-clusters.js';
+import { discoverWithoutPins } from '../discovery/find-clusters.js';
 import { allHosts, type Cluster, type Fleet, type Host } from '../fleet.js';
 import type { ReadFleet } from '../read-fleet.js';
 
@@ -16,7 +16,7 @@ export function withoutDoubtedHosts(base: Fleet, { fleet, inventory }: ReadFleet
   if (inventory === null || !isHeadPinned || !base.clusters.some(isGuessed)) return base;
   const members = new Set(allHosts(fleet).map(({ name }) => name));
   const doubted = new Set(
-    withoutPins(inventory).flatMap((each) => doubtedMembers(inventory, each).map(({ name }) => name)),
+    discoverWithoutPins(inventory).flatMap((each) => doubtedMembers(inventory, each).map(({ name }) => name)),
   );
   const isLeftOut = ({ name, role }: Host): boolean => role !== 'server' && doubted.has(name) && !members.has(name);
   const clusters = base.clusters.map((cluster) => ({

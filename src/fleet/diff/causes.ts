@@ -6,7 +6,7 @@
 // is the cause: "n0 was added".
 
 import type { Cluster, Host } from '../fleet.js';
-import { joinUrlOf } from '../join-url.js';
+import { formatJoinUrl } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';
@@ -217,7 +217,7 @@ export function causeAtHost(host: Host, reason: string, subject: string | null =
 }
 
 /** The variable that gives a host its role, or `ROLE_SOURCE` for a role group. Null if the host order does. */
-export function roleVariable({ sources, declaredBootstrap, runtime }: Host): string | null {
+export function findRoleVariable({ sources, declaredBootstrap, runtime }: Host): string | null {
   if (sources.has(`${PREFIX}node_role`)) return `${PREFIX}node_role`;
   if (sources.has(ROLE_SOURCE)) return ROLE_SOURCE;
   if (declaredBootstrap === true) return `${PREFIX}bootstrap`;
@@ -226,7 +226,7 @@ export function roleVariable({ sources, declaredBootstrap, runtime }: Host): str
 
 /** What determines a host's role, as a noun phrase. */
 export function describeRoleReason(host: Host): string {
-  const variable = roleVariable(host);
+  const variable = findRoleVariable(host);
   if (variable === null) return 'the order of hosts';
   return variable === ROLE_SOURCE ? (host.sources.get(ROLE_SOURCE)?.value ?? '') : `its ${variable}`;
 }
@@ -234,5 +234,5 @@ export function describeRoleReason(host: Host): string {
 /** The join URL of the bootstrap host; null if there is no such host. */
 export function bootstrapUrl(cluster: Cluster): string | null {
   const host = cluster.hosts.find((candidate) => candidate.name === cluster.bootstrap);
-  return host === undefined || cluster.settings === null ? null : joinUrlOf(host.address, cluster.settings.apiPort);
+  return host === undefined || cluster.settings === null ? null : formatJoinUrl(host.address, cluster.settings.apiPort);
 }

@@ -4,7 +4,7 @@
 
 import type { Warning } from '../../problem.js';
 import type { Cluster, Host } from '../fleet.js';
-import { joinUrlOf, sameJoinUrl } from '../join-url.js';
+import { formatJoinUrl, sameJoinUrl } from '../join-url.js';
 import { hasNewSshAddress } from '../ssh-address.js';
 import { inlineTokenWarnings } from '../tools/token.js';
 import { CONNECTION_VARIABLES, ENABLED } from '../variables.js';
@@ -81,7 +81,7 @@ function tokenWarnings({ base, head, pairs }: ComparedClusters): readonly Warnin
  * from that address then differ between the commits, but that is no change.
  */
 function withoutKeptJoinUrls(changes: readonly Change[], { head, pairs }: ComparedClusters): readonly Change[] {
-  const urlOf = ({ address }: Host): string => joinUrlOf(address, head.settings?.apiPort ?? 6443);
+  const urlOf = ({ address }: Host): string => formatJoinUrl(address, head.settings?.apiPort ?? 6443);
   const ignoredMoves = new Set<string>();
   for (const host of head.hosts) {
     const before = pairs.get(host.name);

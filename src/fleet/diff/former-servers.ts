@@ -7,9 +7,9 @@ import { isValueMap, type Value, Vaulted } from '../../inventory/value.js';
 import type { Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import { isCredentialName } from '../../text/secret-names.js';
-import { roleName } from '../discovery/role-groups.js';
+import { parseRoleGroupName } from '../discovery/role-groups.js';
 import type { Host } from '../fleet.js';
-import { aliasesOf, mentions } from '../host-aliases.js';
+import { listHostAliases, mentions } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-url.js';
 import { PREFIX } from '../variables.js';
 import { type Edit, findSurvivingServer } from './edit.js';
@@ -63,14 +63,14 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
   const search: Search = {
     edit,
     successor: findSurvivingServer(edit),
-    agentAliases: agents.flatMap((agent) => aliasesOf(baseInventory, agent)),
+    agentAliases: agents.flatMap((agent) => listHostAliases(baseInventory, agent)),
   };
   const uses = listUses(inventory);
   return former.flatMap(({ old, host }) => {
     const server: FormerServer = {
       host: host ?? old,
       isRemoved: host === null,
-      aliases: [...aliasesOf(baseInventory, old, servers), ...aliasesOf(inventory, host ?? old, servers)],
+      aliases: [...listHostAliases(baseInventory, old, servers), ...listHostAliases(inventory, host ?? old, servers)],
     };
     const stale = uses.filter((use) => isStale(use, server, search)).map(({ variable }) => variable);
     const byName = Map.groupBy(stale, ({ name }) => name);
@@ -133,7 +133,7 @@ function findPartsNaming(
     // Reporting that a secret equals a host's name would give it away, so only the URLs in a secret are searched.
     const text = variable.isConfidential ? (whole.match(URL_HOST)?.join() ?? '') : whole;
     // A host that is named after a role is not meant by a value such as `branch: master`.
-    const distinctive = aliases.filter((alias) => /\d/.test(alias) || roleName(alias) === null);
+    const distinctive = aliases.filter((alias) => /\d/.test(alias) || parseRoleGroupName(alias) === null);
     return mentions(text, distinctive) ? [text] : [];
   };
   return visit(variable.name, variable.written);

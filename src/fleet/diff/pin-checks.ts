@@ -10,9 +10,9 @@ import type { Problem, Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { doubtedMembers } from '../discovery/doubts.js';
-import { withoutPins } from '../discovery/find-clusters.js';
-import { counterpartOf, pinnedCluster } from '../discovery/pinned-clusters.js';
-import { isK3sName, roleName, suggestsNodes } from '../discovery/role-groups.js';
+import { discoverWithoutPins } from '../discovery/find-clusters.js';
+import { findDiscoveredCounterpart, pinnedCluster } from '../discovery/pinned-clusters.js';
+import { isK3sName, parseRoleGroupName, suggestsNodes } from '../discovery/role-groups.js';
 import type { Cluster, Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import type { Edit } from './edit.js';
@@ -107,9 +107,9 @@ function findRegroupedNonMembers(
     const gained = gainedGroups(baseInventory, inventory, host);
     // A new machine in `proxmox_nodes` or `web_servers` is not meant for k3s.
     const isForNodes = (group: string): boolean =>
-      suggestsNodes(group) && (isK3sName(group) || roleName(group) !== null || /worker|agent/i.test(group));
+      suggestsNodes(group) && (isK3sName(group) || parseRoleGroupName(group) !== null || /worker|agent/i.test(group));
     const group = gained.findLast(isRemoved ? suggestsNodes : isForNodes) ?? gained.findLast(isUnderCluster);
-    const found = pin.roles === 'order' ? 'member' : (roleName(group ?? '')?.role ?? 'agent');
+    const found = pin.roles === 'order' ? 'member' : (parseRoleGroupName(group ?? '')?.role ?? 'agent');
     return group === undefined ? [] : [{ host, pinned: null, found, by: `the group ${group}` }];
   });
 }
@@ -126,7 +126,7 @@ function findNewContradictions({ before, after }: Edit): readonly Problem[] {
 }
 
 function readPin(inventory: Inventory, name: string, pin: Pin): DiscoveredCluster {
-  return pinnedCluster(inventory, { name, pin, location: NO_LOCATION }, withoutPins);
+  return pinnedCluster(inventory, { name, pin, location: NO_LOCATION }, discoverWithoutPins);
 }
 
 function placementsByHost(members: readonly Member[]): ReadonlyMap<string, Placement> {
@@ -134,8 +134,8 @@ function placementsByHost(members: readonly Member[]): ReadonlyMap<string, Place
 }
 
 function compareWithDiscovery(inventory: Inventory, { name, hosts }: Cluster, pin: Pin): SecondOpinion {
-  const all = withoutPins(inventory);
-  const match = counterpartOf(hosts, all);
+  const all = discoverWithoutPins(inventory);
+  const match = findDiscoveredCounterpart(hosts, all);
   if (match === undefined) return { disagreements: [], unclear: all.flatMap(({ problems }) => problems)[0] ?? null };
   const byPin = placementsByHost(readPin(inventory, name, pin).members);
   const doubted = new Set(doubtedMembers(inventory, match).map((each) => each.name));

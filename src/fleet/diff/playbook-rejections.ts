@@ -1,7 +1,7 @@
 import type { Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Host } from '../fleet.js';
-import { assignment, rejection } from '../topology/playbook-checks/rejection.js';
+import { formatAssignment, rejection } from '../topology/playbook-checks/rejection.js';
 import { PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Edit } from './edit.js';
 
@@ -38,7 +38,7 @@ export function removedHeadscaleHosts({ after, removed, inventory }: Edit): read
     const location = { file: variable.file, line: variable.line };
     const fix =
       name === STANDBY
-        ? `Set ${assignment(location, name, '')} for the whole cluster`
+        ? `Set ${formatAssignment(location, name, '')} for the whole cluster`
         : `List ${host} in a group outside the cluster, or first move Headscale to another host`;
     return rejection(location, [host], reason, fix);
   });

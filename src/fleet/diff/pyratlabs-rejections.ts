@@ -1,7 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Warning } from '../../problem.js';
 import type { Cluster, Host } from '../fleet.js';
-import { assignment } from '../topology/playbook-checks/rejection.js';
+import { formatAssignment } from '../topology/playbook-checks/rejection.js';
 import { VariableReader } from '../variable-reader.js';
 import type { Edit } from './edit.js';
 
@@ -19,7 +19,7 @@ export function rejectedServerCount({ before, after, baseInventory, inventory }:
     const { location } = hosts[0];
     const reason =
       name === ETCD ? `${count} servers need etcd` : 'it wants an odd number of at least three etcd servers';
-    const message = `The PyratLabs role would fail because ${reason}. Set ${assignment(location, name, true)} for the whole cluster in this edit.`;
+    const message = `The PyratLabs role would fail because ${reason}. Set ${formatAssignment(location, name, true)} for the whole cluster in this edit.`;
     return { code: 'playbook-rejects', message, ...location, hosts: hosts.map((host) => host.name) };
   });
 }

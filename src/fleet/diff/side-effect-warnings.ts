@@ -7,7 +7,7 @@ import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
 import { parseJoinUrl } from '../join-url.js';
 import { toolOf } from '../tools/tools.js';
-import { describeSideEffects, sideEffectsOf } from '../topology/role-edit.js';
+import { describeSideEffects, predictRoleSideEffects } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 import { bootstrapUrl, type CauseFinder, type HostPairs, nameRemovedHost } from './causes.js';
 import type { Cause } from './change.js';
@@ -107,7 +107,7 @@ function keepRoleAdvice({ base, head, pairs, finder }: ComparedClusters, host: H
   const lacksPartner = role === 'server' && serverCount % 2 === 1 && hasRoomForTwoMore;
   if (lacksPartner && !helpsToAppend) return `${goal} add another host that can be a server.`;
 
-  const effects = sideEffectsOf(head, new Map([[host.name, role]]));
+  const effects = predictRoleSideEffects(head, new Map([[host.name, role]]));
   const isForcingHarmful = effects.servers < Math.min(base.servers.length, serverCount) || effects.servers % 2 === 0;
   if (isForcingHarmful) {
     if (helpsToAppend) return `${goal} list new hosts last.`;

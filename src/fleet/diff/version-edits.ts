@@ -2,7 +2,7 @@ import type { Warning } from '../../problem.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
-import { exposuresOf, issuesIn, KNOWN_ISSUES_GUIDE } from '../known-issues.js';
+import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../known-issues.js';
 import { checkUpgradePath, exposuresByRole } from '../upgrade-path.js';
 import type { Edit } from './edit.js';
 
@@ -44,7 +44,7 @@ function upgradePathWarnings({ before, kept }: Edit, pairs: Edit['kept'], change
 function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionChange): Warning {
   const declared = pairs[0]?.host.k3sVersion;
   const variable = (declared ?? pairs[0]?.old.k3sVersion)?.variable;
-  const hasKnownIssue = pairs.some(({ host }) => issuesIn(to ?? '', exposuresOf(host, undefined)).length > 0);
+  const hasKnownIssue = pairs.some(({ host }) => issuesIn(to ?? '', listExposures(host, undefined)).length > 0);
   const advice = hasKnownIssue
     ? `${to} has a known issue with vpn-auth, so read ${KNOWN_ISSUES_GUIDE} before you upgrade or run your playbook.`
     : 'After the merge, run "fleet-role upgrade" before your playbook, or after it under Compose: see docs/maintenance.md.';
@@ -63,7 +63,7 @@ function isChanged(from: string | null, to: string | null): boolean {
  * Warns about the first host whose declared k3s version is too old for role changes. An apply checks the running
  * version, but an offline plan has only the declared one.
  */
-export function oldVersion(hosts: readonly Host[]): readonly Warning[] {
+export function oldVersionWarnings(hosts: readonly Host[]): readonly Warning[] {
   for (const host of hosts) {
     if (host.k3sVersion === null) continue;
     const { text, variable, file, line } = host.k3sVersion;
@@ -81,8 +81,8 @@ export function oldVersion(hosts: readonly Host[]): readonly Warning[] {
  */
 export function movesOnOldVersion({ kept }: Edit): readonly Warning[] {
   const moved = kept.filter(({ old, host }) => old.role !== host.role);
-  const declared = oldVersion(moved.map(({ host }) => host));
-  const late = moved.find(({ old }) => oldVersion([old]).length > 0);
+  const declared = oldVersionWarnings(moved.map(({ host }) => host));
+  const late = moved.find(({ old }) => oldVersionWarnings([old]).length > 0);
   if (declared.length > 0 || late === undefined) return declared;
   const { old, host } = late;
   const { file, line } = host.k3sVersion ?? host.location;

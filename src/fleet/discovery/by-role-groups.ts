@@ -22,7 +22,7 @@ import {
   notFound,
 } from './discovered-cluster.js';
 import { findRoleGroups } from './find-role-groups.js';
-import { isAuxiliaryGroup, isK3sName, isWholeCluster, roleName } from './role-groups.js';
+import { isAuxiliaryGroup, isK3sName, isWholeCluster, parseRoleGroupName } from './role-groups.js';
 import { selectAgentGroups, selectServerGroups } from './select-groups.js';
 
 /** Groups that the user has named. An empty list means automatic detection. */
@@ -77,7 +77,7 @@ export function byRoleGroups(inventory: Inventory, inputs: NamedGroups, scope: s
   const isK3sSpecific = [parent ?? '', ...candidates].some(isK3sName) || hasK3sVariables(inventory, servers.keys());
   // `servers` often means all machines. An agent group, even an empty one, shows that it means k3s servers.
   const agentGroupsInScope = findRoleGroups(inventory, 'agent', scope);
-  const hasClearName = serverGroups.some((group) => roleName(group)?.isClear);
+  const hasClearName = serverGroups.some((group) => parseRoleGroupName(group)?.isClear);
   if (!isExplicit && !isK3sSpecific && !hasClearName && agentGroupsInScope.length === 0) return unclear();
 
   // An empty agent group is pinned too, so that the first demotion does not remove its host.

@@ -7,7 +7,7 @@ import type { Warning } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
 import type { DiscoveredCluster, Member } from './discovered-cluster.js';
-import { isK3sName, roleName } from './role-groups.js';
+import { isK3sName, parseRoleGroupName } from './role-groups.js';
 import { roleConflict } from './role-variables.js';
 
 const PIN_HINT = `pin the groups in ${PINS}, which "fleet-role init" writes`;
@@ -37,7 +37,7 @@ function contradictedPins(inventory: Inventory, { pin, members }: DiscoveredClus
 
 /** The members that are in a group that is named after their role. */
 function inRoleGroups({ groups }: Inventory, { members }: DiscoveredCluster): ReadonlySet<Member> {
-  const roles = new Map(groups.named.map((group) => [group.name, roleName(group.name)?.role]));
+  const roles = new Map(groups.named.map((group) => [group.name, parseRoleGroupName(group.name)?.role]));
   return new Set(
     members.filter((member) => groups.chainOf(member.name).some((group) => roles.get(group.name) === member.role)),
   );
@@ -77,7 +77,7 @@ function ignoredGroups({ groups }: Inventory, clusters: readonly DiscoveredClust
     pin?.servers?.some((group) => isK3sName(group) || (groups.get(name) !== undefined && isK3sName(name))),
   );
   const ignored = groups.named.filter(({ name }) => {
-    const suggestsRole = roleName(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
+    const suggestsRole = parseRoleGroupName(name)?.isClear || (isGeneric && /^servers?$/i.test(name));
     const hosts = suggestsRole ? groups.namesOf(name) : [];
     return hosts.length > 0 && !hosts.some((host) => members.has(host));
   });

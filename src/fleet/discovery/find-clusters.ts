@@ -15,7 +15,7 @@ import { type DiscoveredCluster, describeRoles, inGroups, missingGroup } from '.
 import { findRoleGroups } from './find-role-groups.js';
 import { pinnedClusters } from './pinned-clusters.js';
 import { readPins } from './pins.js';
-import { isClusterName, roleName } from './role-groups.js';
+import { isClusterName, parseRoleGroupName } from './role-groups.js';
 import { byControlNodes, byRoleVariables, separateClusters } from './role-variables.js';
 
 /** Inputs that override discovery. */
@@ -30,11 +30,11 @@ export function findClusters(inventory: Inventory, inputs: GroupInputs): readonl
   const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0 || layout !== 'auto';
   const pins = doInputsAssignRoles ? null : readPins(inventory);
   if (pins === null) return discover(inventory, inputs);
-  return pinnedClusters(inventory, pins, clusterGroups, withoutPins) ?? discover(inventory, inputs);
+  return pinnedClusters(inventory, pins, clusterGroups, discoverWithoutPins) ?? discover(inventory, inputs);
 }
 
 /** The clusters that an inventory would have without pins or inputs. */
-export function withoutPins(inventory: Inventory): readonly DiscoveredCluster[] {
+export function discoverWithoutPins(inventory: Inventory): readonly DiscoveredCluster[] {
   return discover(inventory, { clusterGroups: [], serverGroups: [], agentGroups: [] });
 }
 
@@ -150,7 +150,7 @@ function findScopes(inventory: Inventory): readonly (string | null)[] {
   const scopes = new Set<string | null>();
   for (const server of findRoleGroups(inventory, 'server', null)) {
     if (groups.hostsOf(server).size === 0) continue;
-    const above = [...groups.ancestorsOf(server)].filter((name) => roleName(name) === null);
+    const above = [...groups.ancestorsOf(server)].filter((name) => parseRoleGroupName(name) === null);
     // Prefer the nearest ancestor that has a cluster-like name or also contains agents.
     const isCluster = (name: string): boolean =>
       isClusterName(name) || findRoleGroups(inventory, 'agent', name).length > 0;

@@ -8,7 +8,14 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Role } from '../fleet.js';
 import { isGlobal } from '../variables.js';
-import { hasAuxiliaryWord, isForOtherSystem, isK3sName, isWholeCluster, marksFirst, roleName } from './role-groups.js';
+import {
+  hasAuxiliaryWord,
+  isForOtherSystem,
+  isK3sName,
+  isWholeCluster,
+  marksFirst,
+  parseRoleGroupName,
+} from './role-groups.js';
 
 /** Caches `rankRoleGroups`. */
 const rankedGroups = new WeakMap<Inventory, readonly string[]>();
@@ -19,9 +26,9 @@ export function findRoleGroups(inventory: Inventory, role: Role, scope: string |
   rankedGroups.set(inventory, ranked);
   const found = ranked
     .filter((name) => name !== scope && (scope === null || inventory.groups.ancestorsOf(name).has(scope)))
-    .filter((name) => roleName(name)?.role === role);
+    .filter((name) => parseRoleGroupName(name)?.role === role);
   // A group such as `k3s_init` counts only next to another server group.
-  return found.every((name) => roleName(name)?.isFirst) ? [] : found;
+  return found.every((name) => parseRoleGroupName(name)?.isFirst) ? [] : found;
 }
 
 /** The groups that are named after a role, without the generic ones that a specific group outranks. */
@@ -29,7 +36,7 @@ function rankRoleGroups(inventory: Inventory): readonly string[] {
   const { groups } = inventory;
   const all = groups.named
     .map(({ name }) => name)
-    .filter((name) => roleName(name) !== null && !isAnsibleControlNode(inventory, name))
+    .filter((name) => parseRoleGroupName(name) !== null && !isAnsibleControlNode(inventory, name))
     .filter((name) => !withAncestors(inventory, name).some(isForOtherSystem));
   const specific = all.filter((name) => withAncestors(inventory, name).some(isK3sName));
   // `k3s_first_master` and `k3s_nfs_server` do not outrank `masters`.
@@ -40,10 +47,10 @@ function rankRoleGroups(inventory: Inventory): readonly string[] {
 
   const serverHosts = new Set(k3sServers.flatMap((name) => groups.namesOf(name)));
   const hasK3sServer = (name: string): boolean => groups.namesOf(name).some((host) => serverHosts.has(host));
-  const qualifiers = k3sServers.map((name) => roleName(name)?.qualifier);
+  const qualifiers = k3sServers.map((name) => parseRoleGroupName(name)?.qualifier);
   // Neither `k3s_gpu_workers`, nor a `k3s_nodes` that lists the servers too, outranks `workers`.
   const hasK3sAgents = specific.some(
-    (name) => !isServerGroup(name) && qualifiers.includes(roleName(name)?.qualifier) && !hasK3sServer(name),
+    (name) => !isServerGroup(name) && qualifiers.includes(parseRoleGroupName(name)?.qualifier) && !hasK3sServer(name),
   );
 
   const clusterHosts = new Set(
@@ -76,7 +83,7 @@ function rankRoleGroups(inventory: Inventory): readonly string[] {
 }
 
 function isServerGroup(name: string): boolean {
-  return roleName(name)?.role === 'server';
+  return parseRoleGroupName(name)?.role === 'server';
 }
 
 function withAncestors({ groups }: Inventory, name: string): readonly string[] {

@@ -51,7 +51,7 @@ export function pinnedCluster(inventory: Inventory, named: NamedPin, discover: D
   if (!hasAutoAgents(inventory, pin)) return fromGroups(inventory, named);
   const own = fromGroups(inventory, { ...named, pin: { ...pin, agents: [] } });
   if (own.members.length === 0) return own;
-  const match = counterpartOf(own.members, discover(inventory));
+  const match = findDiscoveredCounterpart(own.members, discover(inventory));
   if (match === undefined || match.problems.length > 0) {
     // Discovery's own problems are more useful if they name hosts.
     const aboutHosts = match?.problems.filter(({ hosts }) => hosts.length > 0) ?? [];
@@ -71,7 +71,7 @@ export function pinnedCluster(inventory: Inventory, named: NamedPin, discover: D
 }
 
 /** The discovered cluster that has most of these hosts. */
-export function counterpartOf(
+export function findDiscoveredCounterpart(
   hosts: readonly { readonly name: string }[],
   discovered: readonly DiscoveredCluster[],
 ): DiscoveredCluster | undefined {

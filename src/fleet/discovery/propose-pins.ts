@@ -9,10 +9,10 @@ import type { Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from './discovered-cluster.js';
 import { doubtedMembers } from './doubts.js';
-import { findClusters, type GroupInputs, withoutPins } from './find-clusters.js';
+import { discoverWithoutPins, findClusters, type GroupInputs } from './find-clusters.js';
 import { pinnedCluster } from './pinned-clusters.js';
 import { AUTO } from './pins.js';
-import { roleName } from './role-groups.js';
+import { parseRoleGroupName } from './role-groups.js';
 
 export type PinProposal =
   /** `value` is the value for `fleet_role_clusters`. */
@@ -48,7 +48,7 @@ export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: 
     const { name } = cluster;
     const members = cluster.members.filter((member) => !leftOut.includes(member.name));
     const pin = candidatePins(inventory, cluster, members).find((pin) =>
-      hasMembers(pinnedCluster(inventory, { name, pin, location: NO_LOCATION }, withoutPins), members),
+      hasMembers(pinnedCluster(inventory, { name, pin, location: NO_LOCATION }, discoverWithoutPins), members),
     );
     if (pin === undefined)
       return impossible(
@@ -92,7 +92,7 @@ function narrowPin({ groups }: Inventory, pin: Pin, nodes: ReadonlySet<string>):
   const children = pin.hosts
     .flatMap((parent) => groups.named.filter(({ name }) => groups.ancestorsOf(name).has(parent)))
     .map(({ name }) => name)
-    .filter((name) => isNodeGroup(name) && (groups.namesOf(name).length > 0 || roleName(name) !== null));
+    .filter((name) => isNodeGroup(name) && (groups.namesOf(name).length > 0 || parseRoleGroupName(name) !== null));
   return { ...pin, hosts: children };
 }
 

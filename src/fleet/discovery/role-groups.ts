@@ -29,7 +29,7 @@ const NEUTRAL = /^(?:ha|clusters?|group|hosts?|others?|additional|extra|main)$/;
 const FIRST = /^(?:first|init|initial|bootstrap|primary)$/;
 
 /** Parses names such as `kube_masters` and `k3sWorkers`; null for unrelated names such as `dns_servers`. */
-export function roleName(group: string): RoleName | null {
+export function parseRoleGroupName(group: string): RoleName | null {
   if (OTHER_SYSTEMS.test(group)) return null;
   const written = splitWords(group);
   const mentionsK3s = written.some((word) => CLUSTER.test(word));
@@ -70,7 +70,7 @@ export function isK3sName(group: string): boolean {
 
 /** Whether a group name mentions k3s or Kubernetes but no role. */
 export function isClusterName(group: string): boolean {
-  return isK3sName(group) && roleName(group) === null;
+  return isK3sName(group) && parseRoleGroupName(group) === null;
 }
 
 /** Whether a group name denotes an entire cluster: `k3s_cluster` or `prod_k3s`, but not `k3s_storage`. */
@@ -88,7 +88,7 @@ export function hasAuxiliaryWord(group: string): boolean {
 }
 
 export function isAuxiliaryGroup(group: string): boolean {
-  return AUXILIARY.test(group) && roleName(group) === null;
+  return AUXILIARY.test(group) && parseRoleGroupName(group) === null;
 }
 
 /** Words for machines that are out of service, and for software that merely has a role word in its name. */
@@ -101,7 +101,7 @@ export function isOutOfService(group: string): boolean {
 /** Whether a group such as `gpu_workers` or `k3s_gpu` could be meant for k3s nodes. */
 export function suggestsNodes(group: string): boolean {
   const isAuxiliary = isAuxiliaryGroup(group) && !/worker|agent/i.test(group);
-  return !NOT_NODES.test(group) && !isAuxiliary && (isK3sName(group) || roleName(`k3s_${group}`) !== null);
+  return !NOT_NODES.test(group) && !isAuxiliary && (isK3sName(group) || parseRoleGroupName(`k3s_${group}`) !== null);
 }
 
 /** Whether a name has a word such as `first` or `init`. */
@@ -114,6 +114,6 @@ export function marksFirst(group: string): boolean {
  * `dns_primary`. `qualifiers` are those of the cluster's own server groups, such as `prod`.
  */
 export function meansFirstServer(name: string, qualifiers: readonly string[] = []): boolean {
-  const parsed = roleName(`k3s_${name}`.replace('_is_', '_').replace('etcd', 'server'));
+  const parsed = parseRoleGroupName(`k3s_${name}`.replace('_is_', '_').replace('etcd', 'server'));
   return marksFirst(name) && parsed?.role === 'server' && ['', ...qualifiers].includes(parsed.qualifier);
 }

@@ -21,7 +21,7 @@ import {
   notFound,
 } from './discovered-cluster.js';
 import { findRoleGroups } from './find-role-groups.js';
-import { isAuxiliaryGroup, isClusterName, isWholeCluster, roleName } from './role-groups.js';
+import { isAuxiliaryGroup, isClusterName, isWholeCluster, parseRoleGroupName } from './role-groups.js';
 
 /** Disjoint cluster groups that each have a `k3s_control_node` server. `[null]` means a single cluster. */
 export function separateClusters(inventory: Inventory): readonly (string | null)[] {
@@ -43,7 +43,12 @@ function groupsWithBoth({ groups }: Inventory, control: ReadonlySet<string>): re
   for (const { name } of groups.named) {
     const hosts = groups.namesOf(name);
     const servers = hosts.filter((host) => control.has(host)).length;
-    if (servers === 0 || servers === hosts.length || roleName(name) !== null || hosts.some((host) => taken.has(host)))
+    if (
+      servers === 0 ||
+      servers === hosts.length ||
+      parseRoleGroupName(name) !== null ||
+      hosts.some((host) => taken.has(host))
+    )
       continue;
     found.push(name);
     for (const host of hosts) taken.add(host);
@@ -243,7 +248,7 @@ function clusterFromRoles(
 function enclosingGroup({ groups }: Inventory, hosts: readonly string[]): string {
   const parents = groups.named
     .map(({ name }) => ({ name, hosts: groups.hostsOf(name) }))
-    .filter((parent) => roleName(parent.name) === null && hosts.every((host) => parent.hosts.has(host)))
+    .filter((parent) => parseRoleGroupName(parent.name) === null && hosts.every((host) => parent.hosts.has(host)))
     .sort((a, b) => a.hosts.size - b.hosts.size);
   const parent =
     parents.find(({ name }) => isWholeCluster(name)) ??

@@ -6,7 +6,7 @@
 
 import type { Inventory } from '../../inventory/inventory.js';
 import { ancestorsOfAll, findRoleGroups } from './find-role-groups.js';
-import { hasAuxiliaryWord, isOutOfService, marksFirst, roleName } from './role-groups.js';
+import { hasAuxiliaryWord, isOutOfService, marksFirst, parseRoleGroupName } from './role-groups.js';
 
 const ENVIRONMENT = /\b(?:prod(?:uction)?|stag(?:e|ing)|dev(?:elopment)?|test(?:ing)?|qa)\b/;
 
@@ -63,7 +63,7 @@ function findAgentCandidates(
 
 /** Undefined if the name implies no role, as that of a group from the inputs may not. */
 function qualifierOf(group: string): string | undefined {
-  return roleName(group)?.qualifier;
+  return parseRoleGroupName(group)?.qualifier;
 }
 
 /** Whether a qualifier has every word of `base` and adds no environment. `prod gpu` extends `prod`. */
@@ -91,7 +91,7 @@ export function selectServerGroups(
 
   // A host that was added to an agent group but left in its server group has an ambiguous role.
   const hasUnfinishedMove = (name: string): boolean => {
-    if (isParentOfAgents(name) || !roleName(name)?.isClear) return false;
+    if (isParentOfAgents(name) || !parseRoleGroupName(name)?.isClear) return false;
     const onlyServers = hostsOf(name).filter((host) => !agents.has(host));
     const isMixed = onlyServers.length > 0 && onlyServers.length < hostsOf(name).length;
     // If other candidates list all of those servers, this group is a list of all machines instead.
@@ -106,10 +106,10 @@ export function selectServerGroups(
     if (agentCount === 0) return false;
     if (agentCount < hostsOf(name).length) return true;
     // Servers may also be in a group of all nodes. If both groups have the same hosts, `servers` is ambiguous.
-    return agentCount === agents.size && !roleName(name)?.isClear;
+    return agentCount === agents.size && !parseRoleGroupName(name)?.isClear;
   };
   const plausible = candidates.filter((name) => hostsOf(name).length > 0 && !isWholeFleet(name));
-  const clearlyNamed = plausible.filter((name) => roleName(name)?.isClear);
+  const clearlyNamed = plausible.filter((name) => parseRoleGroupName(name)?.isClear);
   const serverGroups = clearlyNamed.length > 0 ? clearlyNamed : plausible;
   if (serverGroups.length === 0) return null;
   // Without a common parent, `k3s_prod_masters` and `k3s_lab_masters` may be two clusters.

@@ -41,7 +41,7 @@ function lacksToken({ tool, token }: Host): boolean {
 }
 
 /** For a cluster whose first server may be lost. A playbook would point every agent at it. */
-export function holdPlaybook(host: Host | undefined): string {
+export function adviseAgainstPlaybook(host: Host | undefined): string {
   const { isRerunnable, guide } = toolOf(host);
   return isRerunnable
     ? 'Do not run your playbook until a live server is listed first.'

@@ -6,7 +6,7 @@ import { droppedOverrideWarnings } from '../collection-override.js';
 import { deprecationWarnings, impliedRoles } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { Cluster, ClusterSettings, Host, Role } from '../fleet.js';
-import { joinUrlOf } from '../join-url.js';
+import { formatJoinUrl } from '../join-url.js';
 import { PREFIX } from '../variables.js';
 import { determineApiPort } from './api-port.js';
 import { collectionWarnings } from './collection-warnings.js';
@@ -142,7 +142,7 @@ interface Joining {
 function chooseJoinUrl(host: DeclaredHost, joining: Joining): string | null {
   if (host.serverUrl !== null || host === joining.bootstrap) return host.serverUrl;
   const address = usableEndpoint(host, joining) ?? joining.bootstrap?.address;
-  return address === undefined ? null : joinUrlOf(address, joining.port);
+  return address === undefined ? null : formatJoinUrl(address, joining.port);
 }
 
 /**
@@ -161,7 +161,7 @@ export function asEnabled(cluster: Cluster): Cluster {
   // The bootstrap host points to another server so that it can rejoin if its datastore is lost.
   const otherServer = (host: Host): string | null => {
     const other = servers.find((server) => server.name !== host.name);
-    return other === undefined ? null : joinUrlOf(other.address, settings.apiPort);
+    return other === undefined ? null : formatJoinUrl(other.address, settings.apiPort);
   };
   const hosts = cluster.hosts.map((host) => ({
     ...host,

@@ -3,7 +3,7 @@ import type { SkippedEntry } from '../../inventory/inventory-files.js';
 import type { Problem } from '../../problem.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import { memberGroupsOf } from '../discovery/pins.js';
-import { isK3sName, roleName } from '../discovery/role-groups.js';
+import { isK3sName, parseRoleGroupName } from '../discovery/role-groups.js';
 import { isKnownVariable } from '../variables.js';
 
 // Mistakes about which Ansible only warns. They are errors where they can affect a cluster.
@@ -38,7 +38,7 @@ export function isUnrelated(
   const own = new Set([cluster.name, ...memberGroupsOf(cluster.pin)]);
   const hasMembers = (name: string): boolean => groups.namesOf(name).some((host) => members.has(host));
   const isClusterGroup = (name: string): boolean =>
-    own.has(name) || (!cluster.isExplicit && (isK3sName(name) || roleName(name) !== null));
+    own.has(name) || (!cluster.isExplicit && (isK3sName(name) || parseRoleGroupName(name) !== null));
   const ancestors = [...groups.ancestorsOf(group)];
   const isInsideOtherGroup = groups.hostsOf(group).size > 0 || !ancestors.every(hasMembers);
   // A host, a variable or a whole section that is indented too little becomes a group.

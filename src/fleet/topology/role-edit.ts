@@ -38,7 +38,7 @@ export interface SideEffects {
 }
 
 /** Plans an edit before it is suggested. `edits` has the new role for each inventory name. */
-export function sideEffectsOf({ hosts, settings }: Cluster, edits: ReadonlyMap<string, Role>): SideEffects {
+export function predictRoleSideEffects({ hosts, settings }: Cluster, edits: ReadonlyMap<string, Role>): SideEffects {
   const edited = hosts.map((host) => ({ ...host, nodeRole: edits.get(host.name) ?? host.nodeRole }));
   const assigned = settings === null ? undefined : assignRoles(edited, settings).roles;
   const roleOf = ({ name, role }: Host): Role => assigned?.get(name) ?? role;

@@ -1,6 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../problem.js';
-import { roleName } from '../discovery/role-groups.js';
+import { parseRoleGroupName } from '../discovery/role-groups.js';
 import { isMalformedIp } from '../join-url.js';
 import { isFreeForm, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
@@ -65,7 +65,7 @@ function misspeltGroups({ groups }: Inventory): readonly Warning[] {
     const word = ROLE_WORDS.find(
       (each) => isOneTypo(written, each) && (!each.startsWith('node') || lettersOf(each) === lettersOf(written)),
     );
-    if (word === undefined || roleName(name) !== null) return [];
+    if (word === undefined || parseRoleGroupName(name) !== null) return [];
     const message = `The group ${name} assigns no role, and your playbook may skip its hosts. Did you mean ${prefix}${word}?`;
     return [{ code: 'misspelt-group', message, ...location, hosts: groups.namesOf(name) }];
   });

@@ -4,8 +4,8 @@ import type { Host, Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import {
   known,
+  parseRegradeLevel,
   type ReachedHost,
-  regradeLevelOf,
   type ServiceObservation,
   type ServiceState,
   unknown,
@@ -104,7 +104,7 @@ function observeService(project: Project, probe: Probes, role: Role): ServiceObs
   const state = classifyService(container, definition, probe[role]);
   const restarts = container?.restarts ?? 0;
   const awaitsRestart = container?.state === 'restarting';
-  const regradeLevel = role === 'server' && probe.server.k3s ? regradeLevelOf(probe.server.regradeLevel) : undefined;
+  const regradeLevel = role === 'server' && probe.server.k3s ? parseRegradeLevel(probe.server.regradeLevel) : undefined;
   return {
     state,
     ...assessStability({ state, awaitsRestart, restarts, ageSeconds: probe[role].ageSeconds }),

@@ -7,8 +7,8 @@ import {
   type DatastoreObservation,
   type Known,
   known,
+  parseRegradeLevel,
   type ReachedHost,
-  regradeLevelOf,
   type ServiceObservation,
   type ServiceState,
   SPLIT_FLAGS,
@@ -210,7 +210,7 @@ export function observeService(machine: Machine, role: Role): ServiceObservation
     taints: valuesOfFlag(unit, 'node-taint').filter(hasRoleKey),
     regradeLevel:
       unit.runs === 'server'
-        ? regradeLevelOf(machine.files.get(`${machine.dataDir}/${REGRADE_LEVEL}`)?.text)
+        ? parseRegradeLevel(machine.files.get(`${machine.dataDir}/${REGRADE_LEVEL}`)?.text)
         : undefined,
     splitFlag: SPLIT_FLAGS.find((flag) => isFlagOn(unit, flag)),
   };

@@ -1,5 +1,5 @@
-import { rolloutFor } from '../../diagnosis/cluster/rollouts.js';
-import { finding, reportOf } from '../../diagnosis/finding.js';
+import { buildRolloutCommand } from '../../diagnosis/cluster/rollouts.js';
+import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { isOlderThan } from '../../fleet/k3s-version.js';
 import { declareVersion } from '../../fleet/tools/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
@@ -39,9 +39,9 @@ function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {
   if (isAdopted) return [];
   // The adoption of a server container includes a rollout, which activates its guards.
   const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
-  const adopt = hasServerContainer ? rolloutFor(state, hosts) : APPLY;
+  const adopt = hasServerContainer ? buildRolloutCommand(state, hosts) : APPLY;
   const cause = `No apply is on record for ${state.desired.cluster.name}.`;
-  return [reportOf('adoption', { ...finding(cause, 'To adopt it first, run:', adopt), hosts: [] })];
+  return [findingToNotice('adoption', { ...finding(cause, 'To adopt it first, run:', adopt), hosts: [] })];
 }
 
 /**
@@ -149,7 +149,7 @@ export function checkPreserved(
     return refuse('not-verified', host, message, remedyOf(abandon(record)));
   }
   if (!record.active.guarded || hasActiveGuards(host)) return [];
-  const rollout = rolloutFor(facts.state, [host]);
+  const rollout = buildRolloutCommand(facts.state, [host]);
   const message = `The guards are no longer active on ${name}. Make the command keep them, restore them with ${quoteCommands(rollout)}, then run this again.`;
   return refuse('not-verified', host, message, remedyOf(rollout));
 }

@@ -1,7 +1,7 @@
-import { checkHosts } from '../../diagnosis/views/end-state.js';
+import { checkHostEndStates } from '../../diagnosis/views/end-state.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import { batch, type NextSteps, stop } from '../host-plan.js';
 import { checkBeforeRestart, checkRestartable } from '../turn/checks.js';
 import { beginRestart, recordNode } from '../turn/turn.js';
@@ -21,7 +21,7 @@ export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   if (blockers.length > 0) return stop(blockers);
   // An unfinished restart or upgrade has a node in progress. That node has checks of its own, so only the same command
   // may return it to service, and no other node is drained before that.
-  const record = maintenanceOf(facts);
+  const record = currentMaintenance(facts);
   if (record?.active) return stop([describeUnfinished(facts, record)]);
 
   // A broken agent is out of service already, so it does not wait for the other nodes to be healthy. If it did, two
@@ -33,7 +33,7 @@ export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   // The operator turns the machine off when this run succeeds, so it ends only after the checks have passed once more.
   const isFinished = host.isTakenOut && host.did('take-out');
   if (isFinished) return stop([]);
-  if (host.node === null) return stop(checkHosts(facts, [host]));
+  if (host.node === null) return stop(checkHostEndStates(facts, [host]));
   return planTakeOut(facts, host, isRepair);
 }
 

@@ -1,5 +1,5 @@
 import type { Facts } from '../../state/facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import type { PlannedStep } from '../planned-step.js';
 
 /** The hosts that a restart or an upgrade has finished, in this run or in one that it continues. */
@@ -14,7 +14,7 @@ export function computeOutcome(facts: Facts, steps: readonly PlannedStep[]): Out
   const written = steps.flatMap((step) =>
     step.action === 'record-maintenance' && step.state === 'done' ? step.record : [],
   );
-  const latest = written.at(-1) ?? maintenanceOf(facts);
+  const latest = written.at(-1) ?? currentMaintenance(facts);
   const finished = latest?.finished ?? [];
   const unchanged = latest?.unchanged ?? [];
   return { restarted: finished.filter((name) => !unchanged.includes(name)), unchanged };

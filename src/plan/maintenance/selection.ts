@@ -6,7 +6,7 @@ import { isDeferred } from '../../state/absence.js';
 import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { memoize } from '../../state/memoize.js';
 import { namesOf } from '../../text/lists.js';
@@ -76,7 +76,7 @@ export function listUnfinishedHosts(facts: Facts, { pending, active }: Maintenan
  */
 export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
   const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
-  return isAway && maintenanceOf(facts)?.active?.host !== host.name;
+  return isAway && currentMaintenance(facts)?.active?.host !== host.name;
 }
 
 /** The fields of the record that identify an invocation. */

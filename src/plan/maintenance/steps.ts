@@ -5,7 +5,7 @@ import type { Refusal } from '../../operations/refusal.js';
 import type { StepAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
+import { currentMaintenance, openDeadline } from '../../state/maintenance.js';
 import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { batch, type NextSteps, stop } from '../host-plan.js';
 import { checkHealth, checkNoCordonLeft, refuseVersion } from '../turn/checks.js';
@@ -48,7 +48,7 @@ import { describeDeferred, describeUnfinished } from './unfinished.js';
 type RecordInProgress = MaintenanceRecord & { readonly active: ActiveHost };
 
 export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
-  const record = maintenanceOf(facts);
+  const record = currentMaintenance(facts);
   // Giving up comes before the blockers, so that it also works in an unhealthy cluster.
   if (record !== null && request.abandons) return planAbandonment(facts, record);
   const blockers = nodeOperationBlockers(facts);

@@ -1,8 +1,8 @@
-import { checkHosts } from '../../diagnosis/views/end-state.js';
+import { checkHostEndStates } from '../../diagnosis/views/end-state.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import { quoteWords } from '../../text/quoting.js';
 import { findAgentRepairReason } from '../agent-repairs.js';
 import { planFileUpdates } from '../file-updates.js';
@@ -46,7 +46,7 @@ function checkBeforeAnyStep(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (blockers.length > 0) return blockers;
   // The node in progress of an unfinished restart or upgrade has checks of its own, so only that command may uncordon
   // it.
-  const record = maintenanceOf(facts);
+  const record = currentMaintenance(facts);
   if (record?.active?.host === host.name) return [describeUnfinished(facts, record)];
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   return blocker === null ? [] : [blocker];
@@ -80,7 +80,7 @@ function planReturnToService(facts: Facts, host: HostFacts): NextSteps {
 /** Null once the node is back as expected. */
 function verifyReturnedNode(facts: Facts, host: HostFacts): NextSteps | null {
   // If k3s keeps exiting, a wait would only delay the advice.
-  if (!host.wasStarted && host.service(host.host.role)?.isCrashLooping) return stop(checkHosts(facts, [host]));
+  if (!host.wasStarted && host.service(host.host.role)?.isCrashLooping) return stop(checkHostEndStates(facts, [host]));
   // The version must be the same as before, unless the operator's playbook has installed the declared release.
   const version = targetVersionOf(host);
   const action: RestartAction =
@@ -90,7 +90,7 @@ function verifyReturnedNode(facts: Facts, host: HostFacts): NextSteps | null {
 
 /** The final check, once no step remains. */
 function checkInService(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const unhealthy = checkHosts(facts, [host]);
+  const unhealthy = checkHostEndStates(facts, [host]);
   if (unhealthy.length > 0) return unhealthy;
   // A cordon that is not fleet-role's always stays. That is a refusal only if this run had no restart to finish.
   if (!host.node?.unschedulable || host.did('await-workloads')) return [];

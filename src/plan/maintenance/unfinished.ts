@@ -11,8 +11,8 @@ import {
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf, openDeadline } from '../../state/maintenance.js';
-import { abbreviate } from '../../state/workloads.js';
+import { currentMaintenance, openDeadline } from '../../state/maintenance.js';
+import { listObjects } from '../../state/workloads.js';
 import { namesOf } from '../../text/lists.js';
 import { sentence } from '../../text/sentences.js';
 
@@ -40,7 +40,7 @@ export function describeUnfinished(
   const { target, pending, active, snapshot, usesCommand } = record;
   const work = target === null ? 'A restart' : `An upgrade to ${target}`;
   const progress =
-    pending.length === 0 ? 'awaits its final health check' : `has not finished on ${abbreviate(pending)}`;
+    pending.length === 0 ? 'awaits its final health check' : `has not finished on ${listObjects(pending)}`;
   const sentences = [`${work} ${progress}.`];
   if (active !== null && facts.host(active.host)?.isCordonedByUs) sentences.push(`${active.host} is cordoned.`);
   if (snapshot !== null) sentences.push(`The etcd snapshot from before it is ${snapshot}.`);
@@ -84,12 +84,12 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
     observation?.kind === 'unreachable' ? sentence(observation.message) : [],
   );
   return hosts.some(({ answersSsh }) => answersSsh)
-    ? `The ${record.mode} is pending on ${abbreviate(names)}. ${errors.join(' ')} Fix that`
-    : `${abbreviate(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
+    ? `The ${record.mode} is pending on ${listObjects(names)}. ${errors.join(' ')} Fix that`
+    : `${listObjects(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
 }
 
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
-  const record = maintenanceOf(facts);
+  const record = currentMaintenance(facts);
   return record === null ? [] : [describeUnfinished(facts, record)];
 }
 
@@ -97,8 +97,8 @@ export function maintenanceNotes(facts: Facts): readonly (Note & { readonly reme
  * The operator's command can outlive its run and the lock. Until its time limit has passed, other commands are refused,
  * because starting k3s on that host could catch an installation half way.
  */
-export function checkDeadline(facts: Facts): readonly Refusal[] {
-  const record = maintenanceOf(facts);
+export function checkCommandDeadline(facts: Facts): readonly Refusal[] {
+  const record = currentMaintenance(facts);
   const deadline = openDeadline(facts);
   if (!record?.active || deadline === null) return [];
   const { host } = record.active;

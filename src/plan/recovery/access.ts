@@ -1,5 +1,5 @@
 import type { Refusal } from '../../operations/refusal.js';
-import { advise, inline } from '../../operations/remedy.js';
+import { advise, inlineCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { sentence } from '../../text/sentences.js';
@@ -9,7 +9,7 @@ import { accessBlocker, datastoreUnknownBlocker, identityBlocker } from '../rule
 export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (host.observation?.kind === 'unreachable') {
     const advice = advise(sentence(host.observation.message), { kind: 'reconnect', host: host.name });
-    return [{ code: 'unreachable', hosts: [host.name], ...inline(advice) }];
+    return [{ code: 'unreachable', hosts: [host.name], ...inlineCommands(advice) }];
   }
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   if (blocker !== null) return [blocker];

@@ -1,6 +1,6 @@
-import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
+import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { advise, inline } from '../../operations/remedy.js';
+import { advise, inlineCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';
@@ -25,12 +25,12 @@ import {
 // needed at all, whether this server can be its source, and whether the other servers can be kept from interfering.
 // For example, a cluster that still has quorum is refused for that reason, and not because one server is unreachable.
 
-const checkLayout: ResetCheck = (facts) => clusterBlockersOf(facts, 'layout');
+const checkLayout: ResetCheck = (facts) => findClusterBlockers(facts, 'layout');
 
 /**
  * A reset would make the survivor's data the cluster's, and the recovery would then set every other datastore aside.
  */
-const checkNoConflictingDatastores: ResetCheck = (facts) => clusterBlockersOf(facts, 'identity');
+const checkNoConflictingDatastores: ResetCheck = (facts) => findClusterBlockers(facts, 'identity');
 
 const FIRST_CHECKS = [checkNoQuorum, checkSurvivorAccess, checkLayout, checkNotRestorable];
 const CHECKS_OF_NEW_RECOVERY = [checkQuorumKnown, checkUsableServer, checkSameCluster, checkSource, checkNotRepeated];
@@ -53,7 +53,7 @@ function offerOtherSurvivor(facts: Facts, request: RecoveryRequest, refusal: Ref
   const other = refusal.code === 'unusable-survivor' ? findOtherSurvivor(facts, request) : undefined;
   if (other === undefined) return refusal;
   const advice = advise(`${refusal.message} To use ${other.name}, run:`, { kind: 'recover', host: other.name });
-  return { ...refusal, ...inline(advice) };
+  return { ...refusal, ...inlineCommands(advice) };
 }
 
 /**

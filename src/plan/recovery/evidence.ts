@@ -3,7 +3,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { unknown, valueOr } from '../../state/observation.js';
 import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
-import { membershipOf } from '../../state/voters.js';
+import { estimateMembership } from '../../state/voters.js';
 
 // Reads what a recovery found in the servers' datastores before its first step.
 
@@ -16,7 +16,7 @@ export function inspectionOf({ evidence }: RecoveryRequest, { name }: HostFacts)
 
 /** The hosts that are certainly voters, without those whose database turned out to be damaged or another cluster's. */
 export function listIntactVoters(facts: Facts, request: RecoveryRequest): readonly HostFacts[] {
-  return membershipOf(facts).certain.filter((host) => {
+  return estimateMembership(facts).certain.filter((host) => {
     if (hasDamagedDatabase(request.evidence, host.name)) return false;
     // If a snapshot is to be restored, the survivor's `isForeign` describes that snapshot and not its own database.
     const describesSnapshot = request.snapshot !== null && host.name === facts.state.intent.host;

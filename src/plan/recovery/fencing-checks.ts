@@ -1,11 +1,11 @@
-import { reportOf } from '../../diagnosis/finding.js';
-import { adviseRenamed } from '../../diagnosis/host/name-conflict.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
+import { explainRenamedHost } from '../../diagnosis/host/name-conflict.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { MANUAL, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
 import { bareOption, optionNoun } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { hasSignOfServer, isForeign, isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
+import { estimateMembership, hasSignOfServer, isForeign, isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';
 import { checkAccess } from './access.js';
 import { inspectionOf, listUnlistedMembers, nodeNameIn } from './evidence.js';
@@ -22,8 +22,8 @@ export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
     const member = inspectionOf(request, host)?.member;
     const { nodeName } = host.host;
     if (!member || nodeName === null || nodeNameIn(member) === nodeName || isForeign(facts, host)) return [];
-    const found = adviseRenamed(facts, host, nodeName, nodeNameIn(member));
-    return reportOf('unknown-node', { ...found, hosts: [host.name] });
+    const found = explainRenamedHost(facts, host, nodeName, nodeNameIn(member));
+    return findingToNotice('unknown-node', { ...found, hosts: [host.name] });
   });
 
 /** Checks every inventory host that may be a server. */
@@ -71,7 +71,7 @@ export const checkUnlistedMembers: ResetCheck = (facts, survivor, request) => {
   // The only member of a cluster cannot lose quorum. If the inventory has one server and its member list could not be
   // read, there are probably others.
   const isMemberListKnown = Boolean(inspectionOf(request, survivor)?.members?.length);
-  if (!isMemberListKnown && request.snapshot === null && membershipOf(facts).possible.length === 1) {
+  if (!isMemberListKnown && request.snapshot === null && estimateMembership(facts).possible.length === 1) {
     const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
     return refuse(cause, MANUAL.actions);
   }

@@ -41,7 +41,7 @@ export function planSuperseded(facts: Facts): readonly Step[] {
   if (record === null) return [];
   if (record.identity != null && record.identity !== members.identity) return [];
   // The record is believed because a declared server has it, so there must be no doubt about which machine that is.
-  if (members.apiServers.some(({ name }) => facts.ties.conflicts.has(name))) return [];
+  if (members.apiServers.some(({ name }) => facts.nodeMapping.conflicts.has(name))) return [];
   const why = "The server's datastore is from before the recovery.";
   const hosts = facts.hosts.filter(
     (host) => host.isSuperseded && host.member === 'none' && isWritable(host) && identityBlocker(facts, host) === null,

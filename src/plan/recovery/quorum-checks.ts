@@ -1,10 +1,10 @@
 import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
-import { unlessLeftOver } from '../../diagnosis/advice/leftover-identity.js';
+import { addStaleIdentityAdvice } from '../../diagnosis/advice/leftover-identity.js';
 import { startServers } from '../../diagnosis/advice/outage.js';
 import { detectInCluster } from '../../diagnosis/conditions.js';
-import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
+import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { advise, inline, STATUS } from '../../operations/remedy.js';
+import { advise, inlineCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
@@ -12,7 +12,7 @@ import { isNotRunning } from '../../state/not-running.js';
 import { valueOr } from '../../state/observation.js';
 import { formatTime } from '../../state/recovery-history.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';
-import { membershipOf, votersToStart } from '../../state/voters.js';
+import { estimateMembership, votersToStart } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { listIntactVoters, NOT_INSPECTED } from './evidence.js';
 import { type ResetCheck, refuseReset } from './refusals.js';
@@ -53,7 +53,9 @@ function refuseOtherCluster(facts: Facts, foreign: readonly HostFacts[]): readon
       ? superseded.map(stopServer)
       : detectInCluster('second-cluster', facts).flatMap(({ fix }) => fix.shown);
   const advice = advise(stops.length > 0 ? `${message} To stop them and take its API down, run:` : message, ...stops);
-  return [{ code: 'two-identities', hosts: namesOf(foreign), ...inline(unlessLeftOver(facts, advice)) }];
+  return [
+    { code: 'two-identities', hosts: namesOf(foreign), ...inlineCommands(addStaleIdentityAdvice(facts, advice)) },
+  ];
 }
 
 function checkEtcdHasNoQuorum({ hosts }: Facts, { evidence }: RecoveryRequest): readonly Refusal[] {
@@ -72,14 +74,14 @@ function checkEtcdHasNoQuorum({ hosts }: Facts, { evidence }: RecoveryRequest): 
  * the state of etcd there is unknown too.
  */
 export const checkQuorumKnown: ResetCheck = (facts, _survivor, { evidence }) =>
-  clusterBlockersOf(facts, 'kubectl').filter(({ hosts }) => {
+  findClusterBlockers(facts, 'kubectl').filter(({ hosts }) => {
     const health = evidence.etcd.get(hosts[0] ?? '') ?? NOT_INSPECTED;
     return health.kind === 'unknown' && !isNotRunning(health);
   });
 
 /** Refuses if a majority of the voters still has its datastore, and some of them only need a start. */
 export const checkNotRestorable: ResetCheck = (facts, survivor, request) => {
-  const memberCount = membershipOf(facts).expected.length;
+  const memberCount = estimateMembership(facts).expected.length;
   // An interrupted restore may have given the survivor a datastore that was never part of the old cluster.
   const wasSurvivorEmpty = survivor.recovery.marker?.formerMember === null;
   const intact = listIntactVoters(facts, request).filter((host) => !(host === survivor && wasSurvivorEmpty));

@@ -1,7 +1,15 @@
 import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
-import { clusterBlockersOf } from '../../diagnosis/views/blockers.js';
-import { type Refusal, reworded } from '../../operations/refusal.js';
-import { advise, inline, isWritingCommand, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
+import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
+import { type Refusal, withNewMessage } from '../../operations/refusal.js';
+import {
+  advise,
+  inlineCommands,
+  isWritingCommand,
+  MANUAL,
+  quoteCommands,
+  remedyOf,
+  STATUS,
+} from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -38,11 +46,14 @@ function offerToEnd(facts: Facts, survivor: HostFacts, refusal: Refusal): Refusa
   const isFixKeptOut = actions.some((action) => isWritingCommand(action) && action.kind !== 'recover');
   const when = isFixKeptOut ? 'Before that' : 'If that is not possible';
   const message = `${refusal.message} ${when}, end the recovery, which keeps the recovered cluster: ${quoteCommands(...exit)}.`;
-  return { ...reworded(refusal, message), remedy: isFixKeptOut ? remedyOf(...exit) : { actions, fallback: exit } };
+  return {
+    ...withNewMessage(refusal, message),
+    remedy: isFixKeptOut ? remedyOf(...exit) : { actions, fallback: exit },
+  };
 }
 
 function planStages(facts: Facts, survivor: HostFacts): NextSteps {
-  const untrusted = [...checkSingleCluster(facts), ...clusterBlockersOf(facts, 'lists')];
+  const untrusted = [...checkSingleCluster(facts), ...findClusterBlockers(facts, 'lists')];
   if (untrusted.length > 0) return stop(untrusted);
 
   const superseded = planSuperseded(facts);
@@ -125,7 +136,7 @@ function checkSingleCluster(facts: Facts): readonly Refusal[] {
     : members.apiServers.map(({ name }) => name);
   const message = `A cluster other than the recovered one responds on ${hosts.join(', ')}. Stop k3s there before you run this again:`;
   const stops = hosts.flatMap((name) => facts.host(name) ?? []).map(stopServer);
-  return hosts.length === 0 ? [] : [{ code: 'two-identities', hosts, ...inline(advise(message, ...stops)) }];
+  return hosts.length === 0 ? [] : [{ code: 'two-identities', hosts, ...inlineCommands(advise(message, ...stops)) }];
 }
 
 /** The final check: every member must be a healthy voter. */
@@ -138,5 +149,5 @@ function checkVoters(facts: Facts): readonly Refusal[] {
   const message = `The recovered cluster has an unhealthy etcd member on ${hosts.join(', ')}. Before you run this again, check the k3s log there${logs.length > 0 ? ':' : '.'}`;
   return hosts.length === 0
     ? []
-    : [{ code: 'unhealthy-voter', hosts, ...inline(advise(message, ...logs)), retryable: true }];
+    : [{ code: 'unhealthy-voter', hosts, ...inlineCommands(advise(message, ...logs)), retryable: true }];
 }

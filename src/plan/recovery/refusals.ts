@@ -1,8 +1,8 @@
-import { type Refusal, type RefusalCode, reworded } from '../../operations/refusal.js';
+import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import {
   advise,
   type FleetRoleCommand,
-  inline,
+  inlineCommands,
   MANUAL,
   quoteCommands,
   type RemedyAction,
@@ -26,7 +26,7 @@ export function refuseReset(
   text: string,
   ...actions: readonly RemedyAction[]
 ): readonly Refusal[] {
-  return [{ code, hosts: namesOf(hosts), ...inline(advise(text, ...actions)) }];
+  return [{ code, hosts: namesOf(hosts), ...inlineCommands(advise(text, ...actions)) }];
 }
 
 /** Gives each refusal a `fallback`: what the operator can do if its own fix is impossible. */
@@ -35,7 +35,7 @@ export function addFallback(refusals: readonly Refusal[], ...fallback: readonly 
 }
 
 export function appendText(refusals: readonly Refusal[], text: string): readonly Refusal[] {
-  return refusals.map((each) => reworded(each, each.message + text));
+  return refusals.map((each) => withNewMessage(each, each.message + text));
 }
 
 /** For refusals that may need another survivor. No other recovery can begin until a pending one is given up. */

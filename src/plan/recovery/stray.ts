@@ -15,7 +15,7 @@ import { listNames, listOf, namesOf } from '../../text/lists.js';
 // For example, the agent n5 was once used to try out a restore, and still has the record of that recovery.
 
 export function checkUnconfirmedRecoveries(facts: Facts): readonly Refusal[] {
-  const unconfirmed = facts.members.recoveries.stray;
+  const unconfirmed = facts.members.recoveries.unconfirmedFiles;
   const newest = unconfirmed[0]?.record;
   if (newest === undefined) return [];
   const withFiles = facts.hosts.filter(({ name }) =>

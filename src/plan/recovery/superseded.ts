@@ -6,7 +6,7 @@ import {
   APPLY,
   advise,
   type FleetRoleCommand,
-  inline,
+  inlineCommands,
   quoteCommands,
   type RemedyAction,
   remedyOf,
@@ -58,7 +58,7 @@ export function abandonRecoveryCommand(facts: Facts, survivor: string): FleetRol
 }
 
 /** Advises continuing an unfinished recovery, unless that has become impossible or needless. */
-export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
+export function adviseUnfinishedRecovery(facts: Facts, marker: RecoveryMarker): Advice {
   const cause = `A recovery from ${marker.host} began at ${formatTime(marker.id)} and has not finished.`;
   const abandon = abandonRecoveryCommand(facts, marker.host);
   if (facts.host(marker.host)?.desiredRole !== 'server')
@@ -75,7 +75,7 @@ export function advisePending(facts: Facts, marker: RecoveryMarker): Advice {
 }
 
 export function refusePending(facts: Facts, marker: RecoveryMarker): Refusal {
-  return { code: 'recovery-pending', hosts: [marker.host], ...inline(advisePending(facts, marker)) };
+  return { code: 'recovery-pending', hosts: [marker.host], ...inlineCommands(adviseUnfinishedRecovery(facts, marker)) };
 }
 
 /** Why a recovery keeps an ordinary run from changing the cluster. */

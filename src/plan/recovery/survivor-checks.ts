@@ -1,8 +1,8 @@
-import { withCosts } from '../../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../../diagnosis/advice/costs.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
-import { unlessLeftOver } from '../../diagnosis/advice/leftover-identity.js';
+import { addStaleIdentityAdvice } from '../../diagnosis/advice/leftover-identity.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { advise, inline, STATUS } from '../../operations/remedy.js';
+import { advise, inlineCommands, STATUS } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -94,8 +94,11 @@ const checkSameCa: ResetCheck = (facts, survivor, request) => {
   if (agents.length === 0) return refuseReset('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
   const text = `${cause} ${CHECK_ADDRESS} If it is these agents that joined a second cluster, stop them and recover, which starts them again:`;
   const sameCommand = { ...forcedRecovery(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
-  const advice = withCosts(facts, advise(text, ...agents.map((host) => stopService(host, 'agent')), sameCommand));
-  return [{ code: 'unusable-survivor', hosts: [name], ...inline(advice) }];
+  const advice = addDisruptionWarnings(
+    facts,
+    advise(text, ...agents.map((host) => stopService(host, 'agent')), sameCommand),
+  );
+  return [{ code: 'unusable-survivor', hosts: [name], ...inlineCommands(advice) }];
 };
 
 /** False if there is nothing to compare. */
@@ -110,8 +113,8 @@ function refuseForeignSurvivor(
   text: string,
   mismatched?: HostFacts,
 ): readonly Refusal[] {
-  const advice = unlessLeftOver(facts, advise(text), mismatched);
-  return [{ code: 'unusable-survivor', hosts: [survivor.name], ...inline(advice) }];
+  const advice = addStaleIdentityAdvice(facts, advise(text), mismatched);
+  return [{ code: 'unusable-survivor', hosts: [survivor.name], ...inlineCommands(advice) }];
 }
 
 /** The source must be intact and this cluster's, the server token must decrypt it, and the disk must have room. */

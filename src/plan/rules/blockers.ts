@@ -1,11 +1,11 @@
-import { adviseOutage, hostsWithLeftoverGuards } from '../../diagnosis/advice/outage.js';
+import { adviseOutage, listHostsWithOrphanedGuards } from '../../diagnosis/advice/outage.js';
 import { isUninstalled } from '../../diagnosis/host/installation.js';
-import { type ClusterConcern, clusterBlockersOf } from '../../diagnosis/views/blockers.js';
+import { type ClusterConcern, findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { inline, withCause } from '../../operations/remedy.js';
+import { inlineCommands, withCause } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
-import { isObserved, mayBeServer, membershipOf } from '../../state/voters.js';
+import { estimateMembership, isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './host-blockers.js';
@@ -30,12 +30,12 @@ function runUntilRefused(facts: Facts, checks: readonly Check[]): readonly Refus
 
 /** A check that refuses if the diagnosis finds a fault of this kind. */
 function diagnosed(concern: ClusterConcern): Check {
-  return (facts) => clusterBlockersOf(facts, concern);
+  return (facts) => findClusterBlockers(facts, concern);
 }
 
 /** The servers must belong to one cluster. */
 function checkIdentity(facts: Facts): readonly Refusal[] {
-  const refusals = clusterBlockersOf(facts, 'identity');
+  const refusals = findClusterBlockers(facts, 'identity');
   const advisesRejoin = refusals[0]?.remedy?.actions[0]?.kind === 'rejoin';
   if (!advisesRejoin) return refusals;
   // The rejoin that ends a second cluster would itself be refused by these checks, so their fixes come first.
@@ -70,7 +70,7 @@ export function clusterBlockers(facts: Facts): readonly Refusal[] {
  */
 function checkNames(facts: Facts): readonly Refusal[] {
   if (facts.members.identity === null) return [];
-  return [...facts.ties.conflicts.keys()].flatMap((name) => {
+  return [...facts.nodeMapping.conflicts.keys()].flatMap((name) => {
     const host = facts.host(name);
     return (host && identityBlocker(facts, host)) ?? [];
   });
@@ -105,7 +105,7 @@ function checkUnseenHosts(facts: Facts): readonly Refusal[] {
 function checkApi(facts: Facts): readonly Refusal[] {
   const { hosts, members, state } = facts;
   if (!state.observed.isLive || members.identity !== null) return [];
-  const expectedVoters = membershipOf(facts).expected;
+  const expectedVoters = estimateMembership(facts).expected;
   const unobserved = hosts.filter((host) => {
     if (host.observation === null) return false;
     return host.service('server') === null || (expectedVoters.includes(host) && !isObserved(host));
@@ -117,7 +117,7 @@ function checkApi(facts: Facts): readonly Refusal[] {
     state.observed.servers.size === 0 && expectedVoters.some((host) => unobserved.includes(host));
   if (isOutageUnproven && hostRefusals.length > 0) return hostRefusals;
   // A cluster that has not been created yet has no outage. The provisioning tool bootstraps it; fleet-role never does.
-  if (isUninstalled(facts) && hostsWithLeftoverGuards(facts).length === 0) return [];
+  if (isUninstalled(facts) && listHostsWithOrphanedGuards(facts).length === 0) return [];
   return [...hostRefusals, refuseOutage(facts)];
 }
 
@@ -130,7 +130,7 @@ function refuseOutage(facts: Facts): Refusal {
   const cause = `No server of ${state.desired.cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
   const refusal: Refusal = {
     code: 'no-majority',
-    ...inline(withCause(cause, adviseOutage(facts))),
+    ...inlineCommands(withCause(cause, adviseOutage(facts))),
     hosts: namesOf(hosts),
   };
   // A server that this run has started may be about to respond.

@@ -1,14 +1,14 @@
-import { withCosts } from '../../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../../diagnosis/advice/costs.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
-import { reportOf } from '../../diagnosis/finding.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
 import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
-import { hostBlockerOf } from '../../diagnosis/views/blockers.js';
+import { createHostBlockerCheck } from '../../diagnosis/views/blockers.js';
 import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { APPLY, advise, inline, type RemedyAction, rejoin } from '../../operations/remedy.js';
+import { APPLY, advise, inlineCommands, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -21,7 +21,7 @@ import { datastoreHint } from '../assumed-datastore.js';
 type HostCheck = (facts: Facts, host: HostFacts) => Refusal | null;
 
 function refuse(code: RefusalCode, { name }: HostFacts, text: string, ...actions: readonly RemedyAction[]): Refusal {
-  return { code, hosts: [name], ...inline(advise(text, ...actions)) };
+  return { code, hosts: [name], ...inlineCommands(advise(text, ...actions)) };
 }
 
 /** Kubernetes identifies a node by name, so a registered node can neither be renamed nor move to another cluster. */
@@ -85,7 +85,8 @@ function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer:
   }
 
   const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);
-  if (fix !== null) return reportOf('adoption', { cause, fix: withCosts(facts, fix), hosts: [name] });
+  if (fix !== null)
+    return findingToNotice('adoption', { cause, fix: addDisruptionWarnings(facts, fix), hosts: [name] });
 
   if (runningRole !== null || joinsAfterAdoption(facts, host)) {
     const role = runningRole ?? 'agent';
@@ -132,24 +133,24 @@ function firstOf(...checks: readonly HostCheck[]): HostCheck {
   };
 }
 
-/** Why no step may run on this host; null if nothing blocks it. `hostBlockerOf` asks the diagnosis for such faults. */
+/** Why no step may run on this host; null if nothing blocks it. `createHostBlockerCheck` asks the diagnosis for such faults. */
 export const hostBlocker = firstOf(
-  hostBlockerOf('access', 'installation'),
+  createHostBlockerCheck('access', 'installation'),
   renameBlocker,
-  hostBlockerOf('machine', 'node', 'files'),
+  createHostBlockerCheck('machine', 'node', 'files'),
   checkAdoption,
   checkSqliteMove,
-  hostBlockerOf('datastore'),
+  createHostBlockerCheck('datastore'),
 );
 
 /** Why this host cannot be observed or written to; null if it can. */
-export const accessBlocker = hostBlockerOf('access');
+export const accessBlocker = createHostBlockerCheck('access');
 
 /** Why it is unknown whether this host has a datastore; null if that is known, or does not matter. */
-export const datastoreUnknownBlocker = hostBlockerOf('files');
+export const datastoreUnknownBlocker = createHostBlockerCheck('files');
 
 /** Why the machine at this host's address may be another node; null if there is no sign of that. */
-export const identityBlocker = hostBlockerOf('machine');
+export const identityBlocker = createHostBlockerCheck('machine');
 
 /** Why this host may not be drained, stopped or restarted; null if it may. */
 export const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker);

@@ -1,10 +1,10 @@
-import { removeUnlistedMember } from '../../diagnosis/cluster/unlisted.js';
-import { finding, reportOf } from '../../diagnosis/finding.js';
-import { repairOf } from '../../diagnosis/views/status.js';
+import { describeUnlistedMemberRemoval } from '../../diagnosis/cluster/unlisted.js';
+import { finding, findingToNotice } from '../../diagnosis/finding.js';
+import { adviseHostRepair } from '../../diagnosis/views/status.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import {
   APPLY,
-  inline,
+  inlineCommands,
   MANUAL,
   quoteCommands,
   type Remedy,
@@ -13,13 +13,13 @@ import {
   withCause,
 } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
-import { absenceOf, isGivenUp } from '../../state/absence.js';
+import { findAbsence, isGivenUp } from '../../state/absence.js';
 import { isDeadVoter, isFailedLeavingVoter } from '../../state/dead-servers.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
 import { valueOr } from '../../state/observation.js';
-import { rolloutOf } from '../../state/rollout.js';
+import { rolloutScope } from '../../state/rollout.js';
 import { isObserved } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { requireNoServerOut, requireNotTakenOut } from './taken-out.js';
@@ -39,7 +39,12 @@ function refuse(code: RefusalCode, host: HostFacts, message: string, remedy: Rem
 
 /** A refusal for `host` that ends when the problem of `other` does, and so has that problem's fix. */
 function refuseBecauseOf(facts: Facts, code: RefusalCode, host: HostFacts, cause: string, other: HostFacts): Refusal {
-  return { code, hosts: [host.name], causedBy: other.name, ...inline(withCause(cause, repairOf(facts, other))) };
+  return {
+    code,
+    hosts: [host.name],
+    causedBy: other.name,
+    ...inlineCommands(withCause(cause, adviseHostRepair(facts, other))),
+  };
 }
 
 /** etcd cannot change its membership without quorum. */
@@ -47,7 +52,7 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
   if (members.hasQuorum) return null;
   if (members.isSqlite) {
     const cause = `${host.name} cannot join until the cluster has migrated from SQLite to etcd.`;
-    return reportOf('no-quorum', { ...finding(cause, 'To migrate it, run:', APPLY), hosts: [host.name] });
+    return findingToNotice('no-quorum', { ...finding(cause, 'To migrate it, run:', APPLY), hosts: [host.name] });
   }
   const healthy = members.healthyVoters.length;
   const all = members.voters.length;
@@ -59,7 +64,7 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
       : `${unobserved.join(', ')} could not be inspected: only ${count} known to be healthy`;
   const problem = `${host.name} cannot be changed because ${cause}, and quorum requires ${quorumOf(all)}.`;
   const found = finding(problem, 'To see how to restore them, run:', STATUS);
-  return { ...reportOf('no-quorum', { ...found, hosts: [host.name] }), retryable: true };
+  return { ...findingToNotice('no-quorum', { ...found, hosts: [host.name] }), retryable: true };
 };
 
 /** Concurrent membership changes can leave the members without a common majority. */
@@ -95,7 +100,7 @@ const requireHealthyVoters: SafetyRule = (facts, host) => {
   const voter = facts.host(members.hostOf(unhealthy) ?? '');
   const cause = `${host.name} cannot be changed while server ${voter?.name ?? unhealthy.name} is unhealthy.`;
   if (voter === undefined) {
-    const fix = `That server matches no host of the inventory. ${removeUnlistedMember()}`;
+    const fix = `That server matches no host of the inventory. ${describeUnlistedMemberRemoval()}`;
     const declare = { kind: 'declare', host: unhealthy.nodeName ?? unhealthy.name, role: 'agent' } as const;
     return refuse('unhealthy-voter', host, `${cause} ${fix}`, remedyOf(declare, APPLY));
   }
@@ -179,7 +184,7 @@ const requireNoDependentJoinUrls: SafetyRule = (facts, host) => {
   // and on one that is taken out and down, at its uncordon.
   const needsJoinUrl = (other: HostFacts): boolean =>
     other.desiredRole !== 'nobody' &&
-    absenceOf(facts, other)?.reason !== 'taken-out' &&
+    findAbsence(facts, other)?.reason !== 'taken-out' &&
     (other.current === null || other.isProvisioned) &&
     !(other.member === 'voter' && other.hasEtcdDatastore);
   const others = facts.joinUrls.joiningThrough(host).filter(needsJoinUrl);
@@ -240,7 +245,7 @@ export function checkServerRestart(facts: Facts, host: HostFacts): Refusal | nul
   if (!host.isHealthyVoter) return null;
   const voterCount = facts.members.voters.length;
   // With fewer than three voters, the restart is an outage. The operator accepts that by asking for a rollout.
-  if (voterCount > 2 || rolloutOf(facts.state) !== 'none') return checkVoterRestart(facts, host);
+  if (voterCount > 2 || rolloutScope(facts.state) !== 'none') return checkVoterRestart(facts, host);
   const message = `${host.name} must restart to activate its guards. The API would be unavailable meanwhile, because the cluster has only ${voterCount === 1 ? 'one server' : 'two servers'}. Run this once with ${optionValue('rollout', true)} when a short outage is acceptable.`;
   return refuse('guards', host, message, ROLLOUT);
 }

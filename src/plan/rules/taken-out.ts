@@ -1,16 +1,19 @@
-import { reportOf } from '../../diagnosis/finding.js';
-import { takenOutFinding } from '../../diagnosis/taken-out.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
+import { explainTakenOut } from '../../diagnosis/taken-out.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Facts, SafetyRule } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { takenOutHosts } from '../../state/taken-out.js';
+import { listTakenOutHosts } from '../../state/taken-out.js';
 
 // A node that is taken out may look healthy, but the operator can turn it off at any moment.
 
 /** Refuses the change of `host` because `out` is taken out. The fix is to return `out` to service. */
 function refuse(facts: Facts, host: HostFacts, out: HostFacts, lead: string): Refusal {
-  const { cause, fix } = takenOutFinding(facts, out);
-  return { ...reportOf('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] }), causedBy: out.name };
+  const { cause, fix } = explainTakenOut(facts, out);
+  return {
+    ...findingToNotice('taken-out', { cause: `${lead}: ${cause}`, fix, hosts: [host.name] }),
+    causedBy: out.name,
+  };
 }
 
 export const requireNotTakenOut: SafetyRule = (facts, host) =>
@@ -21,6 +24,6 @@ export const requireNotTakenOut: SafetyRule = (facts, host) =>
  * the queue, so it has left etcd before any other stops.
  */
 export const requireNoServerOut: SafetyRule = (facts, host) => {
-  const out = takenOutHosts(facts).find((each) => each !== host && each.isMember && each.desiredRole === 'server');
+  const out = listTakenOutHosts(facts).find((each) => each !== host && each.isMember && each.desiredRole === 'server');
   return out === undefined ? null : refuse(facts, host, out, `The cluster cannot spare the server ${host.name}`);
 };

@@ -1,4 +1,4 @@
-import { finding, reportOf } from '../../diagnosis/finding.js';
+import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { type Advice, advise, git } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
@@ -22,11 +22,14 @@ export function checkWithdrawal({ state, hosts }: Facts): readonly Refusal[] {
   if (withdrawal.kind === 'unknown') {
     const cause = `${declares}, and the fleet branch could not be checked for a revert of that. ${sentence(withdrawal.why)}`;
     return [
-      reportOf('unknown-state', { ...finding(cause, 'When that is fixed, run this again.'), hosts: namesOf(members) }),
+      findingToNotice('unknown-state', {
+        ...finding(cause, 'When that is fixed, run this again.'),
+        hosts: namesOf(members),
+      }),
     ];
   }
   const cause = `${declares}, but the fleet branch (${withdrawal.commit.slice(0, 12)}) has withdrawn that.`;
-  return [reportOf('rollback', { cause, fix: adviseNewestCommit(withdrawal.place), hosts: namesOf(members) })];
+  return [findingToNotice('rollback', { cause, fix: adviseNewestCommit(withdrawal.place), hosts: namesOf(members) })];
 }
 
 function adviseNewestCommit(place: CommitPlace): Advice {

@@ -1,17 +1,17 @@
-import { finding, reportOf } from '../../diagnosis/finding.js';
-import { checkEndState, checkHosts, refuseUnmet, unmetEndState } from '../../diagnosis/views/end-state.js';
+import { finding, findingToNotice } from '../../diagnosis/finding.js';
+import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } from '../../diagnosis/views/end-state.js';
 import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import type { NodeBeforeRestart } from '../../operations/maintenance-record.js';
-import { type Refusal, type RefusalCode, reworded } from '../../operations/refusal.js';
+import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import { APPLY, MANUAL } from '../../operations/remedy.js';
-import { absenceOf } from '../../state/absence.js';
+import { findAbsence } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { maintenanceOf } from '../../state/maintenance.js';
+import { currentMaintenance } from '../../state/maintenance.js';
 import { memoize } from '../../state/memoize.js';
-import { ignores, overrideOf } from '../../state/turn-checks.js';
-import { abbreviate } from '../../state/workloads.js';
+import { formatIgnoreOption, ignoresCheck } from '../../state/turn-checks.js';
+import { listObjects } from '../../state/workloads.js';
 import { namesOf } from '../../text/lists.js';
 import { disruptionBlocker, hostBlocker } from '../rules/host-blockers.js';
 import { checkVoterRestart } from '../rules/membership.js';
@@ -30,7 +30,7 @@ export function refuse(code: RefusalCode, { name }: HostFacts, message: string, 
 const listHostsOutOfService = memoize((facts: Facts) =>
   facts.hosts.filter((host) => {
     if (host.isCordonedByUs) return true;
-    return unmetEndState(facts, host) !== null && absenceOf(facts, host)?.reason !== 'taken-out';
+    return findUnmetEndState(facts, host) !== null && findAbsence(facts, host)?.reason !== 'taken-out';
   }),
 );
 
@@ -60,9 +60,9 @@ export function checkQuorumKept(facts: Facts, host: HostFacts): readonly Refusal
 export function checkHealth(facts: Facts, hosts = facts.hosts): readonly Refusal[] {
   const refused = checkEndState(facts, hosts);
   if (refused.length > 0) return refused;
-  const finished = maintenanceOf(facts)?.finished ?? [];
+  const finished = currentMaintenance(facts)?.finished ?? [];
   return hosts.flatMap((host) => {
-    const unmet = finished.includes(host.name) && host.current !== null ? unmetEndState(facts, host) : null;
+    const unmet = finished.includes(host.name) && host.current !== null ? findUnmetEndState(facts, host) : null;
     return unmet === null ? [] : refuseUnmet(facts, host, unmet);
   });
 }
@@ -73,7 +73,7 @@ export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusa
   const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
   if (blocker?.code === 'old-k3s') {
     const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${toolOf(host.host).guide}.`;
-    return [reworded(blocker, message)];
+    return [withNewMessage(blocker, message)];
   }
   if (blocker !== null) return [blocker];
   const refused = checkRole(facts, host);
@@ -82,7 +82,7 @@ export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusa
 
 /** A restart changes no role, so k3s, the role file and the datastore must all agree with the declared one. */
 export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
-  if (!host.isProvisioned) return checkHosts(facts, [host]);
+  if (!host.isProvisioned) return checkHostEndStates(facts, [host]);
   const roleByDatastore = host.isMember || host.isOnSqlite ? 'server' : 'agent';
   const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
   const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
@@ -97,12 +97,12 @@ export function checkOtherServersUncordoned(facts: Facts, host: HostFacts): read
   if (host.desiredRole !== 'server') return [];
   const takenOut = requireNoServerOut(facts, host);
   if (takenOut !== null) return [takenOut];
-  if (ignores(facts.state.intent, 'cordoned-server')) return [];
+  if (ignoresCheck(facts.state.intent, 'cordoned-server')) return [];
   const other = facts.hosts.find(
     (each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs,
   );
   if (other === undefined) return [];
-  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${overrideOf('cordoned-server')}: the cordon stays.`;
+  const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${formatIgnoreOption('cordoned-server')}: the cordon stays.`;
   return refuse('cordoned-server', host, message);
 }
 
@@ -116,8 +116,8 @@ export function checkNoCordonLeft(hosts: readonly HostFacts[]): readonly Refusal
 }
 
 export function refuseUntilApplied(hosts: readonly string[]): Refusal {
-  const cause = `An apply has work to do on ${abbreviate(hosts)}.`;
-  return reportOf('pending-change', { ...finding(cause, 'Before you repeat this command, run:', APPLY), hosts });
+  const cause = `An apply has work to do on ${listObjects(hosts)}.`;
+  return findingToNotice('pending-change', { ...finding(cause, 'Before you repeat this command, run:', APPLY), hosts });
 }
 
 /**
@@ -130,7 +130,7 @@ export function checkAfterRestart(
   before: NodeBeforeRestart,
   target: string | undefined,
 ): readonly Refusal[] {
-  const unhealthy = checkHosts(facts, [host]);
+  const unhealthy = checkHostEndStates(facts, [host]);
   // SSH and Docker can be slower to return from a reboot than k3s is.
   if (unhealthy.length > 0) return unhealthy.map((each) => ({ ...each, retryable: true }));
   if (target !== undefined && !runsVersion(host, target)) return refuseVersion(host, target);
@@ -156,12 +156,13 @@ function checkSameNode(
   isUpgrade: boolean,
 ): readonly Refusal[] {
   const { name, node } = host;
-  const keepsVersion = !isUpgrade && !ignores(intent, 'version-skew');
+  const keepsVersion = !isUpgrade && !ignoresCheck(intent, 'version-skew');
   if (keepsVersion && versionsDiffer(before.version ?? '', node?.version ?? '')) {
-    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this one and continue, add ${overrideOf('version-skew')}.`;
+    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this one and continue, add ${formatIgnoreOption('version-skew')}.`;
     return refuse('not-verified', host, message);
   }
-  if (before.address === undefined || before.address === node?.address || ignores(intent, 'node-address')) return [];
-  const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${overrideOf('node-address')}.`;
+  if (before.address === undefined || before.address === node?.address || ignoresCheck(intent, 'node-address'))
+    return [];
+  const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${formatIgnoreOption('node-address')}.`;
   return refuse('not-verified', host, message);
 }

@@ -1,11 +1,11 @@
 import type { ClusterAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rolloutOf } from '../../state/rollout.js';
-import { isDriftCheck, isMaintenance, runOf } from '../../state/run.js';
+import { rolloutScope } from '../../state/rollout.js';
+import { isDriftCheck, isNodeOperation, runOf } from '../../state/run.js';
 import type { ClusterState } from '../../state/state.js';
-import { takenOutHosts } from '../../state/taken-out.js';
-import { ignores } from '../../state/turn-checks.js';
+import { listTakenOutHosts } from '../../state/taken-out.js';
+import { ignoresCheck } from '../../state/turn-checks.js';
 
 // The end of a node restart or a role change: the node is uncordoned, and the run waits until its workloads are as
 // ready as they were before the drain. The drain has stored that readiness on the Node, as the baseline.
@@ -30,22 +30,22 @@ export function finishRestart(facts: Facts, host: HostFacts): readonly ClusterAc
 function buildWorkloadWait(facts: Facts, host: HostFacts): AwaitWorkloads {
   const { state } = facts;
   let wait: AwaitWorkloads = { action: 'await-workloads', ifUnready: decideIfUnready(state, host) };
-  if (ignores(state.intent, 'pod-placement')) wait = { ...wait, acceptsStranded: true };
+  if (ignoresCheck(state.intent, 'pod-placement')) wait = { ...wait, acceptsStranded: true };
   if (host.node?.unschedulable && !host.isCordonedByUs) wait = { ...wait, staysCordoned: true };
   // The baseline of a returning node may count pods of a node that was taken out after it.
-  if (runOf(state).kind === 'uncordon' && takenOutHosts(facts).length > 0) wait = { ...wait, takenOut: 'other' };
+  if (runOf(state).kind === 'uncordon' && listTakenOutHosts(facts).length > 0) wait = { ...wait, takenOut: 'other' };
   return wait;
 }
 
 /** What the run does about workloads that do not recover. */
 function decideIfUnready(state: ClusterState, host: HostFacts): AwaitWorkloads['ifUnready'] {
-  if (ignores(state.intent, 'workloads')) {
+  if (ignoresCheck(state.intent, 'workloads')) {
     // The operator adds this override after a wait has timed out, so that wait is not repeated. The nodes that this run
     // starts or uncordons still get their time.
     return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
   }
   // A restart that harms workloads would harm them on the next node too, so it stops the run. A role change has to
   // finish, because half of it leaves an even number of servers.
-  const isRollout = rolloutOf(state) !== 'none' && host.node?.beforeRestart !== undefined;
-  return isMaintenance(state.intent) || isRollout ? 'fails' : 'warns';
+  const isRollout = rolloutScope(state) !== 'none' && host.node?.beforeRestart !== undefined;
+  return isNodeOperation(state.intent) || isRollout ? 'fails' : 'warns';
 }

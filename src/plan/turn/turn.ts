@@ -3,7 +3,7 @@ import type { ClusterAction, StepAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { nodeBeforeRestart } from '../../state/maintenance.js';
-import { ignores } from '../../state/turn-checks.js';
+import { ignoresCheck } from '../../state/turn-checks.js';
 import { batch, type NextSteps, SETTLE_AFTER_START, stop } from '../host-plan.js';
 import { checkAfterRestart, checkBeforeRestart, checkQuorumKept } from './checks.js';
 
@@ -91,7 +91,7 @@ function awaitReturn(facts: Facts, restart: NodeRestart, before: NodeBeforeResta
   const { role } = restart.host.host;
   const { version } = restart.action;
   // If the API server reached the kubelet before the restart, it has to reach it afterwards too.
-  const reachesKubelet = before.reachesKubelet === true && !ignores(facts.state.intent, 'node-address');
+  const reachesKubelet = before.reachesKubelet === true && !ignoresCheck(facts.state.intent, 'node-address');
   const awaitReady: StepAction = {
     action: 'await-ready',
     role,

@@ -1,6 +1,13 @@
 import { bareOption, optionValue } from '../../options.js';
-import { budgetsOf } from '../../state/scheduling.js';
-import { abbreviate, type DisruptionBudget, isReplica, isTerminating, keyOf, type Pod } from '../../state/workloads.js';
+import { findBudgets } from '../../state/scheduling.js';
+import {
+  type DisruptionBudget,
+  isReplica,
+  isTerminating,
+  keyOf,
+  listObjects,
+  type Pod,
+} from '../../state/workloads.js';
 import { listNames } from '../../text/lists.js';
 import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
 import { type Disruption, haveSameController } from './subject.js';
@@ -41,7 +48,7 @@ export function checkBudgets(disruption: Disruption): readonly NodeResult[] {
 function findBlockedPods(disruption: Disruption, budgets: readonly DisruptionBudget[]): BlockedPods {
   const blocked: BlockedPods = { permanently: [], byDeadReplicas: new Map(), forNow: [] };
   for (const pod of disruption.evictedPods) {
-    const [budget, ...others] = budgetsOf(pod, budgets);
+    const [budget, ...others] = findBudgets(pod, budgets);
     if (budget === undefined) continue;
     const names = [budget, ...others].map(keyOf).join(' and ');
     // The Eviction API rejects a pod with several budgets, whatever they allow.
@@ -64,7 +71,7 @@ function reportPermanentBlocks({ node, isRemoved }: Disruption, { permanently }:
     : 'leaves the pods in place, and interrupts runner jobs under Compose';
   return failIfAny(
     `PodDisruptionBudgets can never allow the eviction of these pods from ${node}`,
-    byCause.map(([cause, group]) => `${abbreviate(group.map(({ pod }) => pod))} (${cause})`),
+    byCause.map(([cause, group]) => `${listObjects(group.map(({ pod }) => pod))} (${cause})`),
     'Relax the budget until all of them can be down at once, or add replicas on other nodes if it sets minAvailable. ' +
       `Or set ${optionValue('drain', 'none')}, which ${effectOfNoDrain}.`,
   );
@@ -136,5 +143,5 @@ function listReadyLeavingPods(budget: DisruptionBudget, { evictedPods }: Disrupt
 }
 
 function covers(budget: DisruptionBudget, pod: Pod): boolean {
-  return budgetsOf(pod, [budget]).length > 0;
+  return findBudgets(pod, [budget]).length > 0;
 }

@@ -1,7 +1,7 @@
 import { applyChanges, type NodeChange } from '../../state/node-changes.js';
 import { valueOr } from '../../state/observation.js';
-import { Placement, placementObstacle, settled, tolerates } from '../../state/scheduling.js';
-import { lastingPods, nameOf, replaceablePods } from '../../state/stranded.js';
+import { asReadyAndUncordoned, Placement, tolerates, whyNotPlaceable } from '../../state/scheduling.js';
+import { describePlaceable, lastingPods, replaceablePods } from '../../state/stranded.js';
 import type { Placeable, Pod, SchedulingNode, Workloads } from '../../state/workloads.js';
 import { type Disruption, isEmptied } from './subject.js';
 
@@ -58,14 +58,14 @@ class EndState {
     this.#lastingPods = lastingPods(workloads);
 
     const disrupted = nodes.filter(({ name }) => this.#disruptions.has(name));
-    this.#before = new Placement(disrupted.map(settled), this.#lastingPods, volumes);
+    this.#before = new Placement(disrupted.map(asReadyAndUncordoned), this.#lastingPods, volumes);
 
     const changed = applyChanges([...nodes, ...guessJoiningNodes(nodes, disrupted, changes)], changes);
     this.#finalNodes = changed.filter(({ name }) => !this.#disruptions.get(name)?.isRemoved);
     // A placement picks the first node that fits, so the nodes that are in service come first.
     const preferred = this.#finalNodes.toSorted((a, b) => Number(this.#isInService(b)) - Number(this.#isInService(a)));
     const stayingPods = this.#lastingPods.filter((pod) => !this.#losesNode(pod));
-    this.#after = new Placement(preferred.map(settled), stayingPods, volumes);
+    this.#after = new Placement(preferred.map(asReadyAndUncordoned), stayingPods, volumes);
   }
 
   placePod(pod: Pod): Displaced | null {
@@ -83,7 +83,7 @@ class EndState {
     const disruption = this.#disruptions.get(lostNode ?? '');
     if (disruption === undefined) return null;
     const displaced = (fate: Displaced['fate'], cause: string): Displaced => {
-      return { placeable, node: disruption.node, fate, text: `${nameOf(placeable)} (${cause})` };
+      return { placeable, node: disruption.node, fate, text: `${describePlaceable(placeable)} (${cause})` };
     };
 
     const target = this.#after.nodeFor(placeable);
@@ -110,7 +110,9 @@ class EndState {
   /** Whether the plan removes the pod's node, or leaves it in a state in which it would not admit the pod. */
   #losesNode(pod: Pod): boolean {
     if (!this.#disruptions.has(pod.node)) return false;
-    return !this.#finalNodes.some((node) => node.name === pod.node && !placementObstacle(pod, settled(node)));
+    return !this.#finalNodes.some(
+      (node) => node.name === pod.node && !whyNotPlaceable(pod, asReadyAndUncordoned(node)),
+    );
   }
 
   /** Of a node's taints and labels, only a NoExecute taint ends a pod that is already there. */
@@ -118,7 +120,9 @@ class EndState {
     const node = this.#finalNodes.find(({ name }) => name === pod.node);
     const isEvicted = isEmptied(disruption) && !disruption.keptDnsPods.includes(pod);
     if (node === undefined || isEvicted) return false;
-    return settled(node).taints.every((taint) => taint.effect !== 'NoExecute' || tolerates(pod.tolerations, taint));
+    return asReadyAndUncordoned(node).taints.every(
+      (taint) => taint.effect !== 'NoExecute' || tolerates(pod.tolerations, taint),
+    );
   }
 }
 

@@ -1,8 +1,8 @@
 import { isDnsPod } from '../../state/dns.js';
 import type { NodeChange } from '../../state/node-changes.js';
 import { valueOr } from '../../state/observation.js';
-import { matchesNode, placementObstacle, settled } from '../../state/scheduling.js';
-import { nameOf, STRANDED_FIX } from '../../state/stranded.js';
+import { asReadyAndUncordoned, matchesNode, whyNotPlaceable } from '../../state/scheduling.js';
+import { describePlaceable, UNSCHEDULABLE_FIX } from '../../state/stranded.js';
 import { parseTaint } from '../../state/taint.js';
 import { hasRunnerOwner, isTerminating, keyOf, type Placeable, type Pod } from '../../state/workloads.js';
 import type { Displaced } from './end-state.js';
@@ -39,13 +39,13 @@ function reportEndState({ node, isRemoved }: Disruption, displaced: readonly Dis
     displaced.filter((each) => each.node === node && each.fate === fate).map(({ text }) => text);
   const after = `After ${isRemoved ? 'the removal of' : 'the change of'} ${node}`;
   return [
-    ...failIfAny(`${after}, these pods would stay Pending for good`, withFate('unschedulable'), STRANDED_FIX),
+    ...failIfAny(`${after}, these pods would stay Pending for good`, withFate('unschedulable'), UNSCHEDULABLE_FIX),
     ...warnIfAny(
       `${after}, these pods stay Pending`,
       withFate('abandoned'),
       'Delete them, or move them and their data.',
     ),
-    ...warnIfAny(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), STRANDED_FIX),
+    ...warnIfAny(`${after}, no node can run a replacement of these pods`, withFate('unreplaceable'), UNSCHEDULABLE_FIX),
     ...warnIfAny(
       `${after}, these pods depend on a node that is not in service`,
       withFate('waiting'),
@@ -87,7 +87,7 @@ function checkDuringDrain(disruption: Disruption, displaced: readonly Displaced[
   const pods = evictedPods.filter((pod) => pod.controller !== null && !hasRunnerOwner(pod) && hasFinalNode(pod));
   const thisNode = valueOr(workloads.nodes, []).find(({ name }) => name === node);
   const fitsThisNode = (set: Placeable): boolean =>
-    thisNode !== undefined && placementObstacle(set, settled(thisNode)) === null;
+    thisNode !== undefined && whyNotPlaceable(set, asReadyAndUncordoned(thisNode)) === null;
   const scaleSets = valueOr(workloads.scaleSets, []).filter((set) => fitsThisNode(set) && hasFinalNode(set));
 
   // The check `local-volumes` names the pods that wait for their volume.
@@ -98,7 +98,7 @@ function checkDuringDrain(disruption: Disruption, displaced: readonly Displaced[
   return [
     ...warnIfAny(
       `These pods on ${node} currently fit no other node, so they stay Pending while it is cordoned`,
-      pending.map((each) => `${nameOf(each)} (${otherNodes.explain(each)})`),
+      pending.map((each) => `${describePlaceable(each)} (${otherNodes.explain(each)})`),
       'Add a node that can run them, or relax their scheduling constraints.',
     ),
     ...warnIfAny(

@@ -1,5 +1,5 @@
 import type { Unknown } from '../../state/observation.js';
-import { abbreviate } from '../../state/workloads.js';
+import { listObjects } from '../../state/workloads.js';
 import type { CheckResult } from '../check.js';
 
 /** What a check finds on one node. `checkWorkloads` adds the code of the check and the name of the host. */
@@ -7,7 +7,7 @@ export type NodeResult = Omit<CheckResult, 'code' | 'hosts'>;
 
 /** A warning that lists `items` after the summary, or nothing if there are no items. */
 export function warnIfAny(summary: string, items: readonly string[], fix: string): readonly NodeResult[] {
-  return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${abbreviate(items)}.`, fix }];
+  return items.length === 0 ? [] : [{ status: 'warning', evidence: `${summary}: ${listObjects(items)}.`, fix }];
 }
 
 /** A failure that lists `items` after the summary, or nothing if there are no items. */

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { declareVersion, holdPlaybook, reinstallServer, upgradeOneHost } from '../../../src/fleet/tools/advice.js';
+import {
+  adviseAgainstPlaybook,
+  declareVersion,
+  reinstallServer,
+  upgradeOneHost,
+} from '../../../src/fleet/tools/advice.js';
 import { TOOLS } from '../../../src/fleet/tools/tools.js';
 import { joinVariablesOf } from '../../../src/fleet/variables.js';
 import { read } from '../../docs/markdown.js';
@@ -75,7 +80,12 @@ describe('recognition', () => {
 describe('advice', () => {
   test('for an unknown tool, it names no run that is harmful with a known one', async () => {
     const host = await firstHost(UNKNOWN);
-    const advice = [TOOLS.unknown.addAgent('d'), reinstallServer(host), upgradeOneHost(host), holdPlaybook(host)];
+    const advice = [
+      TOOLS.unknown.addAgent('d'),
+      reinstallServer(host),
+      upgradeOneHost(host),
+      adviseAgainstPlaybook(host),
+    ];
     for (const text of advice) {
       expect(text).not.toMatch(/--limit|site\.yml|whole cluster|until/);
       expect(text).toContain('docs/playbooks.md');
@@ -83,8 +93,8 @@ describe('advice', () => {
   });
 
   test("techno-tim's playbook is not allowed once a live server is first", async () => {
-    expect(holdPlaybook(await firstHost(TECHNO_TIM))).not.toContain('until');
-    expect(holdPlaybook(await firstHost(K3S_ANSIBLE))).toContain('until a live server is listed first');
+    expect(adviseAgainstPlaybook(await firstHost(TECHNO_TIM))).not.toContain('until');
+    expect(adviseAgainstPlaybook(await firstHost(K3S_ANSIBLE))).toContain('until a live server is listed first');
   });
 
   test.each([

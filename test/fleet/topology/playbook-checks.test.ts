@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { lineText } from '../../../src/report/block.js';
-import { summaryOf } from '../../../src/report/summary.js';
+import { listSummaryLines } from '../../../src/report/summary.js';
 import { inventoryText, type Variables } from '../../helpers/inventory.js';
 import { clusterPlanOf, planOf, reportOf } from '../../report/builders.js';
 import { ini, planEdit } from '../plan-edit.js';
@@ -330,7 +330,7 @@ describe('the line to change', () => {
     expect(warningCodes).toEqual(['deprecated-variable', 'collection-rejects']);
     const plan = clusterPlanOf({ cluster });
     const report = reportOf(planOf({ mode, clusters: [plan] }));
-    expect(summaryOf(report, plan).map(lineText)).toContainEqual(
+    expect(listSummaryLines(report, plan).map(lineText)).toContainEqual(
       expect.stringContaining("Warning: inventory.yml:41: The collection's playbook would fail"),
     );
   });

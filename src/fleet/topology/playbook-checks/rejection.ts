@@ -16,7 +16,7 @@ export interface CheckedHost extends Host {
 export type Literal = boolean | number | string | readonly string[];
 
 /** A variable as it is written at this location. On an INI host line, only Python's spelling gives a boolean. */
-export function assignment({ file }: SourceLocation, name: string, value: Literal): string {
+export function formatAssignment({ file }: SourceLocation, name: string, value: Literal): string {
   const json = JSON.stringify(value);
   if (/\.(?:ya?ml|json)$|(?:^|\/)(?:host|group)_vars\//.test(file ?? '')) return `${name}: ${json}`;
   if (typeof value === 'boolean') return `${name}=${value ? 'True' : 'False'}`;
@@ -54,7 +54,9 @@ export function rejectHosts(all: readonly CheckedHost[], hosts: readonly Checked
     const affected = group.map((host) => host.name);
     const names = listNames(affected);
     const advice =
-      typeof fix.value === 'function' ? fix.value(names) : `Set ${assignment(location, name, fix.value)} for ${names}`;
+      typeof fix.value === 'function'
+        ? fix.value(names)
+        : `Set ${formatAssignment(location, name, fix.value)} for ${names}`;
     return rejection(location, affected, fix.reason(names), advice);
   };
   const { own = [], shared = [] } = Object.groupBy(hosts, (host) => (hasOwnLine(host) ? 'own' : 'shared'));

@@ -1,7 +1,7 @@
 import type { SourceLocation, Warning } from '../../../problem.js';
 import type { ClusterSettings } from '../../fleet.js';
 import { ENABLED, PREFIX } from '../../variables.js';
-import { assignment, type CheckedHost, rejectHosts, rejection, textOf } from './rejection.js';
+import { type CheckedHost, formatAssignment, rejectHosts, rejection, textOf } from './rejection.js';
 
 const SWITCH = `${PREFIX}role_controller`;
 const VOTERS = `${PREFIX}voters`;
@@ -28,7 +28,7 @@ export function checkRoleController(hosts: readonly CheckedHost[], settings: Clu
   const target = followsServerCount ? servers.length : validVoters;
   const locate = (name: string): SourceLocation => first.reader.location(first.reader.isSet(name) ? name : SWITCH);
   const set = (name: string, value: number): string =>
-    `Set ${assignment(locate(name), name, value)} for the whole cluster`;
+    `Set ${formatAssignment(locate(name), name, value)} for the whole cluster`;
 
   const warnings: Warning[] = [];
   if (!isVoterCount(voters)) {
@@ -66,7 +66,7 @@ function isVoterCount(count: number): boolean {
  */
 function turnOff({ reader }: CheckedHost, reason: string): Warning {
   const location = reader.location(SWITCH);
-  const keepsEnabled = reader.isSet(ENABLED) ? '' : ` and ${assignment(location, ENABLED, true)}`;
-  const fix = `Set ${assignment(location, SWITCH, false)}${keepsEnabled} for the whole cluster`;
+  const keepsEnabled = reader.isSet(ENABLED) ? '' : ` and ${formatAssignment(location, ENABLED, true)}`;
+  const fix = `Set ${formatAssignment(location, SWITCH, false)}${keepsEnabled} for the whole cluster`;
   return rejection(location, [], reason, fix);
 }

@@ -1,7 +1,7 @@
 import type { Warning } from '../../../problem.js';
 import { listNames } from '../../../text/lists.js';
 import { TLS_SANS } from '../../collection-settings.js';
-import { assignment, type CheckedHost, lineOf, rejectHosts, rejection, textOf } from './rejection.js';
+import { type CheckedHost, formatAssignment, lineOf, rejectHosts, rejection, textOf } from './rejection.js';
 
 /** The collection's tasks/main.yml looks for a Docker server's node name anywhere in the text of its SAN list. */
 export function checkTlsSans(hosts: readonly CheckedHost[]): readonly Warning[] {
@@ -19,7 +19,7 @@ export function checkTlsSans(hosts: readonly CheckedHost[]): readonly Warning[] 
   // A derived list has addresses, so it omits the name of a host with an IP address. If that is true of every server,
   // the playbook has never accepted this cluster, and something else provisions it.
   const overrides = (derived.length === servers.length ? [] : derived).map((host) => {
-    const fix = `Set ${assignment(host.location, TLS_SANS, [...host.tlsSans, ...missingSans(host)])} for ${host.name}`;
+    const fix = `Set ${formatAssignment(host.location, TLS_SANS, [...host.tlsSans, ...missingSans(host)])} for ${host.name}`;
     return rejection(host.location, [host.name], reason([host.name]), fix);
   });
   return [...additions, ...overrides];

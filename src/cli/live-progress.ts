@@ -1,5 +1,6 @@
 import ora, { type Ora } from 'ora';
-import { type Activity, createWaitLog, type ProgressView } from '../commands/progress.js';
+import type { Activity, ProgressView } from '../commands/progress.js';
+import { createWaitLog } from '../commands/progress-log.js';
 import type { Logger } from '../log.js';
 import { wrap } from '../report/paragraph.js';
 import { formatDuration } from '../report/phases.js';

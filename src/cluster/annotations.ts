@@ -5,7 +5,7 @@
 
 import type { NodeBeforeRestart } from '../operations/maintenance-record.js';
 import type { Baseline } from '../state/baseline.js';
-import type { TakenOut } from '../state/observation.js';
+import type { TakenOut } from '../state/cluster-observation.js';
 
 /** Names the run that cordoned a node. fleet-role never removes a cordon that lacks this annotation. */
 export const CORDON = 'fleet-role/cordoned-by';

@@ -14,8 +14,8 @@ import {
   type ReplicaSet,
   type WorkloadWait,
 } from '../state/baseline.js';
+import { type Known, known, valueOr } from '../state/known.js';
 import { hasServerLabel } from '../state/node-changes.js';
-import { type Known, known, valueOr } from '../state/observation.js';
 import { listObjects } from '../state/workloads.js';
 import { BASELINE, BEFORE_RESTART, CLEAR_RESTART_ANNOTATIONS, parseBaseline } from './annotations.js';
 import { readDesiredReplicas } from './demand.js';

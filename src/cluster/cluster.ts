@@ -1,7 +1,9 @@
 import type { Host } from '../fleet/fleet.js';
 import type { MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { Known, PendingWork, ServerObservation } from '../state/observation.js';
+import type { PendingWork } from '../state/apply-record.js';
+import type { ServerObservation } from '../state/cluster-observation.js';
+import type { Known } from '../state/known.js';
 import type { ClusterEvidence } from '../state/preflight-evidence.js';
 import type { Workloads } from '../state/workloads.js';
 import { recordBaseline } from './baseline.js';

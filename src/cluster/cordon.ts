@@ -5,8 +5,8 @@
 // later cordons the node for a repair. The Node's `managedFields` then show that the cordon is not fleet-role's.
 
 import { failed, OK, type StepResult } from '../operations/step-result.js';
+import type { TakenOut } from '../state/cluster-observation.js';
 import { hasServerLabel } from '../state/node-changes.js';
-import type { TakenOut } from '../state/observation.js';
 import { CLEAR_RESTART_ANNOTATIONS, CORDON, parseTakenOut, TAKEN_OUT } from './annotations.js';
 import { DNS_PODS, endHandover } from './dns.js';
 import { FIELD_MANAGER, patchNode } from './patch-node.js';

@@ -1,4 +1,4 @@
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { tolerates } from '../state/scheduling.js';
 import type { Pod } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';

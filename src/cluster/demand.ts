@@ -2,7 +2,7 @@
 // example, will never have as many ready pods as before, so the run must not wait for them.
 
 import type { DesiredReplicas, Workload } from '../state/baseline.js';
-import { type Known, known } from '../state/observation.js';
+import { type Known, known } from '../state/known.js';
 import type { NamespacedName } from '../state/workloads.js';
 import { type Query, query } from './query.js';
 import type { Servers } from './servers.js';

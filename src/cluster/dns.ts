@@ -9,7 +9,7 @@
 
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from '../state/dns.js';
-import { type Known, known, valueOr } from '../state/observation.js';
+import { type Known, known, valueOr } from '../state/known.js';
 import { Placement } from '../state/scheduling.js';
 import { formatIgnoreOption } from '../state/turn-checks.js';
 import { describeUnready, type Pod, type SchedulingNode } from '../state/workloads.js';

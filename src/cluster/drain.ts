@@ -15,7 +15,7 @@ import { addAbortListener } from 'node:events';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
 import { isDnsPod } from '../state/dns.js';
-import { type Known, known } from '../state/observation.js';
+import { type Known, known } from '../state/known.js';
 import {
   isEvictable,
   isFinished,

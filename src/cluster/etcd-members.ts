@@ -7,8 +7,9 @@
 // 3. `removeServerMetadata` deletes the labels and annotations that k3s leaves on the Node of a former server.
 
 import { failed, OK, type StepResult } from '../operations/step-result.js';
+import type { ServerObservation } from '../state/cluster-observation.js';
+import { valueOr } from '../state/known.js';
 import { ETCD_LABEL, SERVER_LABELS } from '../state/node-changes.js';
-import { type ServerObservation, valueOr } from '../state/observation.js';
 import type { Kubectl } from './kubectl.js';
 import { findNode, queryServer, type Topic } from './observe.js';
 import type { ClusterOptions } from './options.js';

@@ -1,5 +1,5 @@
 import { bareOption, optionValue } from '../options.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { findBudgets } from '../state/scheduling.js';
 import { type DisruptionBudget, isEvictable, isFinished, isTerminating, keyOf, type Pod } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';

@@ -1,5 +1,5 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import type { Kubectl } from './kubectl.js';
 import { queryServer } from './observe.js';
 import type { ClusterOptions } from './options.js';

@@ -10,7 +10,7 @@ import type { K3sCommands } from '../hosts/hosts.js';
 import { redactSecrets } from '../hosts/redact.js';
 import { remoteScript } from '../hosts/remote-script.js';
 import type { Connection, Result } from '../hosts/ssh/connection.js';
-import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { type Known, known, unknown, valueOr } from '../state/known.js';
 import { quote } from '../text/quoting.js';
 
 /** One kubectl invocation. No argument may contain a line break. */

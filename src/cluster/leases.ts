@@ -1,6 +1,6 @@
 // Reads and writes the Leases in kube-system that make up the cluster lock. lock.ts decides when to do so.
 
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { create, type KubectlCall } from './kubectl.js';
 import type { Servers } from './servers.js';
 import { list, type Row } from './table.js';

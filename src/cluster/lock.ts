@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { type Known, known, valueOr } from '../state/observation.js';
+import { type Known, known, valueOr } from '../state/known.js';
 import { quoteWords } from '../text/quoting.js';
 import { type WaitOptions, waitFor } from '../wait.js';
 import { DEFAULT_TIMEOUT_SECONDS } from './kubectl.js';

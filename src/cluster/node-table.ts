@@ -1,7 +1,7 @@
 // The fields that an observation reads from each Node, and their parser. Each field is a JSONPath for kubectl.
 
+import { type NodeObservation, PRESSURES } from '../state/cluster-observation.js';
 import { ETCD_LABEL, SERVER_LABELS } from '../state/node-changes.js';
-import { type NodeObservation, PRESSURES } from '../state/observation.js';
 import { formatTaint, splitTaints } from '../state/taint.js';
 import { BASELINE, BEFORE_RESTART, CORDON, parseBeforeRestart, parseTakenOut, TAKEN_OUT } from './annotations.js';
 import { parseNodeArgs } from './node-args.js';

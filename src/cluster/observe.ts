@@ -1,16 +1,9 @@
 // Asks one server what it knows of the cluster: its identity, etcd members, Nodes, readiness and last-applied record.
 // There is no failover, because the planner compares the servers' answers, for example to find a second cluster.
 
-import {
-  type Known,
-  known,
-  type LastAppliedRecord,
-  type Member,
-  type NodeObservation,
-  type ServerObservation,
-  unknown,
-  valueOr,
-} from '../state/observation.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
+import type { Member, NodeObservation, ServerObservation } from '../state/cluster-observation.js';
+import { type Known, known, unknown, valueOr } from '../state/known.js';
 import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
 import { NODE_FIELDS, parseNodeRow } from './node-table.js';
 import { parseRecord } from './record.js';

@@ -1,5 +1,5 @@
 import type { ClusterAction, Step } from '../operations/step.js';
-import type { LastAppliedRecord } from '../state/observation.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
 import type { LockOptions } from './lock.js';
 
 /** A step that is executed through the Kubernetes API. */

@@ -1,5 +1,5 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import type { ClusterEvidence, UpgradePlan } from '../state/preflight-evidence.js';
 import { type Kubectl, readApiUrl } from './kubectl.js';
 import { INTERNAL_IPS } from './node-table.js';

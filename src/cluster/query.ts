@@ -1,4 +1,4 @@
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import type { Kubectl, KubectlCall, KubectlResult } from './kubectl.js';
 import { rowsIn, table, tableByKind } from './table.js';
 

@@ -3,15 +3,8 @@
 
 import { MAINTENANCE_MODES, type MaintenanceRecord } from '../operations/maintenance-record.js';
 import type { StepResult } from '../operations/step-result.js';
-import {
-  isSameWork,
-  type Known,
-  known,
-  type LastAppliedRecord,
-  NO_PENDING_WORK,
-  type PendingWork,
-  unknown,
-} from '../state/observation.js';
+import { isSameWork, type LastAppliedRecord, NO_PENDING_WORK, type PendingWork } from '../state/apply-record.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { create } from './kubectl.js';
 import type { ClusterOptions } from './options.js';
 import { despiteOutage } from './outage.js';

@@ -1,7 +1,7 @@
 // Tells busy runners from idle ones on a node that is being drained. Actions Runner Controller keeps that state in an
 // EphemeralRunner object for each runner pod.
 
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { isWorkflowPod, keyOf, type Pod } from '../state/workloads.js';
 import type { KubectlCall } from './kubectl.js';
 import { query, runQuery } from './query.js';

@@ -1,4 +1,4 @@
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import type { Kubectl, KubectlResult } from './kubectl.js';
 
 /**

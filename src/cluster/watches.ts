@@ -5,7 +5,7 @@
 // is gathered from the end of the restart on. For example, if the observation and the heartbeat take four seconds, a
 // `settle` of five seconds waits for only one more.
 
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { HealthWatch } from './health-watch.js';
 import type { Kubectl } from './kubectl.js';
 import type { ClusterStep } from './options.js';

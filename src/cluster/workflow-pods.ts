@@ -1,6 +1,6 @@
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import { type Known, known } from '../state/observation.js';
+import { type Known, known } from '../state/known.js';
 import { isFinished, keyOf, listObjects, type Pod, WORKFLOW_LABEL } from '../state/workloads.js';
 import { waitFor } from '../wait.js';
 import type { ClusterOptions } from './options.js';

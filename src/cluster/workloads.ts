@@ -2,7 +2,7 @@
 // query names the fields that it needs as JSONPaths, and converts their text to an object (see query.ts).
 
 import { DNS_SELECTOR, isDnsPod } from '../state/dns.js';
-import { type Known, known, valueOr } from '../state/observation.js';
+import { type Known, known, valueOr } from '../state/known.js';
 import {
   type Controller,
   type DisruptionBudget,

@@ -12,7 +12,7 @@ import { type ClusterPlan, restoresApi } from '../plan/plan.js';
 import type { StepCheck } from '../reconcile/apply-options.js';
 import { type Assessment, factsOf } from '../reconcile/assess.js';
 import { describeStep } from '../report/text.js';
-import { isSameWork } from '../state/observation.js';
+import { isSameWork } from '../state/apply-record.js';
 import { rejoinTarget } from '../state/run.js';
 import { type CommandContext, createPreview } from './context.js';
 import { describeRiskOfRecording, describeSource, recordsCommit } from './source.js';

@@ -1,5 +1,6 @@
 import type { Repository } from '../git/repository.js';
-import { type RunContext, repositoryUrl } from '../github/events.js';
+import type { RunContext } from '../github/events.js';
+import { repositoryUrl } from '../github/urls.js';
 import { type Fleets, readFleets } from '../loading/read-fleets.js';
 import { createSops } from '../loading/sops.js';
 import { COMMANDS } from '../operations/command-properties.js';

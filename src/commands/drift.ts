@@ -10,11 +10,11 @@
 import { isUnapplied, isWorse } from '../diagnosis/views/drift.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
 import { type Assessment, factsOf } from '../reconcile/assess.js';
+import type { Clients } from '../reconcile/clients.js';
 import { confirmDrift } from '../reconcile/confirm-drift.js';
 import { checkDrift } from '../reconcile/drift.js';
-import type { Clients } from '../reconcile/observe.js';
 import type { RunReport } from '../report/run.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { type FleetAccess, withClients } from './clients.js';
 import type { CommandContext } from './context.js';
 import { measureAndPlan } from './measure-and-plan.js';

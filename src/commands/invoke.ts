@@ -5,7 +5,8 @@ import type { OpenCheckRun } from '../github/check-run.js';
 import { type Payload, readEvent } from '../github/events.js';
 import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../github/logger.js';
 import { checkRunOutput, type Destinations, publishFailure, publishReport, publishSkipped } from '../github/publish.js';
-import { connectWorkflow, docsUrl, type Workflow } from '../github/workflow.js';
+import { docsUrl } from '../github/urls.js';
+import { connectWorkflow, type Workflow } from '../github/workflow.js';
 import type { Logger } from '../log.js';
 import { COMMANDS, changesHosts } from '../operations/command-properties.js';
 import type { Block } from '../report/block.js';
@@ -15,7 +16,8 @@ import { deprecationNotices } from '../settings/deprecated-inputs.js';
 import { listSecretInputs, readSettings } from '../settings/settings.js';
 import { INTERRUPTS } from './interrupts.js';
 import type { Operator } from './io.js';
-import { createStepLog, Progress, type ProgressView } from './progress.js';
+import { Progress, type ProgressView } from './progress.js';
+import { createStepLog } from './progress-log.js';
 import { run } from './run.js';
 
 /** The interface that the Action and the CLI implement. */

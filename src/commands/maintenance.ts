@@ -4,8 +4,8 @@
 import { type AnsibleRun, readAnsibleRun } from '../fleet/tools/ansible-run.js';
 import { FILE_LIMIT } from '../git/repository.js';
 import type { MaintenanceMode } from '../operations/maintenance-record.js';
-import type { Clients } from '../reconcile/observe.js';
-import type { MaintenanceRequest } from '../state/maintenance-request.js';
+import type { Clients } from '../reconcile/clients.js';
+import type { MaintenanceRequest } from '../state/state.js';
 import type { CommandContext } from './context.js';
 import { runOperatorCommand } from './operator-command.js';
 

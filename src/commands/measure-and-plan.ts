@@ -1,8 +1,8 @@
 import type { Fitness } from '../fitness/fitness.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess.js';
+import type { Clients } from '../reconcile/clients.js';
 import { measureFitness } from '../reconcile/measure.js';
-import type { Clients } from '../reconcile/observe.js';
 import { withFitnessWarnings } from '../report/fitness.js';
 import type { RunReport } from '../report/run.js';
 import type { FleetAccess } from './clients.js';

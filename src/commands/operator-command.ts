@@ -9,7 +9,7 @@ import { messageOf } from '../errors.js';
 import { redactSecrets } from '../hosts/redact.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { bareOption } from '../options.js';
-import type { CommandRequest } from '../reconcile/observe.js';
+import type { CommandRequest } from '../reconcile/clients.js';
 import type { Io } from './io.js';
 
 /**

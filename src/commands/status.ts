@@ -9,7 +9,7 @@
 
 import { UserError } from '../errors.js';
 import type { Assessment } from '../reconcile/assess.js';
-import type { Clients } from '../reconcile/observe.js';
+import type { Clients } from '../reconcile/clients.js';
 import { readStatus } from '../reconcile/status.js';
 import type { RunReport } from '../report/run.js';
 import type { ClusterStatus } from '../status/status.js';

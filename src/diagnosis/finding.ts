@@ -4,9 +4,9 @@ import {
   adviseInWords,
   type InlinedAdvice,
   inlineCommands,
-  type RemedyAction,
   withCause,
-} from '../operations/remedy.js';
+} from '../operations/advice.js';
+import type { RemedyAction } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 

@@ -1,5 +1,6 @@
+import { type Advice, inlineCommands } from '../operations/advice.js';
 import { type Notice, noticeAsAdvice } from '../operations/refusal.js';
-import { type Advice, inlineCommands, isWritingCommand } from '../operations/remedy.js';
+import { isWritingCommand } from '../operations/remedy.js';
 import type { ProblemCode } from '../problem.js';
 
 /**

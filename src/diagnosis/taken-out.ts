@@ -1,9 +1,10 @@
-import { advise, uncordon, withFallback } from '../operations/remedy.js';
+import { advise, withFallback } from '../operations/advice.js';
+import { uncordon } from '../operations/remedy.js';
 import { findAbsence } from '../state/absence.js';
 import { isDeadVoter } from '../state/dead-servers.js';
+import { listTakenOutHosts } from '../state/drain.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { listTakenOutHosts } from '../state/taken-out.js';
 import { quoteWords } from '../text/quoting.js';
 import { reconnect } from './advice/actions.js';
 import { adviseIfLost } from './advice/lost-host.js';

@@ -3,16 +3,10 @@
 
 import { CommitReader } from '../inventory/commit-reader.js';
 import { Inventory } from '../inventory/inventory.js';
-import {
-  type CommitFiles,
-  filesToRead,
-  folderOf,
-  type InventorySource,
-  isExample,
-  mayBeInventory,
-  normalizePath,
-} from '../inventory/paths.js';
+import { type CommitFiles, folderOf, type InventorySource, isExample, normalizePath } from '../inventory/paths.js';
+import { mayBeInventory } from '../inventory/search-rounds.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
+import { filesToRead } from '../inventory/variables-files.js';
 import { usesDeprecatedController } from './deprecated.js';
 import type { GroupInputs } from './discovery/find-clusters.js';
 import { isK3sName } from './discovery/role-groups.js';

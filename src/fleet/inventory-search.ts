@@ -6,16 +6,8 @@
 // cluster's roles, so a tie is an error, and so is a broken inventory that was probably meant.
 
 import { exportCommand } from '../inventory/exports.js';
-import {
-  type CommitFiles,
-  configPaths,
-  describeSkipped,
-  type InventorySource,
-  inventoryAt,
-  isExample,
-  type SearchRounds,
-  searchRounds,
-} from '../inventory/paths.js';
+import { type CommitFiles, type InventorySource, inventoryAt, isExample } from '../inventory/paths.js';
+import { configPaths, describeSkipped, type SearchRounds, searchRounds } from '../inventory/search-rounds.js';
 import { option, optionNoun, optionValue } from '../options.js';
 import type { Problem, Warning } from '../problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from './deprecated.js';

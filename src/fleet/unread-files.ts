@@ -3,17 +3,19 @@ import type { Inventory } from '../inventory/inventory.js';
 import {
   type CommitFiles,
   type Entries,
-  filesToRead,
   folderOf,
-  hasUpperCaseExtension,
   type InventorySource,
   iniFilesIn,
   joinPath,
+} from '../inventory/paths.js';
+import {
+  filesToRead,
+  hasUpperCaseExtension,
   linkedVariables,
   nearestPlaybookFolder,
   otherVariablesFolders,
   variablesFiles,
-} from '../inventory/paths.js';
+} from '../inventory/variables-files.js';
 import { option, optionValue } from '../options.js';
 import type { Warning } from '../problem.js';
 import { exportWarnings } from './export-warnings.js';

@@ -248,16 +248,3 @@ function readsOwnRepository(env: Environment, { repository }: EventInputs): bool
     .replace(/\.git$/, '');
   return name === env.GITHUB_REPOSITORY?.toLowerCase();
 }
-
-/** The page of a repository, given as `owner/name` or a URL; null unless it is on the workflow's server. */
-export function repositoryUrl({ GITHUB_SERVER_URL: server }: Environment, repository: string): string | null {
-  const name = repository.replace(`${server}/`, '').replace(/\.git$/, '');
-  return server && /^\w[\w-]*\/[\w.-]+$/.test(name) ? `${server}/${name}` : null;
-}
-
-/** The page of this workflow run; null outside GitHub. */
-export function runUrl(env: Environment): string | null {
-  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
-  if (!server || !repository || !id) return null;
-  return `${server}/${repository}/actions/runs/${id}/attempts/${env.GITHUB_RUN_ATTEMPT ?? '1'}`;
-}

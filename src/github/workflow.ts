@@ -11,12 +11,12 @@ import type { Settings } from '../settings/settings.js';
 import type { Review } from '../state/state.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
-import type { DriftIssueOptions } from './drift-issue.js';
-import { syncDriftIssue } from './drift-issue.js';
-import { type RunContext, runUrl } from './events.js';
+import { type DriftIssueOptions, syncDriftIssue } from './drift-issue.js';
+import type { RunContext } from './events.js';
 import { syncPlanComment } from './plan-comment.js';
 import { renderIssue } from './publish.js';
 import { findReview } from './reviewed-plan.js';
+import { docsUrl, runUrl } from './urls.js';
 
 /** The GitHub API features that are available to a workflow run with a token. */
 export interface Workflow {
@@ -99,10 +99,4 @@ function describeDrift(report: RunReport): DriftIssueOptions['drift'] {
   if (severity === undefined) return null;
   const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
   return { ...renderIssue(report, docsUrl()), severity, servers };
-}
-
-/** The URL of the message reference for the version of the Action in use. */
-export function docsUrl(): string | null {
-  const { GITHUB_SERVER_URL: server, GITHUB_ACTION_REPOSITORY: repository, GITHUB_ACTION_REF: ref } = process.env;
-  return server && repository ? `${server}/${repository}/blob/${ref || 'HEAD'}/docs/messages.md` : null;
 }

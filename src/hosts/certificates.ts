@@ -3,7 +3,7 @@
 
 import { createHash, X509Certificate } from 'node:crypto';
 import type { Role } from '../fleet/fleet.js';
-import type { CaBundle, Certificate, ReachedHost } from '../state/observation.js';
+import type { CaBundle, Certificate, ReachedHost } from '../state/host-observation.js';
 
 /** These paths start at the data directory. */
 export const TRUSTED_CA = 'agent/server-ca.crt';

@@ -1,4 +1,4 @@
-import type { ServiceObservation, ServiceState } from '../state/observation.js';
+import type { ServiceObservation, ServiceState } from '../state/host-observation.js';
 
 /** Longer than the interval at which a service on probation is observed, so that no restart goes unnoticed. */
 const JUST_STARTED_SECONDS = 10;

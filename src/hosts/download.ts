@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events';
 import { getProxyUrl } from '@actions/http-client/lib/proxy';
 import { Agent, type Dispatcher, Pool, ProxyAgent, request } from 'undici';
 import { messageOf } from '../errors.js';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { realSleep, type Sleep, waitFor } from '../wait.js';
 
 // An upgrade downloads while it holds the cluster lock, so every wait and every size has a limit.

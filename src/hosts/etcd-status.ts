@@ -1,5 +1,5 @@
 import { metricValue } from '../fitness/metrics.js';
-import { known, unknown } from '../state/observation.js';
+import { known, unknown } from '../state/known.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';
 import { quote } from '../text/quoting.js';
 import { ETCD_FUNCTIONS, etcdHealth, type ProbeTarget } from './preflight.js';

@@ -4,16 +4,11 @@
 import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { ConfigProblem } from '../state/config-problem.js';
+import type { HostObservation, ReachedHost, ServiceObservation } from '../state/host-observation.js';
+import { type Known, valueOr } from '../state/known.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/node-storage.js';
-import {
-  type HostObservation,
-  type Known,
-  type ReachedHost,
-  type ServiceObservation,
-  type UrlProbe,
-  valueOr,
-} from '../state/observation.js';
+import type { UrlProbe } from '../state/observation.js';
 import type { HostEvidence, StartEvidence } from '../state/preflight-evidence.js';
 import type { SourceEvidence } from '../state/recovery-request.js';
 import type { DatastoreEvidence } from '../state/status-evidence.js';

@@ -1,8 +1,8 @@
 // Calls leftover-keys.sh and reads its output, for both runtimes. That script finds the cluster's keys and data that a
 // former server has left on an agent, and deletes them for the command `purge-keys`.
 
+import { type Known, known, unknown } from '../state/known.js';
 import type { LeftoverKeys } from '../state/leftover-keys.js';
-import { type Known, known, unknown } from '../state/observation.js';
 import { quote } from '../text/quoting.js';
 import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';

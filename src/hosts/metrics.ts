@@ -1,5 +1,5 @@
 import type { Host } from '../fleet/fleet.js';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { quote } from '../text/quoting.js';
 import { ETCD_FUNCTIONS } from './preflight.js';
 import { describeFailure } from './remote-command.js';

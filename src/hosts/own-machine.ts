@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { describeFailure } from './remote-command.js';
 import { remoteScript } from './remote-script.js';
 import type { Connection } from './ssh/connection.js';

@@ -2,8 +2,7 @@
 // k3s version, the digests of its tokens and the health of its etcd member. The script prints one `KEY VALUE` per line.
 
 import { parseK3sVersion } from '../fleet/k3s-version.js';
-import { notRunning } from '../state/not-running.js';
-import { type Known, known, unknown, valueOr } from '../state/observation.js';
+import { type Known, known, notRunning, unknown, valueOr } from '../state/known.js';
 import {
   type Endpoint,
   type EtcdHealth,

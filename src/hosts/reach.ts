@@ -1,5 +1,6 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
-import { known, type UrlProbe, unknown } from '../state/observation.js';
+import { known, unknown } from '../state/known.js';
+import type { UrlProbe } from '../state/observation.js';
 import { quote } from '../text/quoting.js';
 import { type ProbeTarget, portState, REQUEST_FUNCTIONS } from './preflight.js';
 import { describeFailure } from './remote-command.js';

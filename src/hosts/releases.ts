@@ -1,6 +1,6 @@
 import { isLoopback } from '../fleet/join-url.js';
 import { withoutBrackets } from '../fleet/topology/connection.js';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import { download } from './download.js';
 import { sha256 } from './sha256.js';
 

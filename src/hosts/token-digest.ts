@@ -2,7 +2,7 @@
 // hash of the CA that it pins.
 
 import { asset } from '../assets.js';
-import { type Known, known, unknown } from '../state/observation.js';
+import { type Known, known, unknown } from '../state/known.js';
 import type { TokenDigest } from '../state/preflight-evidence.js';
 import { sha256 } from './sha256.js';
 

@@ -12,12 +12,12 @@ import { hasCredential } from './credentials.js';
 import { exportedSource, exportPathOf, isDynamic } from './exports.js';
 import { Groups } from './groups.js';
 import { addInventoryFile, type InventoryFile, type SkippedEntry } from './inventory-files.js';
-import { variablesFolders } from './paths.js';
 import { ownWords, quoting } from './quoting.js';
 import { SopsValue } from './sops.js';
 import { isTemplate, Missing, resolveTemplate, type TemplateScope, Unresolved } from './templates.js';
 import { type Assignment, InventoryParseError, textsIn, type Value, type Variables, Vaulted } from './value.js';
 import { VariableLayers } from './variable-layers.js';
+import { variablesFolders } from './variables-files.js';
 
 /** One assignment of a host's variable, with its location. */
 export interface Variable extends SourceLocation {

@@ -7,7 +7,8 @@
 
 import type { CommitReader, Layer } from './commit-reader.js';
 import type { Group, Groups } from './groups.js';
-import { hasSopsName, joinPath, variablesFiles } from './paths.js';
+import { joinPath } from './paths.js';
+import { hasSopsName, variablesFiles } from './variables-files.js';
 
 /** Reads variables files on first use, so that an error in the file of an unrelated host does not matter. */
 export class VariableLayers {

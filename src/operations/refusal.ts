@@ -1,7 +1,8 @@
 // What a plan reports besides its steps: refusals, which keep a change from being made, and notes, which only inform.
 // Each has a code, under which docs/messages.md explains it.
 
-import { type Advice, MANUAL, type Remedy } from './remedy.js';
+import type { Advice } from './advice.js';
+import { MANUAL, type Remedy } from './remedy.js';
 
 /** What refusals and notes have in common. */
 export interface Notice {

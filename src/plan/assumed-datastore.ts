@@ -1,6 +1,7 @@
 import { DATASTORE, isSqliteAssumed, setsDatastore } from '../fleet/topology/assumptions.js';
 import type { Note } from '../operations/refusal.js';
-import type { ClusterState, Desired } from '../state/state.js';
+import type { Desired } from '../state/desired.js';
+import type { ClusterState } from '../state/state.js';
 
 // An offline plan has to guess the datastore. It assumes SQLite for a single server unless the inventory says
 // otherwise, but the playbook may have started that server with etcd. A SQLite server cannot be moved, so the edit that

@@ -1,7 +1,8 @@
 import type { Situation } from '../diagnosis/situation.js';
 import type { Change } from '../fleet/diff/change.js';
+import { type Advice, advise, withCause } from '../operations/advice.js';
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import { type Advice, APPLY, advise, STATUS, withCause } from '../operations/remedy.js';
+import { APPLY, STATUS } from '../operations/remedy.js';
 import type { Scope } from '../preflight/scope.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { listNames, namesOf } from '../text/lists.js';

@@ -2,7 +2,7 @@ import { ROLES, type Role } from '../fleet/fleet.js';
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { ReachedHost } from '../state/observation.js';
+import type { ReachedHost } from '../state/host-observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { findAgentRepairReason } from './agent-repairs.js';
 import { type HostPlan, NO_STEPS, proceed, step } from './host-plan.js';

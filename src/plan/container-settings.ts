@@ -1,7 +1,7 @@
 import { isCollectionComposeHost } from '../fleet/collection-override.js';
 import { urlForContainer } from '../fleet/collection-settings.js';
 import type { Host, Role } from '../fleet/fleet.js';
-import type { ReachedHost } from '../state/observation.js';
+import type { ReachedHost } from '../state/host-observation.js';
 
 // A container keeps the variables that it was created with. A plan has to foresee when they become outdated, or it
 // would not show the restarts that follow a move.

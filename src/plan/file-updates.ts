@@ -1,8 +1,7 @@
 import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isSetUpAsAgent } from '../state/host-signs.js';
-import type { ReachedHost } from '../state/observation.js';
+import { isSetUpAsAgent, type ReachedHost } from '../state/host-observation.js';
 import { isDriftCheck } from '../state/run.js';
 import { listConfigPeers, wasBootstrap } from './config-peers.js';
 import { step } from './host-plan.js';

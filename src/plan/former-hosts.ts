@@ -1,9 +1,9 @@
 import { compareClusters } from '../fleet/diff/compare-clusters.js';
 import { projectOf } from '../fleet/diff/host-pairs.js';
 import type { Fleet } from '../fleet/fleet.js';
+import type { DesiredHost } from '../state/desired.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { DesiredHost } from '../state/state.js';
 import { trustsForeignCa } from '../state/trust.js';
 import { namesOf } from '../text/lists.js';
 import { findClusterAtBase, type PlanInput } from './plan-inputs.js';

@@ -1,6 +1,6 @@
 import type { Situation } from '../diagnosis/situation.js';
+import { advise, inlineCommands, withCause } from '../operations/advice.js';
 import { findCausingRefusal, noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import { advise, inlineCommands, withCause } from '../operations/remedy.js';
 import type { Action, Step } from '../operations/step.js';
 import { checkMembership } from '../preflight/cluster.js';
 import { Scope } from '../preflight/scope.js';

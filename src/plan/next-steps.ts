@@ -1,7 +1,8 @@
+import { hostsToContact } from '../state/desired.js';
 import { Facts, type SafetyRules } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isNodeOperation, type Run, runOf } from '../state/run.js';
-import { type ClusterState, hostsToContact } from '../state/state.js';
+import type { ClusterState } from '../state/state.js';
 import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
 import { sortInFixOrder } from './fix-order.js';
 import { type NextSteps, stop } from './host-plan.js';

@@ -1,13 +1,14 @@
-import { listHostsWithOrphanedGuards } from '../diagnosis/advice/outage.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/advice/orphaned-guards.js';
 import { buildClusterConditionNotes, buildHostConditionNotes } from '../diagnosis/views/notes.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
 import type { Note } from '../operations/refusal.js';
 import { purgeKeys, quoteCommands } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
+import { hostsToContact } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { runOf } from '../state/run.js';
-import { type ClusterState, hostsToContact } from '../state/state.js';
+import type { ClusterState } from '../state/state.js';
 import { listOf, namesOf } from '../text/lists.js';
 import { joinUrlNotes } from './join-url-notes.js';
 import { recoveryNotes, supersededNotes } from './recovery/notes.js';

@@ -1,9 +1,10 @@
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import { addsLostHost } from '../fleet/diff/lost-hosts.js';
 import type { Refusal } from '../operations/refusal.js';
+import type { DesiredHost } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
 import { assumedNodeName } from '../state/node-names.js';
-import type { ClusterState, DesiredHost } from '../state/state.js';
+import type { ClusterState } from '../state/state.js';
 import { renameBlocker } from './rules/host-blockers.js';
 
 /** The refusals of an edit that cannot be planned from the state that an offline plan assumes. */

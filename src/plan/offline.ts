@@ -1,21 +1,13 @@
 import { isOverrideListedByPlaybook } from '../fleet/collection-override.js';
 import type { Host, Role } from '../fleet/fleet.js';
+import { type Member, type NodeObservation, PLAIN_NODE, type ServerObservation } from '../state/cluster-observation.js';
+import { type Desired, type DesiredHost, observationIfAddressTaken } from '../state/desired.js';
+import type { ReachedHost, ServiceObservation, Unreachable } from '../state/host-observation.js';
+import { known, unknown } from '../state/known.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
 import { quorumOf } from '../state/members.js';
 import { assumedNodeName } from '../state/node-names.js';
-import {
-  known,
-  type Member,
-  type NodeObservation,
-  type Observation,
-  PLAIN_NODE,
-  type ReachedHost,
-  type ServerObservation,
-  type ServiceObservation,
-  type Unreachable,
-  unknown,
-} from '../state/observation.js';
-import { type Desired, type DesiredHost, observationIfAddressTaken } from '../state/state.js';
+import type { Observation } from '../state/observation.js';
 import { correctsDatastore } from './assumed-datastore.js';
 import { assumedSettings } from './container-settings.js';
 

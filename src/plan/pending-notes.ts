@@ -7,7 +7,7 @@ import { findAbsence } from '../state/absence.js';
 import { hasDeferredWork, wasServer } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { Unreachable } from '../state/observation.js';
+import type { Unreachable } from '../state/host-observation.js';
 import { isNodeOperation, rejoinTarget } from '../state/run.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */

@@ -8,9 +8,9 @@ import {
   stopsService,
 } from '../operations/step-properties.js';
 import { isDeferred } from '../state/absence.js';
+import { NO_PENDING_WORK, type PendingWork } from '../state/apply-record.js';
 import { hasDeferredWork } from '../state/deferred-work.js';
 import type { Facts } from '../state/facts.js';
-import { NO_PENDING_WORK, type PendingWork } from '../state/observation.js';
 
 // What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
 

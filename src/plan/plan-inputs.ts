@@ -3,11 +3,11 @@ import { type Comparison, compareClusters } from '../fleet/diff/compare-clusters
 import { findBaseCluster } from '../fleet/diff/continuity.js';
 import { projectOf } from '../fleet/diff/host-pairs.js';
 import type { Cluster, Fleet, Host } from '../fleet/fleet.js';
-import { asEnabled } from '../fleet/topology/assign-roles.js';
+import { asEnabled } from '../fleet/topology/declare-cluster.js';
 import { isExample } from '../inventory/paths.js';
 import type { Note } from '../operations/refusal.js';
 import type { Problem } from '../problem.js';
-import { type Desired, desiredState } from '../state/state.js';
+import { type Desired, desiredState } from '../state/desired.js';
 import { validateEdit } from './validate-edit.js';
 
 /** The commit that the head is compared with. */

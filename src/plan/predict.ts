@@ -1,8 +1,9 @@
 import { assertNever } from '../errors.js';
 import type { Step } from '../operations/step.js';
+import type { NodeObservation } from '../state/cluster-observation.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { known, type NodeObservation } from '../state/observation.js';
+import { known } from '../state/known.js';
 import type { ClusterState } from '../state/state.js';
 import { includesTaint, splitTaints } from '../state/taint.js';
 import { changeApiResponses, changeNode, nodesWithout, recordWith } from './predicted-api.js';

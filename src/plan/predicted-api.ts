@@ -1,14 +1,9 @@
 import type { MaintenanceRecord } from '../operations/maintenance-record.js';
+import { type Member, type NodeObservation, PLAIN_NODE, type ServerObservation } from '../state/cluster-observation.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import {
-  known,
-  type Member,
-  type NodeObservation,
-  type Observation,
-  PLAIN_NODE,
-  type ServerObservation,
-} from '../state/observation.js';
+import { known } from '../state/known.js';
+import type { Observation } from '../state/observation.js';
 
 // An observation has each server's own answers about the Nodes, the etcd members and the last applied commit. These
 // functions build the answers that the servers will give after a step.

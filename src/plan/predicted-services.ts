@@ -1,17 +1,12 @@
 import { urlForContainer } from '../fleet/collection-settings.js';
 import type { Role } from '../fleet/fleet.js';
 import type { Action, Step } from '../operations/step.js';
+import type { ServerObservation } from '../state/cluster-observation.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import type { DatastoreObservation, ReachedHost, ServiceObservation } from '../state/host-observation.js';
+import { known, valueOr } from '../state/known.js';
 import { currentMaintenance, stateBeforeRestart } from '../state/maintenance.js';
-import {
-  type DatastoreObservation,
-  known,
-  type ReachedHost,
-  type ServerObservation,
-  type ServiceObservation,
-  valueOr,
-} from '../state/observation.js';
 import { withStaleUrl } from './container-settings.js';
 import {
   type ApiResponses,

@@ -1,6 +1,7 @@
 import { describeSlowApi } from '../diagnosis/cluster/unknown-state.js';
+import { inlineCommands, withCause } from '../operations/advice.js';
 import type { Refusal } from '../operations/refusal.js';
-import { inlineCommands, type Remedy, type RemedyAction, withCause } from '../operations/remedy.js';
+import type { Remedy, RemedyAction } from '../operations/remedy.js';
 import { optionValue } from '../options.js';
 import { type CheckCode, type CheckOutcome, IGNORABLE_CHECKS, type Preflight } from '../preflight/check.js';
 

@@ -1,5 +1,5 @@
 import type { Change, ChangeKind } from '../fleet/diff/change.js';
-import type { MaintenanceRequest } from '../state/maintenance-request.js';
+import type { MaintenanceRequest } from '../state/state.js';
 import type { Outcome } from './maintenance/outcome.js';
 
 // A plan's purpose is a list of goals, such as "promote n4" and "demote n3", from which the reports word their

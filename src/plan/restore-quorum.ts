@@ -4,7 +4,9 @@ import type { Step } from '../operations/step.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { quorumOf } from '../state/members.js';
-import { estimateMembership, isCrashing, isDisputed, runningMajority, votersToStart } from '../state/voters.js';
+import { isDisputed, runningMajority, votersToStart } from '../state/regaining-quorum.js';
+import { isCrashing } from '../state/server-faults.js';
+import { estimateMembership } from '../state/voters.js';
 import { step } from './host-plan.js';
 
 /**

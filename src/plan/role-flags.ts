@@ -1,7 +1,7 @@
 import type { Host, Role } from '../fleet/fleet.js';
 import { ANY_FLAG, type DeclaredFlag, type FlagChange, hasFlag, NODE_FLAGS, replaces } from '../fleet/node-flags.js';
+import type { Desired } from '../state/desired.js';
 import { memoize } from '../state/memoize.js';
-import type { Desired } from '../state/state.js';
 import { hasRoleKey } from '../state/taint.js';
 
 // Decides which node flags change with a host's role.

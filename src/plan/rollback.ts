@@ -1,9 +1,10 @@
 import type { Action } from '../operations/step.js';
 import { isPreparatory, stopsService } from '../operations/step-properties.js';
+import type { DesiredHost } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { currentMaintenance } from '../state/maintenance.js';
-import type { ClusterState, DesiredHost } from '../state/state.js';
+import type { ClusterState } from '../state/state.js';
 import type { PlannedStep } from './planned-step.js';
 
 // After a step has failed, a run returns the nodes that it has half changed to service. This file selects those nodes,

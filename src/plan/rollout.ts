@@ -1,5 +1,5 @@
+import { inlineCommands, withCause } from '../operations/advice.js';
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import { inlineCommands, withCause } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { runOf } from '../state/run.js';

@@ -3,10 +3,10 @@ import { listHostsOfSelectedSteps, startsService, stopsService } from '../operat
 import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { MaintenanceRequest } from '../state/maintenance-request.js';
 import { quorumOf } from '../state/members.js';
 import type { RecoveryRequest } from '../state/recovery-request.js';
 import { runOf } from '../state/run.js';
+import type { MaintenanceRequest } from '../state/state.js';
 import { computeOutcome } from './maintenance/outcome.js';
 import { observedRole } from './observed-changes.js';
 import type { PlannedStep } from './planned-step.js';

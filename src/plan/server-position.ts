@@ -1,9 +1,9 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import type { ServerPosition } from '../operations/step.js';
+import type { Desired } from '../state/desired.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { isDriftCheck } from '../state/run.js';
-import type { Desired } from '../state/state.js';
 
 // k3s-ansible and the PyratLabs role configure the first server differently from the others: it has no `server` flag,
 // and may have `cluster-init`. Whether a server is the first is its position. A peer in the same position to copy from

@@ -1,8 +1,7 @@
 import { summarizeFailedVoters } from '../diagnosis/cluster/lost-voters.js';
 import type { Note } from '../operations/refusal.js';
 import { APPLY, quoteCommands } from '../operations/remedy.js';
-import { listServersLeftDown } from '../state/absence.js';
-import { isAddedAgent } from '../state/dead-servers.js';
+import { isAddedAgent, listServersLeftDown } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import { namesOf } from '../text/lists.js';
 

@@ -2,7 +2,7 @@ import { versionsDiffer } from '../fleet/k3s-version.js';
 import { upgradeOneHost } from '../fleet/tools/advice.js';
 import { optionNamed } from '../options.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import type { BinaryEvidence, BinaryObstacle, HostProbes } from '../state/preflight-evidence.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import { compareWithServers } from './hosts.js';

@@ -6,7 +6,7 @@ import { ONE_AT_A_TIME, TOOLS, toolOf } from '../fleet/tools/tools.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { option } from '../options.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { MaintenanceRequest } from '../state/maintenance-request.js';
+import type { MaintenanceRequest } from '../state/state.js';
 import { listObjects } from '../state/workloads.js';
 import { namesOf } from '../text/lists.js';
 import { type CheckResult, createResultBuilder } from './check.js';

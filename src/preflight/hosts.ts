@@ -3,7 +3,7 @@ import { parseK3sVersion } from '../fleet/k3s-version.js';
 import { findCommonCommands } from '../state/agent-commands.js';
 import type { ConfigProblem } from '../state/config-problem.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { type Known, valueOr } from '../state/observation.js';
+import { type Known, valueOr } from '../state/known.js';
 import { type HostProbes, measured } from '../state/preflight-evidence.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';

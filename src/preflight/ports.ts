@@ -1,7 +1,7 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import { isMeshAddress } from '../fleet/mesh-address.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { unknown, valueOr } from '../state/observation.js';
+import { unknown, valueOr } from '../state/known.js';
 import {
   type ClusterEvidence,
   type Endpoint,

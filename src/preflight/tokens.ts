@@ -1,6 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { type HostProbes, measured, type TokenDigest } from '../state/preflight-evidence.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';

@@ -1,6 +1,6 @@
 import { bareOption } from '../options.js';
+import { valueOr } from '../state/known.js';
 import type { NodeChange } from '../state/node-changes.js';
-import { valueOr } from '../state/observation.js';
 import type { Intent } from '../state/state.js';
 import { type DisruptedNode, hasRunnerOwner, keyOf, type Workloads } from '../state/workloads.js';
 import type { CheckCode, CheckResult } from './check.js';

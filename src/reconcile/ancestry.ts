@@ -3,7 +3,7 @@
 
 import { isCommitStale } from '../diagnosis/cluster/stale-commit.js';
 import type { Repository } from '../git/repository.js';
-import type { LastAppliedRecord } from '../state/observation.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
 import type { Intent, Relation } from '../state/state.js';
 
 export type Ancestry = Pick<Intent, 'relation' | 'appliedCommit'>;

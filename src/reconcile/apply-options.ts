@@ -5,8 +5,8 @@ import type { PlanInput } from '../plan/plan-inputs.js';
 import type { Preflight } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Assessment } from './assess.js';
+import type { Clients } from './clients.js';
 import type { RunFailure } from './ending.js';
-import type { Clients } from './observe.js';
 
 /** Decides whether the `batch` may run, given the `remaining` plan. */
 export type StepCheck = (batch: readonly Step[], remaining: readonly Step[]) => StepResult;

@@ -10,14 +10,18 @@ import { withoutUnrelatedFormerHosts } from '../plan/former-hosts.js';
 import { makePlan } from '../plan/make-plan.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { PlanInput } from '../plan/plan-inputs.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
+import { type Desired, hostsToContact } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
+import { known, valueOr } from '../state/known.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
-import { known, type LastAppliedRecord, type Observation, valueOr } from '../state/observation.js';
-import { type Desired, hostsToContact, type Intent } from '../state/state.js';
+import type { Observation } from '../state/observation.js';
+import type { Intent } from '../state/state.js';
 import { type Ancestry, findAncestry } from './ancestry.js';
 import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
+import type { Clients } from './clients.js';
 import { observeEndpoints } from './endpoints.js';
-import { type Clients, observe, readLastApplied } from './observe.js';
+import { observe, readLastApplied } from './observe.js';
 import { findWithdrawal } from './withdrawal.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */

@@ -2,10 +2,10 @@
 // the command waits for it to boot: first for SSH, and then for Docker if the host uses it.
 
 import type { Host } from '../fleet/fleet.js';
-import type { HostObservation } from '../state/observation.js';
+import type { HostObservation } from '../state/host-observation.js';
 import { waitFor } from '../wait.js';
 import { type Assessment, factsOf } from './assess.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 
 /** How long each service may take. Docker may not be set to start at all, and a longer wait would delay that advice. */
 const BOOT_SECONDS = { SSH: 300, Docker: 90 } as const;

@@ -9,7 +9,7 @@ import type { Fleets } from '../loading/read-fleets.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { withFormerHosts } from '../plan/former-hosts.js';
 import { type PlanInput, planInputs } from '../plan/plan-inputs.js';
-import type { LastAppliedRecord } from '../state/observation.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
 import type { Intent } from '../state/state.js';
 
 export interface HistoryOptions {

@@ -2,8 +2,8 @@
 // checks of that plan. Nothing is written.
 
 import type { Facts } from '../state/facts.js';
+import { known } from '../state/known.js';
 import type { LeftoverVolumes } from '../state/node-storage.js';
-import { known } from '../state/observation.js';
 import {
   agentsToCheck,
   type CheckedCandidate,
@@ -13,7 +13,7 @@ import {
   planPromotion,
 } from '../status/candidates.js';
 import { namesOf } from '../text/lists.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 import { runPreflight } from './preflight.js';
 import { withSharedProbes } from './shared-queries.js';
 

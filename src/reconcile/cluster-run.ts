@@ -1,6 +1,6 @@
 import type { Note } from '../operations/refusal.js';
 import { Scope } from '../preflight/scope.js';
-import type { HostObservation } from '../state/observation.js';
+import type { HostObservation } from '../state/host-observation.js';
 import type { ApplyOptions } from './apply-options.js';
 import { type Assessment, planAssessed } from './assess.js';
 import { GivenUpHosts } from './given-up-hosts.js';

@@ -1,6 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
-import { type HostObservation, valueOr } from '../state/observation.js';
+import type { HostObservation } from '../state/host-observation.js';
+import { valueOr } from '../state/known.js';
 import { type WaitOptions, waitFor } from '../wait.js';
 
 interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {

@@ -1,8 +1,8 @@
 import type { Facts } from '../state/facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { estimateMembership } from '../state/voters.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
 const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };

@@ -15,7 +15,7 @@ import type { Facts } from '../state/facts.js';
 import type { Intent } from '../state/state.js';
 import { type Assessment, type AssessOptions, assess, factsOf } from './assess.js';
 import { hasUncommittedEdit } from './base-commit.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 import { findReplacements } from './replacements.js';
 
 type History = Pick<AssessOptions, 'repository' | 'fleets'>;

@@ -3,10 +3,12 @@
 
 import type { Hosts } from '../hosts/hosts.js';
 import { isRunning } from '../preflight/scope.js';
+import type { Desired } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { type Observation, type UrlProbe, unknown, valueOr } from '../state/observation.js';
-import type { Desired, Intent } from '../state/state.js';
+import { unknown, valueOr } from '../state/known.js';
+import type { Observation, UrlProbe } from '../state/observation.js';
+import type { Intent } from '../state/state.js';
 import { type Sleep, waitFor } from '../wait.js';
 
 /** A URL is tried from this many hosts at most. */

@@ -8,8 +8,8 @@
 import type { Step } from '../operations/step.js';
 import { isHostStep } from '../operations/step-properties.js';
 import type { PlannedStep } from '../plan/plan.js';
-import { wasGivenUp } from '../state/dead-servers.js';
 import type { Facts } from '../state/facts.js';
+import { wasGivenUp } from '../state/giving-up.js';
 import type { DoneStep } from '../state/observation.js';
 
 /** The lost hosts that a run has given up after a failed step. */

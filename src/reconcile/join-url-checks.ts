@@ -8,10 +8,10 @@ import { type CheckResult, createResultBuilder } from '../preflight/check.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { waitFor } from '../wait.js';
+import { type Clients, hostLimit } from './clients.js';
 import { probeUrl } from './endpoints.js';
-import { type Clients, hostLimit } from './observe.js';
 
 const NEW_URL_PROBES = { attempts: 4, pauseSeconds: 5 };
 

@@ -5,10 +5,12 @@
 // `observe` knows nothing of this. Both commands hand it clients that make the extra probe.
 
 import type { Host } from '../fleet/fleet.js';
-import { type HostObservation, known, type ServerObservation, unknown, valueOr } from '../state/observation.js';
+import type { ServerObservation } from '../state/cluster-observation.js';
+import type { HostObservation } from '../state/host-observation.js';
+import { known, unknown, valueOr } from '../state/known.js';
 import { type DatastoreEvidence, isInQuorum } from '../state/status-evidence.js';
 import type { Assessment } from './assess.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 
 /** k3s's election timeout. */
 const ELECTION_MILLISECONDS = 5000;

@@ -11,8 +11,8 @@ import { expectsRunningService, stopsService } from '../operations/step-properti
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../plan/watched-servers.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { valueOr } from '../state/known.js';
 import { currentMaintenance, stateBeforeRestart } from '../state/maintenance.js';
-import { valueOr } from '../state/observation.js';
 import { createInterruptSignal, type StepContext } from './step-context.js';
 
 /** fleet-role's own restart allows k3s two minutes to stop. */

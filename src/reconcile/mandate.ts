@@ -14,10 +14,13 @@ import { COMMANDS } from '../operations/command-properties.js';
 import { type Step, stopsIdleService } from '../operations/step.js';
 import { stopsService } from '../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
-import { type Member, type ReachedHost, type ServerObservation, valueOr } from '../state/observation.js';
-import type { ClusterState, DesiredHost } from '../state/state.js';
+import type { Member, ServerObservation } from '../state/cluster-observation.js';
+import type { DesiredHost } from '../state/desired.js';
+import type { ReachedHost } from '../state/host-observation.js';
+import { valueOr } from '../state/known.js';
+import type { ClusterState } from '../state/state.js';
 import { waitFor } from '../wait.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 
 /** What the executor is about to use for the step. */
 export interface Target {

@@ -1,9 +1,10 @@
 import { assessFitness, type Fitness, unknownFitness } from '../fitness/fitness.js';
 import { parsePublishedFitness } from '../fitness/published.js';
 import type { Host } from '../fleet/fleet.js';
-import { type HostObservation, valueOr } from '../state/observation.js';
+import type { HostObservation } from '../state/host-observation.js';
+import { valueOr } from '../state/known.js';
 import type { Assessment } from './assess.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 interface MeasuredHost {
   readonly host: Host;

@@ -8,9 +8,11 @@
 
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
+import type { Member, MemberActivity } from '../state/cluster-observation.js';
+import type { Desired } from '../state/desired.js';
+import { valueOr } from '../state/known.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
-import { type Member, type MemberActivity, type Observation, valueOr } from '../state/observation.js';
-import type { Desired } from '../state/state.js';
+import type { Observation } from '../state/observation.js';
 import type { EtcdMetrics } from '../state/status-evidence.js';
 import type { Sleep } from '../wait.js';
 

@@ -1,10 +1,10 @@
 import type { CheckResult } from '../preflight/check.js';
 import { checkNodeStorage, listContainerChanges, listPathUses } from '../preflight/node-storage.js';
 import type { Scope } from '../preflight/scope.js';
+import { known } from '../state/known.js';
 import { UNAFFECTED_STORAGE } from '../state/node-storage.js';
-import { known } from '../state/observation.js';
 import type { Workloads } from '../state/workloads.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 /** The preflight check of the pods' data on each Compose host whose container the plan can replace. */
 export async function checkStorage(

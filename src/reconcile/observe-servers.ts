@@ -3,10 +3,11 @@ import type { ClusterApi } from '../cluster/cluster.js';
 import type { Topic } from '../cluster/observe.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
-import { declaredServers } from '../state/host-index.js';
+import type { ServerObservation } from '../state/cluster-observation.js';
+import { type Desired, declaredServers } from '../state/desired.js';
+import { valueOr } from '../state/known.js';
 import { isNamedLike } from '../state/node-evidence.js';
-import { type Observation, type ServerObservation, valueOr } from '../state/observation.js';
-import type { Desired } from '../state/state.js';
+import type { Observation } from '../state/observation.js';
 import { isInQuorum } from '../state/status-evidence.js';
 
 // Each question costs a kubectl process, so a server is asked only what no other answer implies. Every server reports

@@ -1,46 +1,14 @@
-import pLimit, { type LimitFunction } from 'p-limit';
-import type { ClusterApi } from '../cluster/cluster.js';
-import type { Host } from '../fleet/fleet.js';
-import type { Hosts } from '../hosts/hosts.js';
-import type { StepResult } from '../operations/step-result.js';
-import type { HostObservation, LastAppliedRecord, Observation } from '../state/observation.js';
-import { valueOr } from '../state/observation.js';
-import { type Desired, type DesiredHost, hostsToContact, observationIfAddressTaken } from '../state/state.js';
-import type { WaitOptions } from '../wait.js';
+import type { LastAppliedRecord } from '../state/apply-record.js';
+import { type Desired, type DesiredHost, hostsToContact, observationIfAddressTaken } from '../state/desired.js';
+import type { HostObservation } from '../state/host-observation.js';
+import { valueOr } from '../state/known.js';
+import type { Observation } from '../state/observation.js';
+import { type Clients, hostLimit } from './clients.js';
 import { observeUntilStable } from './crash-watch.js';
 import { observeEndpoints } from './endpoints.js';
 import { observeMemberActivity } from './member-activity.js';
 import { type EarlierAnswers, memberNames, observeServers, withEtcdLeaders } from './observe-servers.js';
 import { detectOnlyMembers } from './only-members.js';
-
-/** One run of the operator's command. */
-export interface CommandRequest {
-  readonly host: Host;
-  /** The target of an upgrade. */
-  readonly version: string | null;
-  readonly timeoutSeconds: number;
-  /** Stops the command. */
-  readonly signal: AbortSignal;
-}
-
-/** A run's access to the hosts, the cluster and the clock. */
-export interface Clients extends WaitOptions {
-  readonly hosts: Hosts;
-  readonly cluster: ClusterApi;
-  /** Set for a restart or an upgrade with the `command` option. The step `run-command` calls it. */
-  readonly runCommand?: ((request: CommandRequest) => Promise<StepResult>) | undefined;
-  /** How many hosts are observed or changed at the same time. `hostLimit` has the default. */
-  readonly parallelism?: number;
-  /** Receives a description of slow work, to show it to the user. */
-  readonly onWait?: (text: string, limitSeconds?: number) => void;
-  /** Writes a line to the debug log. */
-  readonly debug?: (text: string) => void;
-}
-
-/** Runs tasks on at most `parallelism` hosts at a time. */
-export function hostLimit({ parallelism = 20 }: Clients): LimitFunction {
-  return pLimit(parallelism);
-}
 
 /** Enough time for a membership change to reach every server. */
 const PROPAGATION_MILLISECONDS = 3000;

@@ -6,9 +6,9 @@
 
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
-import { holdsServerData } from '../state/host-signs.js';
-import { type Observation, type ReachedHost, valueOr } from '../state/observation.js';
-import { recoveryFilesOf } from '../state/recovery-history.js';
+import { holdsServerData, type ReachedHost, recoveryFilesOf } from '../state/host-observation.js';
+import { valueOr } from '../state/known.js';
+import type { Observation } from '../state/observation.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
 const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };

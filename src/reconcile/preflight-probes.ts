@@ -8,7 +8,7 @@ import { canProbe, type Scope } from '../preflight/scope.js';
 import type { Start } from '../preflight/starts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { HostProbes } from '../state/preflight-evidence.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 /** A step that prepares or causes a start of k3s. */
 type StartStep = Step & { readonly action: 'prepare-service' | 'restart-service' | 'run-command' };

@@ -16,12 +16,12 @@ import { Scope } from '../preflight/scope.js';
 import { checkImages, checkInspections } from '../preflight/starts.js';
 import { checkTokens } from '../preflight/tokens.js';
 import { checkWorkloads } from '../preflight/workloads.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { NO_WORKLOADS } from '../state/workloads.js';
 import { type Assessment, planAssessed } from './assess.js';
+import type { Clients } from './clients.js';
 import { checkNewJoinUrls } from './join-url-checks.js';
 import { checkStorage } from './node-storage.js';
-import type { Clients } from './observe.js';
 import { inspectStarts, probeHosts, readConfigs } from './preflight-probes.js';
 
 /** Plans an observed cluster and checks the plan, without the lock. */

@@ -2,12 +2,12 @@
 // which CA each node trusts, and whether etcd has quorum after all. Nothing is written.
 
 import type { Host } from '../fleet/fleet.js';
+import { isWritable } from '../plan/recovery/access.js';
 import { expectedIdentity } from '../plan/recovery/checks.js';
 import { recoveryId } from '../plan/recovery/steps.js';
-import { isWritable } from '../plan/recovery/superseded.js';
 import { canProbe } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
-import { type Known, valueOr } from '../state/observation.js';
+import { type Known, valueOr } from '../state/known.js';
 import type { EtcdHealth } from '../state/preflight-evidence.js';
 import {
   hasDamagedDatabase,
@@ -16,10 +16,10 @@ import {
   type RecoveryRequest,
   type SourceEvidence,
 } from '../state/recovery-request.js';
-import { runningMajority } from '../state/voters.js';
+import { runningMajority } from '../state/regaining-quorum.js';
 import { waitFor } from '../wait.js';
 import { type Assessment, factsOf } from './assess.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 /** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
 const START_ATTEMPTS = 7;

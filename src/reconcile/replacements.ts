@@ -6,7 +6,7 @@ import { Facts } from '../state/facts.js';
 import { chooseReplacements } from '../status/replacements.js';
 import type { Assessment } from './assess.js';
 import { checkCandidates } from './candidates.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 import { withSharedQueries } from './shared-queries.js';
 
 /**

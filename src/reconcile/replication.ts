@@ -1,7 +1,7 @@
 import type { Host } from '../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import { waitFor } from '../wait.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 
 /** Another tool may write the Lease between two reads. */
 const COMPARISONS = { attempts: 4, pauseSeconds: 2 };

@@ -5,9 +5,9 @@
 
 import type { Refusal } from '../operations/refusal.js';
 import { hostsToRollBack, listNodesToUncordon } from '../plan/rollback.js';
+import { hostLimit } from './clients.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
-import { hostLimit } from './observe.js';
 
 /** Read before the first step, this tells a rollback which hosts were agents. */
 export function listRunningAgents({ view }: ClusterRun): readonly string[] {

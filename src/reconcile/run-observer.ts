@@ -7,7 +7,8 @@
 import type { Step } from '../operations/step.js';
 import { restoresApi } from '../plan/plan.js';
 import { listPendingReplacements } from '../state/dead-servers.js';
-import type { DoneStep, HostObservation } from '../state/observation.js';
+import type { HostObservation } from '../state/host-observation.js';
+import type { DoneStep } from '../state/observation.js';
 import type { ApplyOptions } from './apply-options.js';
 import { observe } from './observe.js';
 import type { EarlierAnswers } from './observe-servers.js';

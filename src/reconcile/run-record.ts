@@ -7,7 +7,7 @@
 import { isConverged } from '../plan/next-steps.js';
 import { storedWork, workAfterPartialRun, workAfterSuccess } from '../plan/pending-work.js';
 import { unguardedServers } from '../plan/plan.js';
-import { isSameWork, type PendingWork } from '../state/observation.js';
+import { isSameWork, type PendingWork } from '../state/apply-record.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from './replication.js';
 

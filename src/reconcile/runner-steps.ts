@@ -4,11 +4,11 @@
 import type { RunnerAction, Step } from '../operations/step.js';
 import { failed, OK, type StepResult } from '../operations/step-result.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { listObjects } from '../state/workloads.js';
 import { waitFor } from '../wait.js';
+import { hostLimit } from './clients.js';
 import { storeMaintenance } from './maintenance.js';
-import { hostLimit } from './observe.js';
 import { createInterruptSignal, type StepContext } from './step-context.js';
 
 const DEADLINE_POLL_SECONDS = 5;

@@ -5,7 +5,7 @@ import type { Host } from '../fleet/fleet.js';
 import { listRoutes } from '../preflight/ports.js';
 import type { Scope } from '../preflight/scope.js';
 import type { Facts } from '../state/facts.js';
-import { type Clients, hostLimit } from './observe.js';
+import { type Clients, hostLimit } from './clients.js';
 
 /** The cluster's probe and its workloads cover the whole cluster, so they serve the status and every candidate. */
 export function withSharedQueries(clients: Clients, facts: Facts): Clients {

@@ -4,7 +4,7 @@
 import { asPlainApply } from '../plan/next-apply.js';
 import { canProbe } from '../preflight/scope.js';
 import { Facts } from '../state/facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import type { Workloads } from '../state/workloads.js';
 import { evaluateStatus } from '../status/evaluate.js';
@@ -13,9 +13,9 @@ import { chooseReplacements } from '../status/replacements.js';
 import type { ClusterStatus } from '../status/status.js';
 import type { Assessment } from './assess.js';
 import { type CandidateChecks, startCandidateChecks } from './candidates.js';
+import { type Clients, hostLimit } from './clients.js';
 import { detectCorruptDatabases } from './damage.js';
 import { assessWithDatastores } from './leaderless.js';
-import { type Clients, hostLimit } from './observe.js';
 import { withSharedQueries } from './shared-queries.js';
 
 export interface Health {

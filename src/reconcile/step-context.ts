@@ -1,8 +1,8 @@
 import type { Note } from '../operations/refusal.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { Facts } from '../state/facts.js';
-import type { HostObservation } from '../state/observation.js';
-import type { Clients } from './observe.js';
+import type { HostObservation } from '../state/host-observation.js';
+import type { Clients } from './clients.js';
 
 /** What `executeStep` needs of the run that a step belongs to. */
 export interface StepContext {

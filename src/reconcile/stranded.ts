@@ -3,10 +3,10 @@ import type { Note } from '../operations/refusal.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
 import type { Preflight } from '../preflight/check.js';
 import type { Facts } from '../state/facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import { describeUnschedulable } from '../state/stranded.js';
 import type { Workloads } from '../state/workloads.js';
-import type { Clients } from './observe.js';
+import type { Clients } from './clients.js';
 
 /** After these steps, a pod may no longer fit the node that it ran on. */
 const CHANGES_PLACEMENT = ['sync-taints', 'sync-labels', 'clean-node', 'delete-node'] as const;

@@ -10,8 +10,9 @@ import type { Cluster } from '../fleet/fleet.js';
 import type { Repository } from '../git/repository.js';
 import type { Fleets } from '../loading/read-fleets.js';
 import { findClusterAtBase } from '../plan/plan-inputs.js';
+import type { Desired } from '../state/desired.js';
 import { isDeclaredLost } from '../state/lost-hosts.js';
-import type { Desired, Withdrawal } from '../state/state.js';
+import type { Withdrawal } from '../state/state.js';
 
 /** Undefined if the edit declares no host lost, or if every newer commit still does. */
 export async function findWithdrawal(

@@ -6,8 +6,9 @@
 //   n3 is unreachable.
 
 import type { Cluster } from '../fleet/fleet.js';
+import { hasCommands } from '../operations/advice.js';
 import type { Notice } from '../operations/refusal.js';
-import { formatActionCommands, hasCommands } from '../operations/remedy.js';
+import { formatActionCommands } from '../operations/remedy.js';
 import { locationOf, type Problem, type SourceLocation, withLocation, withoutNames } from '../problem.js';
 import { formatList } from '../text/lists.js';
 import { sentence } from '../text/sentences.js';

@@ -1,6 +1,6 @@
 import { keepsNodeName } from '../fleet/diff/host-pairs.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { isAddedAgent, isDeadVoter } from './dead-servers.js';
+import { isDeadVoter } from './dead-servers.js';
 import { wasServer } from './deferred-work.js';
 import type { Facts } from './facts.js';
 import { mayGiveUp } from './giving-up.js';
@@ -179,3 +179,7 @@ const onlyAddsAgents = memoize(({ hosts, members, state, isAdopted }: Facts): bo
     desiredRole === 'server' ? member === 'voter' : !isMember;
   return hosts.some(isAddedAgent) && hosts.every(keepsMembership);
 });
+
+export function isAddedAgent({ entry, desiredRole }: HostFacts): boolean {
+  return entry.before === null && desiredRole === 'agent';
+}

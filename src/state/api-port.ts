@@ -1,6 +1,6 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import type { JoinFacts } from './endpoints.js';
-import { valueOr } from './observation.js';
+import { valueOr } from './known.js';
 
 /**
  * The port on which nodes join a server. The inventory's port applies only if the hosts show no other. For example, if

@@ -1,4 +1,4 @@
-import type { CaBundle, ReachedHost } from './observation.js';
+import type { CaBundle, ReachedHost } from './host-observation.js';
 
 /**
  * Whether `later` is the result of a rotation of the CA `earlier`. A rotation keeps the earlier root in the new bundle,

@@ -1,6 +1,6 @@
 import type { Facts } from './facts.js';
+import type { ClockOffset } from './host-observation.js';
 import { memoize } from './memoize.js';
-import type { ClockOffset } from './observation.js';
 
 // No clock is known to be right, so the time that most machines agree on counts, and the runner has one vote. For
 // example, if all hosts seem five minutes behind, it is the runner that is five minutes ahead.

@@ -1,7 +1,5 @@
-import { sameJoinUrl } from '../fleet/join-url.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { isLostAndSilent } from './lost-hosts.js';
 
 // Finds the voters that are down and that fleet-role cannot repair, and the agents that are to replace them.
 //
@@ -47,20 +45,6 @@ export function listDeadVoters(facts: Facts): readonly HostFacts[] {
   return facts.hosts.filter((host) => isDeadVoter(facts, host));
 }
 
-/**
- * Whether this run or an earlier one has set out to continue without the host, even if it answers now. A step that
- * fails on such a host need not fail the run.
- */
-export function wasGivenUp({ members, state }: Facts, host: HostFacts): boolean {
-  const member = members.memberOf(host.host);
-  if (host.isMember && member !== null) return isLostAndSilent(state, host.entry, member);
-  const { deferred = [], removed = [] } = members.record?.pending ?? {};
-  // The host was unreachable when a run removed it from the cluster.
-  if (host.node === null) return removed.some((each) => each.host === host.name);
-  // The member of a lost server is gone, but the host has not been made an agent yet.
-  return host.node.hasServerMetadata && (host.isDeclaredLost || deferred.includes(host.name));
-}
-
 /** A voter that is down, and that the inventory no longer has as a server. A rollback has no such voter. */
 export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean {
   return host.member === 'voter' && !host.isHealthyVoter && host.desiredRole !== 'server' && !state.intent.rollsBack;
@@ -73,22 +57,4 @@ export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean
 export function listPendingReplacements(facts: Facts, host: HostFacts): readonly HostFacts[] {
   if (!isFailedLeavingVoter(facts, host) || host.node?.removalRequested) return [];
   return facts.hosts.filter((other) => other.needsJoin && other.runningRole === 'agent');
-}
-
-export function isAddedAgent({ entry, desiredRole }: HostFacts): boolean {
-  return entry.before === null && desiredRole === 'agent';
-}
-
-/**
- * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as
- * running while it waits for its server.
- */
-export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
-  if (current === null || runningRole !== 'agent' || host.role !== 'agent') return false;
-  // Only an agent without a CA is known to have reached no cluster. Any other may be a node under another name.
-  if (current.trustedCa !== undefined) return false;
-  // A new URL is written before the restart that activates it, so the URL may name a healthy server already.
-  const target = joinUrls.targetOf(current.joinUrl);
-  const joinsThisCluster = target?.isMember ?? sameJoinUrl(current.joinUrl, host.joinUrlFile ?? '');
-  return joinsThisCluster && members.healthyVoters.length < members.voters.length;
 }

@@ -1,7 +1,7 @@
 import { parseJoinUrl } from '../fleet/join-url.js';
 import type { HostFacts } from './host-facts.js';
+import { valueOr } from './known.js';
 import type { Members } from './members.js';
-import { valueOr } from './observation.js';
 import type { ClusterState } from './state.js';
 
 // An endpoint is a join URL that is not simply a server's address, such as a virtual address, a DNS record or a proxy.

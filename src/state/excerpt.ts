@@ -1,8 +1,11 @@
+import type { NodeObservation } from './cluster-observation.js';
+import { hostsNamed } from './desired.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { hostsNamed } from './host-index.js';
+import type { HostObservation } from './host-observation.js';
+import { known } from './known.js';
 import { memoize } from './memoize.js';
-import { type HostObservation, known, type NodeObservation, type Observation } from './observation.js';
+import type { Observation } from './observation.js';
 import type { ClusterState } from './state.js';
 
 // Cuts a cluster's state down to a subset of its hosts and their Nodes, and merges such subsets again. The planner's

@@ -1,13 +1,13 @@
 import { type Host, ROLES } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
+import { type DesiredHost, hostsNamed } from './desired.js';
 import { HostFacts } from './host-facts.js';
-import { hostsNamed } from './host-index.js';
 import { JoinUrls } from './join-urls.js';
 import { Members } from './members.js';
 import { memoize } from './memoize.js';
 import { assumeMapping, listUncheckedNames, mapHostsToNodes, withNodeNames } from './node-names.js';
 import type { NodeMapping } from './observation.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterState } from './state.js';
 import { withoutUnusableHosts } from './unusable-hosts.js';
 
 // `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read.

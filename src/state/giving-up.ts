@@ -1,6 +1,8 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { type ReachedHost, valueOr } from './observation.js';
+import type { ReachedHost } from './host-observation.js';
+import { valueOr } from './known.js';
+import { isLostAndSilent } from './lost-hosts.js';
 
 // Decides whether a run may give a host up, which means to continue without it and to remove its etcd member. That
 // cannot be undone, so an entry in `fleet_role_lost_hosts` is checked against the cluster.
@@ -46,4 +48,18 @@ export function mayStartUnguarded({ isAdopted }: Facts, { observation }: HostFac
 
 function lacksGuardFiles({ roleFile, hasGuards, hasEarlierGuards }: ReachedHost): boolean {
   return roleFile === null || !(hasGuards || hasEarlierGuards);
+}
+
+/**
+ * Whether this run or an earlier one has set out to continue without the host, even if it answers now. A step that
+ * fails on such a host need not fail the run.
+ */
+export function wasGivenUp({ members, state }: Facts, host: HostFacts): boolean {
+  const member = members.memberOf(host.host);
+  if (host.isMember && member !== null) return isLostAndSilent(state, host.entry, member);
+  const { deferred = [], removed = [] } = members.record?.pending ?? {};
+  // The host was unreachable when a run removed it from the cluster.
+  if (host.node === null) return removed.some((each) => each.host === host.name);
+  // The member of a lost server is gone, but the host has not been made an agent yet.
+  return host.node.hasServerMetadata && (host.isDeclaredLost || deferred.includes(host.name));
 }

@@ -1,23 +1,23 @@
 import { type Host, ROLES, type Role, withArticle } from '../fleet/fleet.js';
 import type { Action, ClusterAction } from '../operations/step.js';
 import { startsService } from '../operations/step-properties.js';
+import type { MemberActivity, NodeObservation } from './cluster-observation.js';
+import type { DesiredHost } from './desired.js';
+import {
+  type ReachedHost,
+  type RecoveryFiles,
+  recoveryFilesOf,
+  type ServiceObservation,
+  type Unreachable,
+} from './host-observation.js';
+import { valueOr } from './known.js';
 import { isDeclaredLost } from './lost-hosts.js';
 import type { MemberState, Members } from './members.js';
 import { memoize } from './memoize.js';
-import {
-  type DoneStep,
-  type MemberActivity,
-  type NodeObservation,
-  type ReachedHost,
-  type RecoveryFiles,
-  type ServiceObservation,
-  type Unreachable,
-  valueOr,
-} from './observation.js';
-import { recoveryFilesOf } from './recovery-history.js';
+import type { DoneStep } from './observation.js';
 import { pendingActivation } from './rollout.js';
 import { rejoinTarget } from './run.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterState } from './state.js';
 import { ignoresCheck } from './turn-checks.js';
 
 type DrainAction = ClusterAction & { readonly action: 'drain' };

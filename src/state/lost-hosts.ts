@@ -1,6 +1,7 @@
 import { addsLostHost } from '../fleet/diff/lost-hosts.js';
-import type { Member } from './observation.js';
-import type { ClusterState, Desired, DesiredHost } from './state.js';
+import type { Member } from './cluster-observation.js';
+import type { Desired, DesiredHost } from './desired.js';
+import type { ClusterState } from './state.js';
 
 /** Whether the edit that the run applies adds the host to `fleet_role_lost_hosts`. */
 export function isDeclaredLost({ cluster, base }: Desired, { host }: DesiredHost): boolean {

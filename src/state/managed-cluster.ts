@@ -1,7 +1,9 @@
 import type { Datastore } from '../fleet/fleet.js';
-import { declaredServers, hostsNamed } from './host-index.js';
-import { isSetUpAsAgent } from './host-signs.js';
-import { type Observation, type ReachedHost, type ServerObservation, valueOr } from './observation.js';
+import type { ServerObservation } from './cluster-observation.js';
+import { type DesiredHost, declaredServers, hostsNamed } from './desired.js';
+import { isSetUpAsAgent, type ReachedHost } from './host-observation.js';
+import { valueOr } from './known.js';
+import type { Observation } from './observation.js';
 import type { RecoveryHistory } from './recovery-history.js';
 import {
   findConflictsWithStoppedCopy,
@@ -11,7 +13,7 @@ import {
   hasSplitOff,
 } from './rivals.js';
 import { rejoinTarget } from './run.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterState } from './state.js';
 
 // Decides which of the responding servers belong to the managed cluster. Servers are grouped by cluster identity and
 // member names. The group whose identity most declared servers have recorded in their files is the managed cluster. If

@@ -1,16 +1,11 @@
 import type { Datastore, Host } from '../fleet/fleet.js';
-import { hostsNamed } from './host-index.js';
+import type { LastAppliedRecord } from './apply-record.js';
+import type { Member, NodeObservation, ServerObservation } from './cluster-observation.js';
+import { type DesiredHost, hostsNamed } from './desired.js';
+import { type Known, valueOr } from './known.js';
 import { chooseManagedCluster, inferDatastore, type ServerGroup } from './managed-cluster.js';
-import {
-  type Known,
-  type LastAppliedRecord,
-  type Member,
-  type NodeObservation,
-  type ServerObservation,
-  valueOr,
-} from './observation.js';
 import { RecoveryHistory } from './recovery-history.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { ClusterState } from './state.js';
 
 /**
  * A host's etcd membership.

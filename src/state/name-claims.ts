@@ -1,9 +1,9 @@
+import type { DesiredHost } from './desired.js';
+import { recoveryFilesOf } from './host-observation.js';
 import { findLikelierOwner, findStrongestContender, isNameConfirmed } from './name-ownership.js';
 import type { NameSources } from './name-sources.js';
 import { hasAnyAddress, isNamedLike } from './node-evidence.js';
 import type { NameConflict } from './observation.js';
-import { recoveryFilesOf } from './recovery-history.js';
-import type { DesiredHost } from './state.js';
 
 // The rules that decide whether the node name that a host reports may be believed. Each rule looks for one way in which
 // the name can be wrong. The first rule that objects gives the host a name conflict, and if none does, the name is

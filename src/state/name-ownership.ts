@@ -1,9 +1,9 @@
+import type { DesiredHost } from './desired.js';
+import { valueOr } from './known.js';
 import type { NameSources } from './name-sources.js';
 import { compareEvidence, hasAnyAddress, isNamedLike } from './node-evidence.js';
-import { valueOr } from './observation.js';
 import { pendingActivation } from './rollout.js';
 import { isNodeOperation } from './run.js';
-import type { DesiredHost } from './state.js';
 
 // Weighs the evidence that a node belongs to the host that reports its name. The rules for name conflicts ask three
 // questions, each of which has a section below. In all of them, `entry` is the host that reports the name `node`.

@@ -1,9 +1,12 @@
 import type { Host } from '../fleet/fleet.js';
-import { isOrWasServer } from './host-index.js';
-import { holdsServerData } from './host-signs.js';
+import type { LastAppliedRecord } from './apply-record.js';
+import type { Member } from './cluster-observation.js';
+import { type DesiredHost, isOrWasServer } from './desired.js';
+import { holdsServerData, type ReachedHost } from './host-observation.js';
+import { valueOr } from './known.js';
 import { NodeEvidence, type NodeLists } from './node-evidence.js';
-import { type LastAppliedRecord, type Member, type NodeMapping, type ReachedHost, valueOr } from './observation.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { NodeMapping } from './observation.js';
+import type { ClusterState } from './state.js';
 
 // The lookups that the rules for node names share. They decide nothing. node-names.ts has the overview.
 

@@ -1,6 +1,6 @@
 import type { Host } from '../fleet/fleet.js';
-import type { Member, NodeObservation } from './observation.js';
-import type { DesiredHost } from './state.js';
+import type { Member, NodeObservation } from './cluster-observation.js';
+import type { DesiredHost } from './desired.js';
 
 // Finds out which nodes a host may be without asking the host, by comparing its inventory name and address with the
 // cluster's Nodes and etcd members. node-names.ts has the overview.

@@ -1,10 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
-import { isOrWasServer } from './host-index.js';
+import { type Desired, type DesiredHost, isOrWasServer } from './desired.js';
 import { memoize } from './memoize.js';
 import { findNameConflict } from './name-claims.js';
 import { type ManagedCluster, NameSources } from './name-sources.js';
 import type { NameConflict, NodeMapping } from './observation.js';
-import type { ClusterState, Desired, DesiredHost } from './state.js';
+import type { ClusterState } from './state.js';
 
 // Maps each host to its Node and its etcd member, both of which go by the node name. No other code may decide that.
 //

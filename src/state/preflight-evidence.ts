@@ -1,5 +1,6 @@
 import type { Role } from '../fleet/fleet.js';
-import { type ClockOffset, type Known, unknown } from './observation.js';
+import type { ClockOffset } from './host-observation.js';
+import { type Known, unknown } from './known.js';
 
 // What is measured on the hosts and in the cluster for the preflight checks, in addition to the observation.
 

@@ -1,31 +1,16 @@
 import type { RecoveryMarker, RecoveryRecord } from '../operations/host-files.js';
-import { declaredServers, hostsNamed, isOrWasServer } from './host-index.js';
-import { holdsServerData, isSetUpAsAgent } from './host-signs.js';
+import type { Member } from './cluster-observation.js';
+import { type Desired, type DesiredHost, declaredServers, hostsNamed, isOrWasServer } from './desired.js';
 import {
-  type HostObservation,
-  type Member,
-  type Observation,
+  holdsServerData,
+  isSetUpAsAgent,
   type ReachedHost,
   type RecoveryFiles,
-  valueOr,
-} from './observation.js';
-import type { ClusterState, Desired, DesiredHost } from './state.js';
-
-// A recovery resets the cluster from one server, the survivor. It has no API to store its progress in, so it writes two
-// files on the hosts: a marker while it is in progress, and a record of the finished reset. This file decides which of
-// them to believe.
-//
-// For example, n1 has a record of the latest reset, and n2 was off at the time. n2 comes back without the record, so
-// its datastore is superseded, and an apply stops it. If only the agent n4 had the record, it would be ignored, because
-// n4 may merely have been used for a restore drill.
-
-const NO_FILES: RecoveryFiles = { marker: null, record: null };
-
-/** A host that was not reached, or that has a damaged file, counts as having neither file. */
-export function recoveryFilesOf(host: HostObservation | null | undefined): RecoveryFiles {
-  if (host?.kind !== 'reached' || host.recovery === undefined) return NO_FILES;
-  return valueOr(host.recovery, NO_FILES);
-}
+  recoveryFilesOf,
+} from './host-observation.js';
+import { valueOr } from './known.js';
+import type { Observation } from './observation.js';
+import type { ClusterState } from './state.js';
 
 /** A marker or a record, and the host that has it. */
 interface FileOnHost<File extends RecoveryRecord = RecoveryRecord> {
@@ -230,9 +215,4 @@ function isOnServer({ entry, current }: FileOnHost): boolean {
 /** Of two files of one recovery, the one that has the survivor's new member was written later. */
 function newestFirst(a: RecoveryRecord, b: RecoveryRecord): number {
   return b.id - a.id || Number(a.member === null) - Number(b.member === null);
-}
-
-/** Such as `2026-03-01 12:00:00 UTC`. */
-export function formatTime(seconds: number): string {
-  return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }

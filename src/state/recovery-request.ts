@@ -1,5 +1,5 @@
 import type { DatastoreAction } from '../operations/step.js';
-import type { Known } from './observation.js';
+import type { Known } from './known.js';
 import type { EtcdHealth } from './preflight-evidence.js';
 
 /** The options of a run in recover mode, and what it found on the hosts before its first step. */

@@ -1,10 +1,10 @@
 import type { Host } from '../fleet/fleet.js';
 import { namesOf } from '../text/lists.js';
 import { haveDifferentCas } from './authority.js';
-import { declaredServers } from './host-index.js';
-import { type ReachedHost, valueOr } from './observation.js';
-import { recoveryFilesOf } from './recovery-history.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import { type DesiredHost, declaredServers } from './desired.js';
+import { type ReachedHost, recoveryFilesOf } from './host-observation.js';
+import { valueOr } from './known.js';
+import type { ClusterState } from './state.js';
 
 // Finds conflicting datastores: two of them may each be the cluster's, and nothing shows which one is. An apply would
 // set one of them aside, so the operator has to choose instead. Datastores conflict in two ways.

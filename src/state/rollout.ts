@@ -1,6 +1,7 @@
 import type { Role } from '../fleet/fleet.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { type ReachedHost, valueOr } from './observation.js';
+import type { ReachedHost } from './host-observation.js';
+import { valueOr } from './known.js';
 import type { ClusterState } from './state.js';
 
 // Some changes take effect only when k3s restarts, such as the guards of a container. A rollout restarts those nodes at

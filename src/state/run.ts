@@ -1,7 +1,6 @@
 import { COMMANDS } from '../operations/command-properties.js';
-import type { MaintenanceRequest } from './maintenance-request.js';
 import type { RecoveryRequest } from './recovery-request.js';
-import type { ClusterState, Intent } from './state.js';
+import type { ClusterState, Intent, MaintenanceRequest } from './state.js';
 
 /** What a run is doing to one cluster. An apply becomes a rollback after a failure. */
 export type Run =

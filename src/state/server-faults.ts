@@ -1,7 +1,6 @@
 import type { HostFacts } from './host-facts.js';
 import type { RecoveryEvidence } from './recovery-request.js';
 import { metricsOf, type StatusEvidence } from './status-evidence.js';
-import { isCrashing } from './voters.js';
 
 /**
  * Why a server cannot vote although it has a datastore.
@@ -20,4 +19,12 @@ export function findServerFault(host: HostFacts, evidence: StatusEvidence | unde
 /** `isCrashing`, with a recovery's probe of the etcd member. */
 export function isCrashingInRecovery(host: HostFacts, { etcd }: RecoveryEvidence): boolean {
   return isCrashing(host, etcd.get(host.name)?.kind === 'known');
+}
+
+/**
+ * Whether the server keeps exiting for a reason of its own. k3s also exits on a healthy server that has no quorum, but
+ * that server's etcd member answers between the exits. `etcdAnswers` is false if it was not asked.
+ */
+export function isCrashing(host: HostFacts, etcdAnswers = false): boolean {
+  return host.service('server')?.isCrashLooping === true && !etcdAnswers;
 }

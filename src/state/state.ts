@@ -1,9 +1,9 @@
-import type { HostPairs } from '../fleet/diff/causes.js';
-import { projectOf } from '../fleet/diff/host-pairs.js';
-import type { Cluster, Host, Role } from '../fleet/fleet.js';
+import type { Role } from '../fleet/fleet.js';
+import type { AnsibleRun } from '../fleet/tools/ansible-run.js';
 import type { Mode } from '../operations/command-properties.js';
-import type { MaintenanceRequest } from './maintenance-request.js';
-import type { Observation, Unreachable } from './observation.js';
+import type { MaintenanceMode } from '../operations/maintenance-record.js';
+import type { Desired } from './desired.js';
+import type { Observation } from './observation.js';
 import type { RecoveryRequest } from './recovery-request.js';
 
 /** The complete input of the planner, for one cluster. */
@@ -14,36 +14,6 @@ export interface ClusterState {
   readonly observed: Observation;
   /** What the run was asked to do. */
   readonly intent: Intent;
-}
-
-/**
- * One host of an edit, which leads from a base commit to a head commit. For example, if the edit promotes n4, then
- * `before.role` is `agent` and `host.role` is `server`. If it deletes n4, then `leaving` is true.
- */
-export interface DesiredHost {
-  readonly host: Host;
-  /** The host was removed from the inventory. `host`, including its connection, then comes from the base. */
-  readonly leaving: boolean;
-  /** The same host at the base; null for an added host, and without a base. */
-  readonly before: Host | null;
-  /** The other cluster's name, if the edit moves this machine between clusters. */
-  readonly movedAcross: string | null;
-  /**
-   * Set for a leaving host that the base does not list either, such as one that was unreachable when an earlier apply
-   * removed it. It is a commit that lists the host, from which `host` was read so that its removal can be finished.
-   */
-  readonly listedAt?: string;
-  /** Set for a leaving host whose address a listed host has now: that host's name. The leaving one is not contacted. */
-  readonly addressTakenBy?: string | undefined;
-}
-
-/** The desired state of one cluster. */
-export interface Desired {
-  readonly cluster: Cluster;
-  /** The cluster at the base; null without a usable base. */
-  readonly base: Cluster | null;
-  /** The head's hosts in inventory order, then the leaving ones. */
-  readonly hosts: readonly DesiredHost[];
 }
 
 /** The options and context of a run that do not come from the inventory. */
@@ -142,45 +112,23 @@ export type CommitPlace =
   | { readonly kind: 'missing'; readonly canPull: boolean }
   | { readonly kind: 'branch'; readonly name: string };
 
-/**
- * Combines a cluster's head and base. `pairs` has the base's version of each host of the head. `elsewhere` returns the
- * other cluster that lists a machine, if any.
- */
-export function desiredState(
-  head: Cluster,
-  base: Cluster | null,
-  pairs: HostPairs,
-  leaving: readonly Host[],
-  elsewhere: (host: Host) => string | null,
-): Desired {
-  const declared = head.hosts.map((host): DesiredHost => {
-    const before = pairs.get(host.name) ?? null;
-    return { host, leaving: false, before, movedAcross: before === null ? elsewhere(host) : null };
-  });
-  // Most edits remove no host, and then need no index.
-  const hostAt = new Map(leaving.length === 0 ? [] : head.hosts.map((host) => [projectOf(host), host.name]));
-  const removed = leaving.map((host): DesiredHost => {
-    const entry = { host, leaving: true, before: host, movedAcross: elsewhere(host) };
-    const addressTakenBy = hostAt.get(projectOf(host));
-    return addressTakenBy ? { ...entry, addressTakenBy } : entry;
-  });
-  return { cluster: head, base, hosts: [...declared, ...removed] };
-}
-
-/** No host is contacted if the cluster is invalid, or if fleet-role is disabled in both commits. */
-export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
-  const wasEnabled = base?.isEnabled === true;
-  const isEnabled = cluster.isEnabled === true;
-  if (!cluster.valid || !(wasEnabled || isEnabled)) return [];
-  return hosts.filter(({ leaving, listedAt }) => {
-    if (!leaving) return true;
-    // A removed host is contacted only if fleet-role is enabled in both commits, or if an earlier commit lists it.
-    return isEnabled && (wasEnabled || listedAt !== undefined);
-  });
-}
-
-/** The observation of a deleted host whose address another host has taken; null for any other host. */
-export function observationIfAddressTaken({ addressTakenBy }: DesiredHost): Unreachable | null {
-  if (addressTakenBy === undefined) return null;
-  return { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
+/** What a restart or an upgrade was asked to do. */
+export interface MaintenanceRequest {
+  readonly mode: MaintenanceMode;
+  /** Null selects every host. */
+  readonly host: string | null;
+  /** Every cluster that the invocation covers. */
+  readonly clusters: readonly string[];
+  /**
+   * The operator has given a command, such as a reboot, that runs for each host instead of fleet-role's own restart.
+   */
+  readonly usesCommand: boolean;
+  /** The command need not restart k3s. */
+  readonly allowsUnchanged: boolean;
+  /** Give up the unfinished restart or upgrade instead of continuing it. */
+  readonly abandons: boolean;
+  /** The command's time limit for one host. */
+  readonly timeoutSeconds: number;
+  /** What the command runs; null without a command. */
+  readonly ansibleRun: AnsibleRun | null;
 }

@@ -1,6 +1,6 @@
+import { type Known, valueOr } from './known.js';
 import type { LeftoverKeys } from './leftover-keys.js';
 import type { LeftoverVolumes } from './node-storage.js';
-import { type Known, valueOr } from './observation.js';
 import type { EtcdHealth } from './preflight-evidence.js';
 import type { Workloads } from './workloads.js';
 

@@ -1,4 +1,4 @@
-import { valueOr } from './observation.js';
+import { valueOr } from './known.js';
 import { asReadyAndUncordoned, Placement } from './scheduling.js';
 import {
   hasRunnerOwner,

@@ -1,8 +1,11 @@
+import type { DesiredHost } from './desired.js';
+import type { ReachedHost, Unreachable } from './host-observation.js';
+import { valueOr } from './known.js';
 import { isDeclaredLost, isLostAndSilent } from './lost-hosts.js';
 import type { Members } from './members.js';
 import { MAX_NAME_LENGTH } from './node-names.js';
-import { type NodeMapping, type ReachedHost, type Unreachable, valueOr } from './observation.js';
-import type { ClusterState, DesiredHost } from './state.js';
+import type { NodeMapping } from './observation.js';
+import type { ClusterState } from './state.js';
 
 // A server that the operator has given up may still answer SSH: its disk has turned read-only, its Docker engine no
 // longer starts, or another machine has its address. Such a host is planned as an unreachable one, so that it blocks

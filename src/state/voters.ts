@@ -2,7 +2,6 @@ import type { Datastore } from '../fleet/fleet.js';
 import { haveDifferentCas } from './authority.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
-import { quorumOf } from './members.js';
 import { memoize } from './memoize.js';
 
 // Estimates which hosts are the cluster's etcd voters. That is easy while a server returns the member list, but in an
@@ -98,79 +97,6 @@ function hasForeignIdentity({ members, hosts }: Facts, host: HostFacts): boolean
   const copies = Map.groupBy(identities, (identity) => identity);
   const ownCount = copies.get(recorded)?.length ?? 0;
   return [...copies.values()].some(({ length }) => length > ownCount);
-}
-
-/** The hosts that seem to be voters and could form a cluster with this one, including itself. */
-function listPeers(facts: Facts, host: HostFacts): readonly HostFacts[] {
-  return estimateMembership(facts).certain.filter(({ current }) => !haveDifferentCas(current, host.current));
-}
-
-/** Whether the host and its peers, once they all run, should be a majority of the cluster. */
-function mayRegainQuorum(facts: Facts, host: HostFacts): boolean {
-  if (facts.members.conflictingDatastores.length > 0) return false;
-  const peers = listPeers(facts, host);
-  // After a recovery, the inventory may still list the lost servers.
-  const hasSurvivor = peers.some(({ name }) => name === facts.members.recoveries.lastReset?.host);
-  return hasSurvivor || peers.length >= quorumOf(estimateMembership(facts).expected.length);
-}
-
-/**
- * Whether the host's datastore may belong to another cluster. If the datastores have different CAs, some do, and that
- * cluster may have quorum on its own. Only those of a majority are then safe to start.
- */
-export function isDisputed(facts: Facts, host: HostFacts): boolean {
-  return listPeers(facts, host).length < estimateMembership(facts).certain.length && !mayRegainQuorum(facts, host);
-}
-
-/** The stopped voters, if starting them may restore quorum. That loses nothing, so it comes before any reset. */
-export function votersToStart(facts: Facts): readonly HostFacts[] {
-  return estimateMembership(facts).certain.filter((host) => !host.isUp('server') && mayRegainQuorum(facts, host));
-}
-
-/**
- * Whether the server keeps exiting for a reason of its own. k3s also exits on a healthy server that has no quorum, but
- * that server's etcd member answers between the exits. `etcdAnswers` is false if it was not asked.
- */
-export function isCrashing(host: HostFacts, etcdAnswers = false): boolean {
-  return host.service('server')?.isCrashLooping === true && !etcdAnswers;
-}
-
-/** The running voters, without those that fail, if they should be enough for quorum; otherwise none. */
-export function runningMajority(facts: Facts, fails: (host: HostFacts) => boolean = isCrashing): readonly HostFacts[] {
-  const { certain, expected } = estimateMembership(facts);
-  const running = certain.filter((host) => host.isUp('server') && !fails(host) && !isDisputed(facts, host));
-  return running.length >= quorumOf(expected.length) ? running : [];
-}
-
-/**
- * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
- * because it has an even number of working servers.
- */
-export function refillsCluster({ members, hosts, state }: Facts): boolean {
-  const working = members.healthyVoters.length;
-  const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
-  return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
-}
-
-/**
- * Whether the host is the one voter too many in a cluster that has an even number of them, and can be stopped without
- * losing quorum. No valid inventory matches such a cluster either.
- */
-export function isSurplusVoter({ members, hosts }: Facts, host: HostFacts): boolean {
-  const { length } = members.voters;
-  const staying = hosts.filter((each) => each.desiredRole === 'server');
-  const keepsOthers = staying.length === length - 1 && staying.every((each) => each.isHealthyVoter);
-  const isRunningVoter = host.member === 'voter' && host.isUp('server');
-  return length > 2 && keepsOthers && isRunningVoter && host.desiredRole !== 'server';
-}
-
-/**
- * Whether a declared server has to wait until the cluster is adopted. Only a later apply migrates SQLite to etcd, and
- * joining an odd number of voters would make it even, which no valid inventory matches.
- */
-export function joinsAfterAdoption({ members, isAdopted }: Facts, host: HostFacts): boolean {
-  if (isAdopted || members.identity === null || members.recoveries.lastReset !== null) return false;
-  return members.isSqlite || (host.member === 'none' && members.voters.length % 2 === 1);
 }
 
 /** The hosts whose `state.db` may be the cluster's. The role file tells the server from a host with a stale one. */

@@ -1,5 +1,5 @@
 import { listNames } from '../text/lists.js';
-import { type Known, known } from './observation.js';
+import { type Known, known } from './known.js';
 import type { Taint } from './taint.js';
 
 // The parts of Kubernetes objects that drains and workload checks read.

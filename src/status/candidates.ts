@@ -6,17 +6,19 @@
 
 import type { Host } from '../fleet/fleet.js';
 import { formatJoinUrl } from '../fleet/join-url.js';
-import { asEnabled } from '../fleet/topology/assign-roles.js';
+import { asEnabled } from '../fleet/topology/declare-cluster.js';
 import { planSteps } from '../plan/plan.js';
 import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
 import { isGivenUp } from '../state/absence.js';
 import { inferApiPort } from '../state/api-port.js';
 import { findMemberNodeName, isDeadVoter, listDeadVoters } from '../state/dead-servers.js';
+import type { Desired, DesiredHost } from '../state/desired.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { known, type Unreachable, valueOr } from '../state/observation.js';
-import type { ClusterState, Desired, DesiredHost } from '../state/state.js';
+import type { Unreachable } from '../state/host-observation.js';
+import { known, valueOr } from '../state/known.js';
+import type { ClusterState } from '../state/state.js';
 import type { StatusEvidence } from '../state/status-evidence.js';
 import { withUnreachable } from '../state/unusable-hosts.js';
 import { namesOf } from '../text/lists.js';

@@ -2,10 +2,11 @@
 
 import { addDisruptionWarnings } from '../diagnosis/advice/costs.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
-import { type Advice, adviseInWords, quoteCommands } from '../operations/remedy.js';
+import { type Advice, adviseInWords } from '../operations/advice.js';
+import { quoteCommands } from '../operations/remedy.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/observation.js';
+import { valueOr } from '../state/known.js';
 import type { DatastoreEvidence, StatusEvidence } from '../state/status-evidence.js';
 import { estimateMembership, isObserved } from '../state/voters.js';
 import { error, errorFromAdvice, type Fault, warning } from './fault.js';

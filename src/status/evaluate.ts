@@ -4,7 +4,7 @@
 // For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
 // both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
 
-import { listHostsWithOrphanedGuards } from '../diagnosis/advice/outage.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/advice/orphaned-guards.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
 import { sortInFixOrder } from '../plan/fix-order.js';

@@ -1,5 +1,6 @@
+import { type Advice, advise } from '../operations/advice.js';
 import { type Note, noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import { type Advice, advise, formatActionCommands, type RemedyAction } from '../operations/remedy.js';
+import { formatActionCommands, type RemedyAction } from '../operations/remedy.js';
 import { type Warning, withLocation } from '../problem.js';
 import type { StatusProblem } from './status.js';
 

@@ -1,6 +1,6 @@
 import { createHostProblemCheck, diagnoseCluster, findRootCause } from '../diagnosis/views/status.js';
+import { withCause } from '../operations/advice.js';
 import { noticeAsAdvice } from '../operations/refusal.js';
-import { withCause } from '../operations/remedy.js';
 import { checkCommandDeadline } from '../plan/maintenance/unfinished.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -55,5 +55,5 @@ function isCoveredByClusterProblem(facts: Facts, { quorum }: ClusterReadings, ho
  */
 function hasDoubtfulName({ nodeMapping, members }: Facts, { name }: HostFacts): boolean {
   if (members.misnamedServers.some((each) => each.name === name)) return true;
-  return [...ties.conflicts.values()].some(({ other }) => other === name);
+  return [...nodeMapping.conflicts.values()].some(({ other }) => other === name);
 }

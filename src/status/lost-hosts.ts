@@ -1,6 +1,6 @@
 import { lostHostsLocation } from '../fleet/diff/lost-hosts.js';
 import { LOST_HOSTS } from '../fleet/variables.js';
-import { advise, withCause } from '../operations/remedy.js';
+import { advise, withCause } from '../operations/advice.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { listNames } from '../text/lists.js';

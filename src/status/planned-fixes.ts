@@ -7,17 +7,9 @@
 // advises "fleet-role apply", and keeps the detector's command as the fallback.
 
 import { createHostProblemCheck } from '../diagnosis/views/status.js';
+import { type Advice, advise, withCause, withFallback } from '../operations/advice.js';
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import {
-  type Advice,
-  APPLY,
-  advise,
-  isWritingCommand,
-  MANUAL,
-  type Remedy,
-  withCause,
-  withFallback,
-} from '../operations/remedy.js';
+import { APPLY, isWritingCommand, MANUAL, type Remedy } from '../operations/remedy.js';
 import type { Action } from '../operations/step.js';
 import { findRootRefusal, type NextApply } from '../plan/next-apply.js';
 import type { HostFacts } from '../state/host-facts.js';

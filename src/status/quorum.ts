@@ -1,9 +1,9 @@
 import { adviseOutage } from '../diagnosis/advice/outage.js';
-import { withCause } from '../operations/remedy.js';
+import { withCause } from '../operations/advice.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
+import { valueOr } from '../state/known.js';
 import { quorumOf } from '../state/members.js';
-import { valueOr } from '../state/observation.js';
 import { findServerFault } from '../state/server-faults.js';
 import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
 import { estimateMembership, isForeign, isObserved } from '../state/voters.js';

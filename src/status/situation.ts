@@ -7,7 +7,7 @@
 import { describeSlowApi } from '../diagnosis/cluster/unknown-state.js';
 import { RETRY_LATER } from '../diagnosis/finding.js';
 import { blocksEveryRun, causeOnly, dependsOnCommit, type Situation } from '../diagnosis/situation.js';
-import { withCause } from '../operations/remedy.js';
+import { withCause } from '../operations/advice.js';
 import type { NextApply } from '../plan/next-apply.js';
 import type { Facts } from '../state/facts.js';
 import type { StatusEvidence } from '../state/status-evidence.js';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { known, PLAIN_NODE, valueOr } from '../../src/state/observation.js';
+import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
+import { known, valueOr } from '../../src/state/known.js';
 import { FakeCluster, IDENTITY, memberOf, N1, N2 } from './fake-cluster.js';
 
 const RECORD = { commit: 'a'.repeat(40), repository: 'o/fleet' };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterLock } from '../../src/cluster/lock.js';
 import { failed, OK } from '../../src/operations/step-result.js';
-import { NO_PENDING_WORK } from '../../src/state/observation.js';
+import { NO_PENDING_WORK } from '../../src/state/apply-record.js';
 import { FakeCluster, N1, N2, until } from './fake-cluster.js';
 
 let cluster: FakeCluster;

@@ -5,7 +5,7 @@ import * as hostsModule from '../../src/hosts/hosts.js';
 import type { Step } from '../../src/operations/step.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import * as executeModule from '../../src/reconcile/execute.js';
-import { unknown } from '../../src/state/observation.js';
+import { unknown } from '../../src/state/known.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { runHere } from '../helpers/run-here.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -1,6 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import * as confirmModule from '../../src/reconcile/confirm-drift.js';
-import { known, type NodeObservation, type Observation, unknown, valueOr } from '../../src/state/observation.js';
+import type { NodeObservation } from '../../src/state/cluster-observation.js';
+import { known, unknown, valueOr } from '../../src/state/known.js';
+import type { Observation } from '../../src/state/observation.js';
 import { NO_WORKLOADS } from '../../src/state/workloads.js';
 import type { Session } from '../docs/session.js';
 import { sweep } from '../helpers/sweeps.js';

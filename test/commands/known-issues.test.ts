@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { versionEdits } from '../../src/fleet/diff/version-edits.js';
 import { checkUpgradePath, exposuresByRole } from '../../src/fleet/upgrade-path.js';
 import { checkCgroups, checkKnownIssues } from '../../src/preflight/known-issues.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { MaintainedFleet, withVersions } from '../model/maintenance.js';
 

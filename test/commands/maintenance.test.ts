@@ -9,7 +9,7 @@ import { buildDocument, formatTitle } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import type { Files } from '../helpers/edits.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { encrypted, guidePlaybook, guideRecipeInputs, inlineVault } from '../helpers/playbooks.js';

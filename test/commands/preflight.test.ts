@@ -9,7 +9,7 @@ import { buildDocument } from '../../src/report/document.js';
 import { planToJson } from '../../src/report/plan-json.js';
 import { computeVerdict } from '../../src/report/result.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { SimulatedFleet } from '../demo/simulated-fleet.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { validPlan } from '../helpers/plan-schema.js';

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { formatLiveText, phaseView } from '../../src/cli/live-progress.js';
 import { toFailure } from '../../src/commands/failures.js';
-import { type Activity, createStepLog, Progress, type ProgressView } from '../../src/commands/progress.js';
+import { type Activity, Progress, type ProgressView } from '../../src/commands/progress.js';
+import { createStepLog } from '../../src/commands/progress-log.js';
 import type { Logger } from '../../src/log.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import type { RunReport } from '../../src/report/run.js';

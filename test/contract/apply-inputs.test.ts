@@ -10,7 +10,7 @@ import { findReview, type ReviewQuery } from '../../src/github/reviewed-plan.js'
 import * as hostsModule from '../../src/hosts/hosts.js';
 import { computeVerdict } from '../../src/report/result.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { SimulatedFleet } from '../demo/simulated-fleet.js';
 import { pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
 import type { CheckRun } from '../helpers/github-server.js';

@@ -1,5 +1,5 @@
-import type { Clients } from '../../src/reconcile/observe.js';
-import type { LastAppliedRecord } from '../../src/state/observation.js';
+import type { Clients } from '../../src/reconcile/clients.js';
+import type { LastAppliedRecord } from '../../src/state/apply-record.js';
 import { advance, Simulation } from '../model/clients.js';
 import { type State, votersOf } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';

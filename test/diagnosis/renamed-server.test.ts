@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { known, PLAIN_NODE } from '../../src/state/observation.js';
+import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
+import { known } from '../../src/state/known.js';
 import { stop } from '../model/events.js';
 import { type State, withMachine } from '../model/fleet.js';
 import { followAdvice } from '../model/operator.js';

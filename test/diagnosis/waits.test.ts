@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unknown } from '../../src/state/observation.js';
+import { unknown } from '../../src/state/known.js';
 import { crashLoop } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { runOnModel, withHost } from '../model/support.js';

@@ -14,7 +14,7 @@ import * as hostsModule from '../../src/hosts/hosts.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { setFrontEnd } from '../../src/options.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import * as waitModule from '../../src/wait.js';
 import { USER_PATH } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';

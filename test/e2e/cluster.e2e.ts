@@ -5,7 +5,7 @@ import type { ClusterStep } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import type { StepResult } from '../../src/operations/step-result.js';
-import { valueOr } from '../../src/state/observation.js';
+import { valueOr } from '../../src/state/known.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { file } from '../test-fleet/tools/tool.js';
 

@@ -7,8 +7,8 @@ import {
   type EventInputs,
   type Payload,
   readEvent,
-  runUrl,
 } from '../../src/github/events.js';
+import { runUrl } from '../../src/github/urls.js';
 import {
   type ActionEvent,
   environmentOf,

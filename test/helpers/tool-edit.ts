@@ -6,7 +6,7 @@ import { Inventory } from '../../src/inventory/inventory.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { INTENT } from '../model/explore.js';
 import { NO_INPUTS } from './commit-files.js';
 

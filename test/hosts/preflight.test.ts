@@ -7,8 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { probeHost } from '../../src/hosts/preflight.js';
 import type { Connection, Result } from '../../src/hosts/ssh/connection.js';
-import { isNotRunning } from '../../src/state/not-running.js';
-import { known, valueOr } from '../../src/state/observation.js';
+import { isNotRunning, known, valueOr } from '../../src/state/known.js';
 import { command } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 

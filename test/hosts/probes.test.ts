@@ -8,7 +8,7 @@ import { reachUrl } from '../../src/hosts/reach.js';
 import type { PrepareStep } from '../../src/hosts/runtime.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { checkPreparation } from '../../src/hosts/systemd/prepare.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { command } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { machineOf } from './systemd/machine.js';

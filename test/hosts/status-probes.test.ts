@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { readEtcdStatus } from '../../src/hosts/etcd-status.js';
 import { listSnapshotFiles } from '../../src/hosts/snapshot-files.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { onPath, shells } from '../node/shells.js';

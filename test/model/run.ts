@@ -1,22 +1,20 @@
 import { assertNever } from '../../src/errors.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-url.js';
-import { asEnabled } from '../../src/fleet/topology/assign-roles.js';
+import { asEnabled } from '../../src/fleet/topology/declare-cluster.js';
 import type { Step } from '../../src/operations/step.js';
-import {
-  type EngineFault,
-  type HostObservation,
-  known,
-  type NodeObservation,
-  type Observation,
-  PLAIN_NODE,
-  type ReachedHost,
-  type ServerObservation,
-  type ServiceObservation,
-  type ServiceState,
-  unknown,
-} from '../../src/state/observation.js';
-import type { ClusterState, Desired, DesiredHost, Intent } from '../../src/state/state.js';
+import { type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../src/state/cluster-observation.js';
+import type { Desired, DesiredHost } from '../../src/state/desired.js';
+import type {
+  EngineFault,
+  HostObservation,
+  ReachedHost,
+  ServiceObservation,
+  ServiceState,
+} from '../../src/state/host-observation.js';
+import { known, unknown } from '../../src/state/known.js';
+import type { Observation } from '../../src/state/observation.js';
+import type { ClusterState, Intent } from '../../src/state/state.js';
 import { wipe } from './events.js';
 import {
   type Death,

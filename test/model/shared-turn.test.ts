@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { phaseEndedBy } from '../../src/report/phases.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { sweepSteps } from '../helpers/sweeps.js';
 import { Simulation } from './clients.js';
 import { withContainers } from './containers.js';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { planInputs } from '../../src/plan/plan-inputs.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { assumeBase } from '../../src/plan/offline.js';
-import { known, NO_PENDING_WORK, PLAIN_NODE } from '../../src/state/observation.js';
+import { NO_PENDING_WORK } from '../../src/state/apply-record.js';
+import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
+import { known } from '../../src/state/known.js';
 import type { ClusterState } from '../../src/state/state.js';
 import { toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/explore.js';

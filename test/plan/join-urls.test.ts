@@ -3,8 +3,9 @@ import { readFleet } from '../../src/fleet/read-fleet.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
+import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
 import { Facts } from '../../src/state/facts.js';
-import { known, PLAIN_NODE } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 

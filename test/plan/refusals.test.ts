@@ -2,13 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { REFUSAL_CODES, type RefusalCode } from '../../src/operations/refusal.js';
 import { planSteps } from '../../src/plan/plan.js';
-import {
-  known,
-  type NodeObservation,
-  type ReachedHost,
-  type ServerObservation,
-  unknown,
-} from '../../src/state/observation.js';
+import type { NodeObservation, ServerObservation } from '../../src/state/cluster-observation.js';
+import type { ReachedHost } from '../../src/state/host-observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import type { ClusterState, Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 import { type Machine, type State, withMachine } from '../model/fleet.js';

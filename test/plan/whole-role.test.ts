@@ -3,13 +3,9 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { assumeBase } from '../../src/plan/offline.js';
 import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
 import { describeDisruption } from '../../src/report/impact.js';
-import {
-  known,
-  type NodeObservation,
-  type ReachedHost,
-  type ServiceObservation,
-  valueOr,
-} from '../../src/state/observation.js';
+import type { NodeObservation } from '../../src/state/cluster-observation.js';
+import type { ReachedHost, ServiceObservation } from '../../src/state/host-observation.js';
+import { known, valueOr } from '../../src/state/known.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { INTENT } from '../model/explore.js';
 

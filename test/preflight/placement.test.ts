@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { Scope } from '../../src/preflight/scope.js';
 import { checkWorkloads } from '../../src/preflight/workloads.js';
-import { known } from '../../src/state/observation.js';
+import { known } from '../../src/state/known.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { putDnsPod, putPod, READY, waiting } from '../cluster/objects.js';
 import { observedBase, toolEdit } from '../helpers/tool-edit.js';

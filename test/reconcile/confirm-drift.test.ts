@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterLock } from '../../src/cluster/lock.js';
 import { type ConfirmOptions, confirmDrift } from '../../src/reconcile/confirm-drift.js';
-import { valueOr } from '../../src/state/observation.js';
+import { valueOr } from '../../src/state/known.js';
 import { FakeCluster, N1, until } from '../cluster/fake-cluster.js';
 
 let cluster: FakeCluster;

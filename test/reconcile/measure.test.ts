@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { measureFitness } from '../../src/reconcile/measure.js';
-import { unknown } from '../../src/state/observation.js';
+import { unknown } from '../../src/state/known.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { withHost } from '../model/support.js';
 

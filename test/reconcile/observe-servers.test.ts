@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import { expect, test } from 'vitest';
 import { observeServers } from '../../src/reconcile/observe-servers.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { limitTo } from '../model/clients.js';
 import { desiredOf, fleetOf, observeServer } from '../model/run.js';
 

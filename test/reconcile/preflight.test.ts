@@ -4,11 +4,11 @@ import type { ProbeRequest } from '../../src/hosts/preflight.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { IGNORABLE_CHECKS } from '../../src/preflight/check.js';
 import type { Scope } from '../../src/preflight/scope.js';
-import type { Clients } from '../../src/reconcile/observe.js';
+import type { Clients } from '../../src/reconcile/clients.js';
 import { runPreflight } from '../../src/reconcile/preflight.js';
 import { describePurpose } from '../../src/report/purpose.js';
 import type { ConfigProblem } from '../../src/state/config-problem.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import {
   type ClusterEvidence,
   formatEndpoint,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { verifyReplication } from '../../src/reconcile/replication.js';
-import { known, unknown } from '../../src/state/observation.js';
+import { known, unknown } from '../../src/state/known.js';
 import { applyToModel } from '../model/apply.js';
 import { Simulation } from '../model/clients.js';
 import { outage, recoverModel, revive, THREE } from '../model/recover.js';

@@ -2,20 +2,16 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { ProbeRequest } from '../../src/hosts/preflight.js';
-import { type Clients, observe } from '../../src/reconcile/observe.js';
+import type { Clients } from '../../src/reconcile/clients.js';
+import { observe } from '../../src/reconcile/observe.js';
 import { readStatus } from '../../src/reconcile/status.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { statusBlocks } from '../../src/report/status.js';
 import { statusToTerminal } from '../../src/report/status-terminal.js';
+import { PLAIN_NODE, type ServerObservation } from '../../src/state/cluster-observation.js';
+import type { ReachedHost } from '../../src/state/host-observation.js';
+import { known, unknown, valueOr } from '../../src/state/known.js';
 import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
-import {
-  known,
-  PLAIN_NODE,
-  type ReachedHost,
-  type ServerObservation,
-  unknown,
-  valueOr,
-} from '../../src/state/observation.js';
 import { formatEndpoint, type HostEvidence } from '../../src/state/preflight-evidence.js';
 import type { DatastoreEvidence, StatusEvidence } from '../../src/state/status-evidence.js';
 import { NO_WORKLOADS } from '../../src/state/workloads.js';

@@ -6,7 +6,7 @@ import { buildTerminalReport } from '../../src/report/brief.js';
 import { buildDocument } from '../../src/report/document.js';
 import { toMarkdown } from '../../src/report/markdown.js';
 import { toTerminal } from '../../src/report/terminal.js';
-import { known, valueOr } from '../../src/state/observation.js';
+import { known, valueOr } from '../../src/state/known.js';
 import { Simulation } from '../model/clients.js';
 import { INTENT } from '../model/explore.js';
 import { desiredOf, fleetOf } from '../model/run.js';

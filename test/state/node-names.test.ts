@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
 import { Facts } from '../../src/state/facts.js';
-import { known, PLAIN_NODE, type ReachedHost } from '../../src/state/observation.js';
+import type { ReachedHost } from '../../src/state/host-observation.js';
+import { known } from '../../src/state/known.js';
 import type { Intent } from '../../src/state/state.js';
 import { INTENT } from '../model/explore.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';

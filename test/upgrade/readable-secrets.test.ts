@@ -5,7 +5,7 @@ import { buildObservation } from '../../src/hosts/systemd/observe.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { selectFindings } from '../../src/report/selection.js';
-import type { ReachedHost } from '../../src/state/observation.js';
+import type { ReachedHost } from '../../src/state/host-observation.js';
 import { CONFIG, DATA, machineOf, type Setup, UNITS } from '../hosts/systemd/machine.js';
 import { INTENT } from '../model/explore.js';
 import { withMachine } from '../model/fleet.js';

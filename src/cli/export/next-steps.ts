@@ -1,6 +1,7 @@
 import { join } from 'shlex';
 import { findDumps } from '../../inventory/dumps.js';
-import { type CommitFiles, searchRounds } from '../../inventory/paths.js';
+import type { CommitFiles } from '../../inventory/paths.js';
+import { searchRounds } from '../../inventory/search-rounds.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';

@@ -3,14 +3,8 @@ import { UserError } from '../../errors.js';
 import { CommitReader, isEncrypted } from '../../inventory/commit-reader.js';
 import { findDumps, readTexts } from '../../inventory/dumps.js';
 import { exportedSource, isDynamic } from '../../inventory/exports.js';
-import {
-  type CommitFiles,
-  configPaths,
-  folderOf,
-  type InventorySource,
-  inventoryAt,
-  searchRounds,
-} from '../../inventory/paths.js';
+import { type CommitFiles, folderOf, type InventorySource, inventoryAt } from '../../inventory/paths.js';
+import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 
 /** What Ansible reads as one inventory. */

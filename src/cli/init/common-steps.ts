@@ -4,7 +4,8 @@
 import { join, quote } from 'shlex';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/collection-override.js';
 import type { Cluster } from '../../fleet/fleet.js';
-import { filesToRead, normalizePath } from '../../inventory/paths.js';
+import { normalizePath } from '../../inventory/paths.js';
+import { filesToRead } from '../../inventory/variables-files.js';
 import { locationOf } from '../../problem.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';

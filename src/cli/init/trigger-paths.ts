@@ -1,4 +1,5 @@
-import { configPaths, folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
+import { folderOf, joinPath, normalizePath } from '../../inventory/paths.js';
+import { configPaths } from '../../inventory/search-rounds.js';
 import type { Project } from '../inventory-editor/project.js';
 import { DEFAULT_NAMES } from './names.js';
 

@@ -4,15 +4,9 @@
 
 import { join } from 'shlex';
 import { UserError } from '../../errors.js';
-import {
-  type CommitFiles,
-  configPaths,
-  type Entries,
-  filesToRead,
-  type InventorySource,
-  normalizePath,
-  searchRounds,
-} from '../../inventory/paths.js';
+import { type CommitFiles, type Entries, type InventorySource, normalizePath } from '../../inventory/paths.js';
+import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
+import { filesToRead } from '../../inventory/variables-files.js';
 import type { Checkout } from './checkout.js';
 import { plainTokenWarnings } from './plain-tokens.js';
 

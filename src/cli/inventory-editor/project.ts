@@ -3,17 +3,10 @@
 
 import { UserError } from '../../errors.js';
 import type { Fleet } from '../../fleet/fleet.js';
-import type { ReadFleet } from '../../fleet/read-fleet.js';
-import { type FindInputs, readFleet } from '../../fleet/read-fleet.js';
+import { type FindInputs, type ReadFleet, readFleet } from '../../fleet/read-fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
-import {
-  type CommitFiles,
-  configPaths,
-  type InventorySource,
-  inventoryAt,
-  normalizePath,
-  searchRounds,
-} from '../../inventory/paths.js';
+import { type CommitFiles, type InventorySource, inventoryAt, normalizePath } from '../../inventory/paths.js';
+import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
 import type { SopsResult } from '../../inventory/sops.js';
 import { type Audience, Confidential } from '../../loading/confidential.js';
 import { withLocation } from '../../problem.js';

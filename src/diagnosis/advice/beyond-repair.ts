@@ -1,4 +1,5 @@
-import { type Advice, advise, hasCommands, inlineCommands, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, advise, hasCommands, inlineCommands, withFallback } from '../../operations/advice.js';
+import { STATUS } from '../../operations/remedy.js';
 import { isDeadVoter } from '../../state/dead-servers.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';

@@ -1,11 +1,5 @@
-import {
-  type Advice,
-  type HostCommand,
-  hasCommands,
-  inlineCommands,
-  quoteCommands,
-  STATUS,
-} from '../../operations/remedy.js';
+import { type Advice, hasCommands, inlineCommands } from '../../operations/advice.js';
+import { type HostCommand, quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';

@@ -1,12 +1,6 @@
 import { dockerCommand, type Role } from '../../fleet/fleet.js';
-import {
-  type Advice,
-  APPLY,
-  advise,
-  type HostCommand,
-  type RemedyAction,
-  shellWords,
-} from '../../operations/remedy.js';
+import { type Advice, advise } from '../../operations/advice.js';
+import { APPLY, type HostCommand, type RemedyAction, shellWords } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 
 // The commands that a remedy has the operator run on a host, for either runtime.
@@ -180,4 +174,11 @@ function removeFiles(
   // A leading tilde stays unescaped, so that the shell expands it.
   const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
   return { kind, host: host.name, role: host.role, command };
+}
+
+/** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */
+export function startServers(hosts: readonly HostFacts[]): readonly RemedyAction[] {
+  const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));
+  const direct = starts.filter((action) => action !== APPLY);
+  return starts.includes(APPLY) ? [...direct, APPLY] : direct;
 }

@@ -1,4 +1,5 @@
-import { type Advice, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import type { Advice } from '../../operations/advice.js';
+import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../text/lists.js';

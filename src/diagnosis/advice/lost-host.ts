@@ -1,18 +1,11 @@
 import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME } from '../../fleet/variables.js';
-import {
-  type Advice,
-  APPLY,
-  advise,
-  quoteCommands,
-  type RemedyAction,
-  STATUS,
-  withFallback,
-} from '../../operations/remedy.js';
+import { type Advice, advise, withFallback } from '../../operations/advice.js';
+import { APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { inputHint } from '../../options.js';
+import { isOrWasServer } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isOrWasServer } from '../../state/host-index.js';
 import { powerOff, reconnect } from './actions.js';
 
 // How the operator gives up a machine that is down, so that the cluster continues without it. Only the operator knows

@@ -1,19 +1,13 @@
-import {
-  type Advice,
-  advise,
-  inlineCommands,
-  quoteCommands,
-  type RemedyAction,
-  STATUS,
-  withFallback,
-} from '../../operations/remedy.js';
+import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
+import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { flagOf } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
+import { runningMajority } from '../../state/regaining-quorum.js';
 import { findServerFault, type ServerFault } from '../../state/server-faults.js';
 import type { StatusEvidence } from '../../state/status-evidence.js';
-import { estimateMembership, runningMajority } from '../../state/voters.js';
+import { estimateMembership } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
 import { capitalize } from '../../text/sentences.js';
 import { powerOff, reconnect } from './actions.js';

@@ -1,7 +1,8 @@
-import { type Advice, advise, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import { type Advice, advise } from '../../operations/advice.js';
+import { type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/known.js';
 import { findServerFault } from '../../state/server-faults.js';
 import { metricsOf, newestSnapshot, type StatusEvidence } from '../../state/status-evidence.js';
 import { estimateMembership, isForeign, isObserved } from '../../state/voters.js';

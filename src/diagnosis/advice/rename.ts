@@ -1,4 +1,5 @@
-import { advise, STATUS } from '../../operations/remedy.js';
+import { advise } from '../../operations/advice.js';
+import { STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { type Finding, finding } from '../finding.js';

@@ -1,7 +1,8 @@
-import { type Advice, APPLY, advise } from '../../operations/remedy.js';
+import { type Advice, advise } from '../../operations/advice.js';
+import { APPLY } from '../../operations/remedy.js';
+import { isSurplusVoter } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isSurplusVoter } from '../../state/voters.js';
 import { stopServer } from './host-commands.js';
 
 /**

@@ -1,5 +1,6 @@
+import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Note } from '../../operations/refusal.js';
-import { advise, type HostCommand, inlineCommands } from '../../operations/remedy.js';
+import type { HostCommand } from '../../operations/remedy.js';
 import { isDnsPod } from '../../state/dns.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';

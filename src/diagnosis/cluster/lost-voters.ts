@@ -1,7 +1,7 @@
+import type { Member, NodeObservation } from '../../state/cluster-observation.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { quorumOf } from '../../state/members.js';
-import type { Member, NodeObservation } from '../../state/observation.js';
 import { namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { formatAge } from '../age.js';

@@ -1,4 +1,5 @@
-import { type Advice, APPLY, advise, MANUAL, rejoin, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, advise, withFallback } from '../../operations/advice.js';
+import { APPLY, MANUAL, rejoin, STATUS } from '../../operations/remedy.js';
 import { haveDifferentCas } from '../../state/authority.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';

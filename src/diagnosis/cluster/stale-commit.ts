@@ -1,4 +1,5 @@
-import { type Advice, APPLY, advise, git, withFallback } from '../../operations/remedy.js';
+import { type Advice, advise, withFallback } from '../../operations/advice.js';
+import { APPLY, git } from '../../operations/remedy.js';
 import { byFrontEnd, optionValue } from '../../options.js';
 import type { Intent } from '../../state/state.js';
 import { namesOf } from '../../text/lists.js';

@@ -1,6 +1,6 @@
-import { withFallback } from '../../operations/remedy.js';
+import { withFallback } from '../../operations/advice.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { SplitFlag } from '../../state/observation.js';
+import type { SplitFlag } from '../../state/host-observation.js';
 import { namesOf } from '../../text/lists.js';
 import { readLog } from '../advice/host-commands.js';
 import { type ClusterDetector, type Finding, finding, RETRY_LATER } from '../finding.js';

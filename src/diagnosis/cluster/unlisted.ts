@@ -1,5 +1,6 @@
 import { NODE_NAME } from '../../fleet/variables.js';
-import { APPLY, adviseInWords, type RemedyAction } from '../../operations/remedy.js';
+import { adviseInWords } from '../../operations/advice.js';
+import { APPLY, type RemedyAction } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import { listNames } from '../../text/lists.js';

@@ -1,10 +1,11 @@
-import { type Advice, APPLY, advise, STATUS, withFallback } from '../../operations/remedy.js';
+import { type Advice, advise, withFallback } from '../../operations/advice.js';
+import { APPLY, STATUS } from '../../operations/remedy.js';
 import { isDeferred } from '../../state/absence.js';
 import { isDeadVoter } from '../../state/dead-servers.js';
 import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { sentence } from '../../text/sentences.js';
 import { declareRole, powerOff, reconnect } from '../advice/actions.js';
 import { chooseActionForMissingContainer } from '../advice/host-commands.js';

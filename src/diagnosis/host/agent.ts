@@ -1,7 +1,8 @@
-import { APPLY, advise, withFallback } from '../../operations/remedy.js';
+import { advise, withFallback } from '../../operations/advice.js';
+import { APPLY } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/known.js';
 import { trustsForeignCa } from '../../state/trust.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { finding, type HostDetector } from '../finding.js';

@@ -1,9 +1,10 @@
-import { APPLY, adviseInWords, quoteCommands, withFallback } from '../../operations/remedy.js';
-import { awaitsDownServer } from '../../state/dead-servers.js';
+import { sameJoinUrl } from '../../fleet/join-url.js';
+import { adviseInWords, withFallback } from '../../operations/advice.js';
+import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/known.js';
 import { readLog, stopService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 
@@ -61,3 +62,17 @@ export const nodeNameUnknown: HostDetector = (_facts, { name, host, isProvisione
   const cause = `The node name of ${name} cannot be determined from its k3s configuration.`;
   return finding(cause, 'Set github_runner_cluster_node_name for it.');
 };
+
+/**
+ * Whether a server's outage explains why a running agent has no Node. A container or a `Type=exec` unit counts as
+ * running while it waits for its server.
+ */
+export function awaitsDownServer({ members, joinUrls }: Facts, { host, current, runningRole }: HostFacts): boolean {
+  if (current === null || runningRole !== 'agent' || host.role !== 'agent') return false;
+  // Only an agent without a CA is known to have reached no cluster. Any other may be a node under another name.
+  if (current.trustedCa !== undefined) return false;
+  // A new URL is written before the restart that activates it, so the URL may name a healthy server already.
+  const target = joinUrls.targetOf(current.joinUrl);
+  const joinsThisCluster = target?.isMember ?? sameJoinUrl(current.joinUrl, host.joinUrlFile ?? '');
+  return joinsThisCluster && members.healthyVoters.length < members.voters.length;
+}

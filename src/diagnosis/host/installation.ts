@@ -7,7 +7,8 @@ import {
   reinstallServer,
 } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import { type Advice, APPLY, advise, rejoin, STATUS } from '../../operations/remedy.js';
+import { type Advice, advise } from '../../operations/advice.js';
+import { APPLY, rejoin, STATUS } from '../../operations/remedy.js';
 import { optionNamed } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';

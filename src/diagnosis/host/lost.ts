@@ -1,5 +1,6 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
-import { APPLY, advise, quoteCommands, withFallback } from '../../operations/remedy.js';
+import { advise, withFallback } from '../../operations/advice.js';
+import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { inputHint } from '../../options.js';
 import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';

@@ -1,4 +1,5 @@
-import { APPLY, advise, quoteCommands, rejoin, withFallback } from '../../operations/remedy.js';
+import { advise, withFallback } from '../../operations/advice.js';
+import { APPLY, quoteCommands, rejoin } from '../../operations/remedy.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { adviseLog, readLog, startService } from '../advice/host-commands.js';
 import { type Finding, finding, type HostDetector, RETRY_LATER } from '../finding.js';

@@ -1,9 +1,10 @@
+import { inlineCommands } from '../../operations/advice.js';
 import { type Note, type NoteCode, noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
-import { APPLY, inlineCommands } from '../../operations/remedy.js';
+import { APPLY } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import { isDeferred } from '../../state/absence.js';
+import { listTakenOutHosts } from '../../state/drain.js';
 import type { Facts } from '../../state/facts.js';
-import { listTakenOutHosts } from '../../state/taken-out.js';
 import { estimateMembership, isObserved } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type FailedVoterSummary, summarizeFailedVoters } from '../cluster/lost-voters.js';

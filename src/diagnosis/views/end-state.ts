@@ -1,5 +1,5 @@
+import { inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { inlineCommands } from '../../operations/remedy.js';
 import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';

@@ -1,5 +1,5 @@
+import type { Advice } from '../../operations/advice.js';
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
-import type { Advice } from '../../operations/remedy.js';
 import { isDeferred } from '../../state/absence.js';
 import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';

@@ -1,5 +1,6 @@
+import { inlineCommands } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { inlineCommands, quoteCommands } from '../../operations/remedy.js';
+import { quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { readLog } from '../advice/host-commands.js';

@@ -10,10 +10,8 @@ import { formatJoinUrl } from '../join-url.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';
+import type { HostPairs } from './host-pairs.js';
 import { findVariableEdit } from './variable-edits.js';
-
-/** Maps a host's name in the head commit to the same host in the base commit. */
-export type HostPairs = ReadonlyMap<string, Host>;
 
 /** One difference between base and head. */
 interface RevertibleEdit {

@@ -8,9 +8,9 @@ import { formatJoinUrl, sameJoinUrl } from '../join-url.js';
 import { hasNewSshAddress } from '../ssh-address.js';
 import { inlineTokenWarnings } from '../tools/token.js';
 import { CONNECTION_VARIABLES, ENABLED } from '../variables.js';
-import { CauseFinder, causeAtHost, describeRoleReason, type HostPairs, nameRemovedHost } from './causes.js';
+import { CauseFinder, causeAtHost, describeRoleReason, nameRemovedHost } from './causes.js';
 import type { Cause, Change, ChangeKind } from './change.js';
-import { keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
+import { type HostPairs, keepsNodeName, pairHosts, removedHosts } from './host-pairs.js';
 import { type ComparedClusters, listSideEffectWarnings } from './side-effect-warnings.js';
 import { findVariableEdit } from './variable-edits.js';
 

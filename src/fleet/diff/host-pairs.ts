@@ -6,7 +6,6 @@
 
 import type { Cluster, Host } from '../fleet.js';
 import { machineOf } from '../topology/connection.js';
-import type { HostPairs } from './causes.js';
 import { addsLostHost } from './lost-hosts.js';
 
 /** Returns null if the host has no such key. */
@@ -102,3 +101,6 @@ export function keepsNodeName(before: Host, after: Host): boolean {
 export function projectOf({ connection, directory }: Host): string {
   return JSON.stringify([machineOf(connection), directory]);
 }
+
+/** Maps a host's name in the head commit to the same host in the base commit. */
+export type HostPairs = ReadonlyMap<string, Host>;

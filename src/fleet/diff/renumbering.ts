@@ -6,8 +6,7 @@ import type { Problem } from '../../problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';
-import type { HostPairs } from './causes.js';
-import { effectivePreviousName, hasSameKnownNodeName, projectOf } from './host-pairs.js';
+import { effectivePreviousName, type HostPairs, hasSameKnownNodeName, projectOf } from './host-pairs.js';
 
 /** Why it is unclear which host of the base a machine was; null if that is clear. */
 export function renumberingProblem(base: Cluster, head: Cluster, pairs: HostPairs): Problem | null {

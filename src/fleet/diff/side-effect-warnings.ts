@@ -9,9 +9,9 @@ import { parseJoinUrl } from '../join-url.js';
 import { toolOf } from '../tools/tools.js';
 import { describeSideEffects, predictRoleSideEffects } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
-import { bootstrapUrl, type CauseFinder, type HostPairs, nameRemovedHost } from './causes.js';
+import { bootstrapUrl, type CauseFinder, nameRemovedHost } from './causes.js';
 import type { Cause } from './change.js';
-import { removedHosts } from './host-pairs.js';
+import { type HostPairs, removedHosts } from './host-pairs.js';
 import { findVariableEdit } from './variable-edits.js';
 
 /** One cluster in both commits. */

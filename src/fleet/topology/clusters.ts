@@ -8,7 +8,7 @@ import { discoveryDoubts } from '../discovery/doubts.js';
 import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import { recogniseTool } from '../tools/recognise.js';
-import { declareCluster } from './assign-roles.js';
+import { declareCluster } from './declare-cluster.js';
 import { type DeclaredHost, declareHost, withAgentServers } from './declared-host.js';
 import { encryptedConnectionWarnings, encryptedFileWarnings, encryptedRoleProblems } from './encrypted-files.js';
 import { groupsListedAsHosts, isUnrelated } from './misplaced-entries.js';

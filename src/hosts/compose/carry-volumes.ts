@@ -13,7 +13,8 @@
 
 import { ROLES, type Role } from '../../fleet/fleet.js';
 import { failed, IDLE, OK, type StepResult } from '../../operations/step-result.js';
-import { type ReachedHost, valueOr } from '../../state/observation.js';
+import type { ReachedHost } from '../../state/host-observation.js';
+import { valueOr } from '../../state/known.js';
 import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';

@@ -2,7 +2,8 @@
 // server's volume is examined even if its container has been removed.
 
 import type { Host, Role } from '../../fleet/fleet.js';
-import { type DatastoreObservation, type Known, known, type ReachedHost, unknown } from '../../state/observation.js';
+import type { DatastoreObservation, ReachedHost } from '../../state/host-observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import { DATASTORE_PATHS } from '../paths.js';
 import { composeCommand } from './advice.js';
 import { parseProbe } from './probe.js';

@@ -6,7 +6,7 @@
 
 import { posix } from 'node:path';
 import { quote } from 'shlex';
-import type { EngineFault } from '../../state/observation.js';
+import type { EngineFault } from '../../state/host-observation.js';
 import { firstLine } from '../output.js';
 import { remoteScript } from '../remote-script.js';
 

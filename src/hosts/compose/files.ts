@@ -5,7 +5,7 @@
 
 import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../state/observation.js';
+import type { ReachedHost } from '../../state/host-observation.js';
 import { quote } from '../../text/quoting.js';
 import { remoteScript } from '../remote-script.js';
 import { type EnvEdit, editsForJoinUrl, isCollectionEnv, variableIn } from './env.js';

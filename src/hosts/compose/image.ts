@@ -3,7 +3,7 @@
 
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
-import { type Known, known, unknown, valueOr } from '../../state/observation.js';
+import { type Known, known, unknown, valueOr } from '../../state/known.js';
 import type { ImageEvidence, StartEvidence } from '../../state/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../preflight.js';

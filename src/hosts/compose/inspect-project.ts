@@ -5,7 +5,7 @@
 
 import { OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { quote } from '../../text/quoting.js';
 import { INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
 import { firstLine } from '../output.js';

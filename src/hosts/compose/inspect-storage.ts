@@ -5,8 +5,8 @@
 // the new one.
 
 import type { Host, Role } from '../../fleet/fleet.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../../state/node-storage.js';
-import { type Known, known, unknown } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote-command.js';
 import { remoteScript } from '../remote-script.js';

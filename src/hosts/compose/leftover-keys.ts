@@ -2,8 +2,9 @@
 // ../leftover-keys.sh, runs in a temporary container that has the server's volumes.
 
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import type { ReachedHost } from '../../state/host-observation.js';
+import { type Known, known, unknown, valueOr } from '../../state/known.js';
 import { type LeftoverKeys, NO_LEFTOVER_KEYS } from '../../state/leftover-keys.js';
-import { type Known, known, type ReachedHost, unknown, valueOr } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
 import { remoteScript } from '../remote-script.js';

@@ -4,7 +4,7 @@
 import { dockerCommand } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
-import { type Known, known, unknown } from '../../state/observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
 import type { ConnectedHost, PrepareStep } from '../runtime.js';
 import { checkSnapshotDir, listSnapshotFiles } from '../snapshot-files.js';

@@ -3,14 +3,12 @@
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import {
-  known,
   parseRegradeLevel,
   type ReachedHost,
   type ServiceObservation,
   type ServiceState,
-  unknown,
-  valueOr,
-} from '../../state/observation.js';
+} from '../../state/host-observation.js';
+import { known, unknown, valueOr } from '../../state/known.js';
 import { assessStability } from '../crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
 import { maskTrailingText } from '../redact.js';

@@ -2,7 +2,7 @@
 // combines the answers.
 
 import type { Host } from '../../fleet/fleet.js';
-import type { HostObservation, ReachedHost } from '../../state/observation.js';
+import type { HostObservation, ReachedHost } from '../../state/host-observation.js';
 import type { Inspections } from '../inspections.js';
 import { confirmingTimeouts } from '../remote-command.js';
 import type { Connection } from '../ssh/connection.js';

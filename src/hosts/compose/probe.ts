@@ -6,15 +6,8 @@
 
 import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
-import {
-  type CaBundle,
-  type Certificate,
-  type Known,
-  known,
-  SPLIT_FLAGS,
-  type SplitFlag,
-  unknown,
-} from '../../state/observation.js';
+import { type CaBundle, type Certificate, SPLIT_FLAGS, type SplitFlag } from '../../state/host-observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import { ROLE_KEYS } from '../../state/taint.js';
 import { quote } from '../../text/quoting.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';

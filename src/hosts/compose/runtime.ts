@@ -1,7 +1,8 @@
 import { asset } from '../../assets.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { type ReachedHost, valueOr } from '../../state/observation.js';
+import type { ReachedHost } from '../../state/host-observation.js';
+import { valueOr } from '../../state/known.js';
 import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { buildRecoveryFile } from '../recovery/files.js';

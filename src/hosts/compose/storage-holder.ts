@@ -4,8 +4,8 @@
 // records it in the holder file. That file counts only for as long as the fence stands. See carry-volumes.ts.
 
 import { ROLES, type Role } from '../../fleet/fleet.js';
+import type { ReachedHost, ServiceObservation } from '../../state/host-observation.js';
 import type { NodeStorage } from '../../state/node-storage.js';
-import type { ReachedHost, ServiceObservation } from '../../state/observation.js';
 import { writeRoleFilesScript } from './files.js';
 import { mountChange, storagePlaces } from './mounts.js';
 import { HOLDER_FILE, otherRole, type Project } from './project.js';

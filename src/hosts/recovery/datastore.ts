@@ -1,7 +1,7 @@
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { type Known, known, unknown } from '../../state/observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
 import { quote } from '../../text/quoting.js';
 import { relevantLines } from '../logs.js';

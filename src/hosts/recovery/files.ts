@@ -3,7 +3,8 @@
 
 import type { RecoveryMarker, RecoveryRecord } from '../../operations/host-files.js';
 import type { RecoveryFileAction } from '../../operations/step.js';
-import { type Known, known, type RecoveryFiles, unknown } from '../../state/observation.js';
+import type { RecoveryFiles } from '../../state/host-observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 
 const MARKER = 'recovering';
 const RECORD = 'recovered';

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { UserError } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { realSleep, waitFor } from '../../wait.js';
 import { sshConfig } from './config.js';
 import { hostKeyFailure, isNotFound, loginFailure } from './failures.js';

@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
 import { removeDirectory } from '../../remove-directory.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { redactSecrets } from '../redact.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { answered, loginFailure, oneLine, unreachable } from './failures.js';

@@ -3,7 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import { bareOption } from '../../options.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { redactSecrets } from '../redact.js';
 
 /** `message` gives the cause and the fix. The connector prefixes it with the host name. */

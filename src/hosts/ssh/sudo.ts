@@ -2,7 +2,7 @@
 // parses these commands, so their syntax works in bash, dash, zsh, fish and csh.
 
 import { bareOption, byFrontEnd, optionNamed } from '../../options.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { unreachable } from './failures.js';
 
 export const USER_SHELL = 'exec sh -s "$HOME"';

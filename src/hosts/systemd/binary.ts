@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import type { ChecksumPin } from '../../fleet/fleet.js';
 import { releaseOf } from '../../fleet/k3s-version.js';
 import { K3S_SHA256 } from '../../fleet/variables.js';
-import { valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/known.js';
 import type { BinaryEvidence, BinaryObstacle } from '../../state/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../preflight.js';

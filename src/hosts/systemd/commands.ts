@@ -1,5 +1,5 @@
 import type { ConfigProblem } from '../../state/config-problem.js';
-import type { Unreachable } from '../../state/observation.js';
+import type { Unreachable } from '../../state/host-observation.js';
 import { firstLine } from '../output.js';
 import type { Connection } from '../ssh/connection.js';
 

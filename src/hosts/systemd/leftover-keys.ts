@@ -1,7 +1,7 @@
 // Lists and deletes the cluster keys that a former server has left on a systemd agent. ../leftover-keys.sh does both.
 
+import { type Known, unknown } from '../../state/known.js';
 import type { LeftoverKeys } from '../../state/leftover-keys.js';
-import { type Known, unknown } from '../../state/observation.js';
 import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../leftover-keys.js';
 import type { ConnectedHost } from '../runtime.js';

@@ -5,15 +5,13 @@ import type { RoleFile } from '../../operations/host-files.js';
 import {
   type Certificate,
   type DatastoreObservation,
-  type Known,
-  known,
   parseRegradeLevel,
   type ReachedHost,
   type ServiceObservation,
   type ServiceState,
   SPLIT_FLAGS,
-  unknown,
-} from '../../state/observation.js';
+} from '../../state/host-observation.js';
+import { type Known, known, unknown } from '../../state/known.js';
 import { hasRoleKey } from '../../state/taint.js';
 import { bundlesIn, firstExpiryIn } from '../certificates.js';
 import { assessStability } from '../crash-loop.js';

@@ -3,7 +3,7 @@
 
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
-import type { Known } from '../../state/observation.js';
+import type { Known } from '../../state/known.js';
 import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
 import { quote } from '../../text/quoting.js';
 import {

@@ -2,7 +2,7 @@
 
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import type { ReachedHost } from '../../state/observation.js';
+import type { ReachedHost } from '../../state/host-observation.js';
 import { quoteWords } from '../../text/quoting.js';
 import { realSleep, waitFor } from '../../wait.js';
 import { firstLine } from '../output.js';

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Role } from '../../fleet/fleet.js';
-import { unknown } from '../../state/observation.js';
+import { unknown } from '../../state/known.js';
 import type { StartEvidence } from '../../state/preflight-evidence.js';
 import { rememberSecret } from '../redact.js';
 import type { PrepareStep } from '../runtime.js';

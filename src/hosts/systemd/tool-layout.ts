@@ -10,7 +10,7 @@
 
 import { posix } from 'node:path';
 import type { ServerPosition } from '../../operations/step.js';
-import type { ServerForm } from '../../state/observation.js';
+import type { ServerForm } from '../../state/host-observation.js';
 import { rememberSecret } from '../redact.js';
 import { parseToken } from '../token-digest.js';
 import { withoutServerFlags } from './derive-config.js';

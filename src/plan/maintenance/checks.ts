@@ -10,7 +10,7 @@ import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { hasActiveGuards } from '../../state/maintenance.js';
-import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import type { MaintenanceRequest } from '../../state/state.js';
 import { planApply } from '../converge.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { requireNotTakenOut } from '../rules/taken-out.js';

@@ -7,8 +7,8 @@ import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { currentMaintenance } from '../../state/maintenance.js';
-import type { MaintenanceRequest } from '../../state/maintenance-request.js';
 import { memoize } from '../../state/memoize.js';
+import type { MaintenanceRequest } from '../../state/state.js';
 import { namesOf } from '../../text/lists.js';
 import { runsVersion } from '../turn/checks.js';
 

@@ -6,7 +6,7 @@ import type { StepAction } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { currentMaintenance, openDeadline } from '../../state/maintenance.js';
-import type { MaintenanceRequest } from '../../state/maintenance-request.js';
+import type { MaintenanceRequest } from '../../state/state.js';
 import { batch, type NextSteps, stop } from '../host-plan.js';
 import { checkHealth, checkNoCordonLeft, refuseVersion } from '../turn/checks.js';
 import { finishRestart } from '../turn/end.js';

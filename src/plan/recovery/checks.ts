@@ -1,6 +1,6 @@
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
+import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { advise, inlineCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';

@@ -1,7 +1,7 @@
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { unknown, valueOr } from '../../state/observation.js';
+import { unknown, valueOr } from '../../state/known.js';
 import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
 import { estimateMembership } from '../../state/voters.js';
 

@@ -3,7 +3,7 @@ import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { step } from '../host-plan.js';
-import { isWritable } from './superseded.js';
+import { isWritable } from './access.js';
 
 // A recovery keeps two files on each host, because the API that holds fleet-role's lock and record is down. The marker
 // says that a recovery is unfinished, and keeps other runs out. The record says that a reset has happened, and that any

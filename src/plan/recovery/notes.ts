@@ -2,15 +2,16 @@ import type { Note } from '../../operations/refusal.js';
 import { APPLY, remedyOf } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { formatTime } from '../../state/recovery-history.js';
 import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
+import { runningMajority } from '../../state/regaining-quorum.js';
 import { isCrashingInRecovery } from '../../state/server-faults.js';
-import { isObserved, mayBeServer, runningMajority } from '../../state/voters.js';
+import { isObserved, mayBeServer } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { checkAccess } from './access.js';
+import { formatTime } from '../../text/time.js';
+import { checkAccess, isWritable } from './access.js';
 import { checkReset } from './checks.js';
 import { inspectionOf, listUnlistedMembers } from './evidence.js';
-import { describeSuperseded, isWritable } from './superseded.js';
+import { describeSuperseded } from './superseded.js';
 
 /** Reports the servers that an earlier recovery left behind. */
 export function supersededNotes(facts: Facts): readonly Note[] {

@@ -3,7 +3,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { step } from '../host-plan.js';
 import { identityBlocker } from '../rules/host-blockers.js';
-import { isWritable } from './superseded.js';
+import { isWritable } from './access.js';
 
 // Stops the servers of the cluster as it was before a reset. A recovery does that to every server before its reset. Any
 // later apply does it to a superseded server, such as one that was powered off during the recovery.

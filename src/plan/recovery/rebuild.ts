@@ -1,15 +1,8 @@
 import { readLog, stopServer } from '../../diagnosis/advice/host-commands.js';
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
+import { advise, inlineCommands } from '../../operations/advice.js';
 import { type Refusal, withNewMessage } from '../../operations/refusal.js';
-import {
-  advise,
-  inlineCommands,
-  isWritingCommand,
-  MANUAL,
-  quoteCommands,
-  remedyOf,
-  STATUS,
-} from '../../operations/remedy.js';
+import { isWritingCommand, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -19,9 +12,9 @@ import { planFileUpdates } from '../file-updates.js';
 import { type NextSteps, refuseHost, runSteps, step, stop } from '../host-plan.js';
 import { planHost } from '../host-steps.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/host-blockers.js';
-import { checkAccess } from './access.js';
+import { checkAccess, isWritable } from './access.js';
 import { planSuperseded } from './old-servers.js';
-import { abandonRecoveryCommand, isWritable } from './superseded.js';
+import { abandonRecoveryCommand } from './superseded.js';
 
 // The part of a recovery that follows the reset. Once the survivor responds, it points every host's join URL at a live
 // server, rejoins the other servers one at a time, and verifies every node. Role changes in the inventory are left to

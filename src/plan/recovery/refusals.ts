@@ -1,13 +1,6 @@
+import { advise, inlineCommands } from '../../operations/advice.js';
 import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
-import {
-  advise,
-  type FleetRoleCommand,
-  inlineCommands,
-  MANUAL,
-  quoteCommands,
-  type RemedyAction,
-  STATUS,
-} from '../../operations/remedy.js';
+import { type FleetRoleCommand, MANUAL, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery-request.js';

@@ -10,12 +10,13 @@ import { mayBeServer } from '../../state/voters.js';
 import { listOf } from '../../text/lists.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { planAbandonment } from './abandon.js';
+import { isWritable } from './access.js';
 import { checkReset, expectedIdentity } from './checks.js';
 import { inspectionOf } from './evidence.js';
 import { planMarker, planMarkerRemoval, planRecoveryFiles } from './files.js';
 import { planShutdown } from './old-servers.js';
 import { planRebuild } from './rebuild.js';
-import { abandonRecoveryCommand, checkRecoveryFiles, isWritable, refusePending } from './superseded.js';
+import { abandonRecoveryCommand, checkRecoveryFiles, refusePending } from './superseded.js';
 import { checkSurvivorAccess } from './survivor-checks.js';
 
 // Plans `fleet-role recover HOST`, which rebuilds a cluster that has lost quorum from one server, the survivor. Each

@@ -4,9 +4,9 @@ import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { formatTime } from '../../state/recovery-history.js';
 import { isObserved } from '../../state/voters.js';
 import { listNames, listOf, namesOf } from '../../text/lists.js';
+import { formatTime } from '../../text/time.js';
 
 // Some hosts have the files of a recovery that no server confirms. If the recovery was real, the servers hold the old
 // cluster, and a run must not build on them. If it was a restore drill, they must not be stopped. Only the operator can

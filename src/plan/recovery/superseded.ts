@@ -1,39 +1,20 @@
 import { stopServer } from '../../diagnosis/advice/host-commands.js';
+import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
 import {
-  type Advice,
   APPLY,
-  advise,
   type FleetRoleCommand,
-  inlineCommands,
   quoteCommands,
   type RemedyAction,
   remedyOf,
   STATUS,
-  withFallback,
 } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
-import type { HostFacts } from '../../state/host-facts.js';
-import { formatTime } from '../../state/recovery-history.js';
 import { isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';
+import { formatTime } from '../../text/time.js';
 import { checkUnconfirmedRecoveries } from './stray.js';
-
-// Why a recovery keeps other runs from changing the cluster: it is unfinished, its files cannot be trusted, or it has
-// left superseded servers behind, whose datastores are from before its reset.
-//
-// For example, a recovery from n1 is killed after it has stopped the servers. An apply would start them again, so it
-// is refused until the operator continues the recovery or gives it up.
-
-/** Whether the host's state is known, and steps can run on it. No step touches the datastore of a running agent. */
-export function isWritable(host: HostFacts): boolean {
-  return (
-    host.current?.obstacle === null &&
-    (host.unknownState === null || host.runningRole === 'agent') &&
-    host.isProvisioned
-  );
-}
 
 /** Refuses if a host has a marker or a record of a recovery that cannot be read. */
 export function checkRecoveryFiles({ hosts }: Facts): readonly Refusal[] {

@@ -1,12 +1,13 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/costs.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
 import { addStaleIdentityAdvice } from '../../diagnosis/advice/leftover-identity.js';
+import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { advise, inlineCommands, STATUS } from '../../operations/remedy.js';
+import { STATUS } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/observation.js';
+import { valueOr } from '../../state/known.js';
 import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
 import { isCrashingInRecovery } from '../../state/server-faults.js';
 import { isForeign, mayBeServer } from '../../state/voters.js';

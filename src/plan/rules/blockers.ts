@@ -1,9 +1,10 @@
-import { adviseOutage, listHostsWithOrphanedGuards } from '../../diagnosis/advice/outage.js';
+import { listHostsWithOrphanedGuards } from '../../diagnosis/advice/orphaned-guards.js';
+import { adviseOutage } from '../../diagnosis/advice/outage.js';
 import { isUninstalled } from '../../diagnosis/host/installation.js';
 import { type ClusterConcern, findClusterBlockers } from '../../diagnosis/views/blockers.js';
+import { inlineCommands, withCause } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { inlineCommands, withCause } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import { estimateMembership, isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';

@@ -7,13 +7,15 @@ import { createHostBlockerCheck } from '../../diagnosis/views/blockers.js';
 import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
+import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { APPLY, advise, inlineCommands, type RemedyAction, rejoin } from '../../operations/remedy.js';
+import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { isGivenUp } from '../../state/absence.js';
+import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run.js';
-import { isForeign, joinsAfterAdoption, refillsCluster } from '../../state/voters.js';
+import { isForeign } from '../../state/voters.js';
 import { datastoreHint } from '../assumed-datastore.js';
 
 // Why a run may not change a host: either the diagnosis finds a fault there, or the change itself is not allowed.

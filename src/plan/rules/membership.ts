@@ -1,24 +1,16 @@
 import { describeUnlistedMemberRemoval } from '../../diagnosis/cluster/unlisted.js';
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { adviseHostRepair } from '../../diagnosis/views/status.js';
+import { inlineCommands, withCause } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import {
-  APPLY,
-  inlineCommands,
-  MANUAL,
-  quoteCommands,
-  type Remedy,
-  remedyOf,
-  STATUS,
-  withCause,
-} from '../../operations/remedy.js';
+import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
 import { optionValue } from '../../options.js';
 import { findAbsence, isGivenUp } from '../../state/absence.js';
 import { isDeadVoter, isFailedLeavingVoter } from '../../state/dead-servers.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/known.js';
 import { quorumOf } from '../../state/members.js';
-import { valueOr } from '../../state/observation.js';
 import { rolloutScope } from '../../state/rollout.js';
 import { isObserved } from '../../state/voters.js';
 import { listOf, namesOf } from '../../text/lists.js';

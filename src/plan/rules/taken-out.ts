@@ -1,9 +1,9 @@
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { explainTakenOut } from '../../diagnosis/taken-out.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { listTakenOutHosts } from '../../state/drain.js';
 import type { Facts, SafetyRule } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listTakenOutHosts } from '../../state/taken-out.js';
 
 // A node that is taken out may look healthy, but the operator can turn it off at any moment.
 

@@ -1,6 +1,7 @@
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
+import { type Advice, advise } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { type Advice, advise, git } from '../../operations/remedy.js';
+import { git } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { CommitPlace } from '../../state/state.js';
 import { listOf, namesOf } from '../../text/lists.js';

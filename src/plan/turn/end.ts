@@ -1,10 +1,10 @@
 import type { ClusterAction } from '../../operations/step.js';
+import { listTakenOutHosts } from '../../state/drain.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rolloutScope } from '../../state/rollout.js';
 import { isDriftCheck, isNodeOperation, runOf } from '../../state/run.js';
 import type { ClusterState } from '../../state/state.js';
-import { listTakenOutHosts } from '../../state/taken-out.js';
 import { ignoresCheck } from '../../state/turn-checks.js';
 
 // The end of a node restart or a role change: the node is uncordoned, and the run waits until its workloads are as

@@ -1,5 +1,5 @@
+import { valueOr } from '../../state/known.js';
 import { applyChanges, type NodeChange } from '../../state/node-changes.js';
-import { valueOr } from '../../state/observation.js';
 import { asReadyAndUncordoned, Placement, tolerates, whyNotPlaceable } from '../../state/scheduling.js';
 import { describePlaceable, lastingPods, replaceablePods } from '../../state/stranded.js';
 import type { Placeable, Pod, SchedulingNode, Workloads } from '../../state/workloads.js';

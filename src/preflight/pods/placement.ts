@@ -1,6 +1,6 @@
 import { isDnsPod } from '../../state/dns.js';
+import { valueOr } from '../../state/known.js';
 import type { NodeChange } from '../../state/node-changes.js';
-import { valueOr } from '../../state/observation.js';
 import { asReadyAndUncordoned, matchesNode, whyNotPlaceable } from '../../state/scheduling.js';
 import { describePlaceable, UNSCHEDULABLE_FIX } from '../../state/stranded.js';
 import { parseTaint } from '../../state/taint.js';

@@ -1,4 +1,4 @@
-import type { Unknown } from '../../state/observation.js';
+import type { Unknown } from '../../state/known.js';
 import { listObjects } from '../../state/workloads.js';
 import type { CheckResult } from '../check.js';
 

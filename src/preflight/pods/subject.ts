@@ -1,6 +1,6 @@
 import { isReleased, readyDnsPods } from '../../state/dns.js';
+import { valueOr } from '../../state/known.js';
 import { applyChanges, type NodeChange } from '../../state/node-changes.js';
-import { valueOr } from '../../state/observation.js';
 import { Placement } from '../../state/scheduling.js';
 import {
   type DisruptedNode,

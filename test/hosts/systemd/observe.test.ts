@@ -6,7 +6,7 @@ import { INSPECT_SCRIPT, inspectMachine } from '../../../src/hosts/systemd/inspe
 import { buildObservation } from '../../../src/hosts/systemd/observe.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
 import { cleanAgent } from '../../../src/hosts/systemd/server-leftovers.js';
-import { valueOr } from '../../../src/state/observation.js';
+import { valueOr } from '../../../src/state/known.js';
 import { CONFIG, DATA, machineOf, UNITS } from './machine.js';
 
 const unit = (role: keyof typeof UNITS, ...properties: readonly string[]) => ({

@@ -1,0 +1,20 @@
+import type { Environment } from './events.js';
+
+/** The page of a repository, given as `owner/name` or a URL; null unless it is on the workflow's server. */
+export function repositoryUrl({ GITHUB_SERVER_URL: server }: Environment, repository: string): string | null {
+  const name = repository.replace(`${server}/`, '').replace(/\.git$/, '');
+  return server && /^\w[\w-]*\/[\w.-]+$/.test(name) ? `${server}/${name}` : null;
+}
+
+/** The page of this workflow run; null outside GitHub. */
+export function runUrl(env: Environment): string | null {
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
+  if (!server || !repository || !id) return null;
+  return `${server}/${repository}/actions/runs/${id}/attempts/${env.GITHUB_RUN_ATTEMPT ?? '1'}`;
+}
+
+/** The URL of the message reference for the version of the Action in use. */
+export function docsUrl(): string | null {
+  const { GITHUB_SERVER_URL: server, GITHUB_ACTION_REPOSITORY: repository, GITHUB_ACTION_REF: ref } = process.env;
+  return server && repository ? `${server}/${repository}/blob/${ref || 'HEAD'}/docs/messages.md` : null;
+}

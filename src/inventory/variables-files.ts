@@ -1,0 +1,165 @@
+import { type Entries, folderOf, type InventorySource, isExample, joinPath, NOT_SEARCHED } from './paths.js';
+
+/** A file whose own name suggests an inventory, wherever it is. */
+const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
+
+/** The files of these inventories, including their `group_vars` and `host_vars`. */
+export function filesToRead(
+  entries: Entries,
+  places: readonly InventorySource[],
+  playbookDir: string | null = null,
+): string[] {
+  const paths = places.flatMap(({ files }) => files);
+  const all = [...entries.keys()];
+  const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
+  const isVariables = (path: string): boolean => {
+    const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
+    return parts !== null && folders.has(parts[1] ?? '');
+  };
+  return [...new Set([...paths, ...all.filter(isVariables)])];
+}
+
+/** The directories with variables that are not read, except those of another inventory, an example or a role. */
+export function otherVariablesFolders(entries: Entries, source: InventorySource): readonly string[] {
+  const all = [...entries.keys()];
+  const read = variablesFolders(source.files, all, null);
+  const besideInventories = new Set(all.filter((path) => HAS_INVENTORY_FILE_NAME.test(path)).map(folderOf));
+  return [...foldersWithVariables(all)].filter(
+    (folder) =>
+      !read.includes(folder) &&
+      !besideInventories.has(folder) &&
+      !isExample(folder) &&
+      !NOT_SEARCHED.test(`${folder}/`),
+  );
+}
+
+function foldersWithVariables(all: readonly string[]): ReadonlySet<string> {
+  return new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
+}
+
+/** The `group_vars` and `host_vars` entries that are symbolic links or submodules, and so cannot be read. */
+export function linkedVariables(
+  entries: Entries,
+  inventory: readonly string[],
+  playbookDir: string | null = null,
+): readonly string[] {
+  const folders = new Set([...inventory.map(folderOf), playbookDir]);
+  return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has(folderOf(path)));
+}
+
+/** YAML files that are no playbooks, such as `requirements.yml`. */
+const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
+
+function containsPlaybook(folder: string, all: readonly string[], inventory: readonly string[]): boolean {
+  return all.some(
+    (path) =>
+      folderOf(path) === folder && /\.ya?ml$/.test(path) && !inventory.includes(path) && !NOT_PLAYBOOK.test(path),
+  );
+}
+
+/** Each ancestor and its `playbooks` subdirectory, nearest first. */
+function playbookFoldersAbove(folder: string): readonly string[] {
+  const names = folder === '' ? [] : folder.split('/');
+  const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
+  return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]);
+}
+
+/** This directory, or else the nearest above it, that seems to contain a playbook; null if none does. */
+export function nearestPlaybookFolder(entries: Entries, folder: string, source: InventorySource): string | null {
+  const all = [...entries.keys()];
+  return [folder, ...playbookFoldersAbove(folder)].find((each) => containsPlaybook(each, all, source.files)) ?? null;
+}
+
+/**
+ * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
+ * the playbook directory. `inventory` lists the inventory's files, and `all` those of the commit.
+ */
+export function variablesFolders(
+  inventory: readonly string[],
+  all: readonly string[],
+  playbookDir: string | null,
+): readonly string[] {
+  const own = [...new Set(inventory.map(folderOf))];
+  if (playbookDir !== null) return [...own.filter((folder) => folder !== playbookDir), playbookDir];
+  const withVariables = foldersWithVariables(all);
+  const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
+  return [...new Set([...own, ...detected])];
+}
+
+/**
+ * Ansible also reads the variables beside the playbook, but fleet-role does not know which playbook is run. It assumes
+ * the nearest ancestor of the inventory's `folder`, or that ancestor's `playbooks` subdirectory, that has variables.
+ * For example, `inventory/prod/hosts.yml` gets the `group_vars` beside a `site.yml` in the repository root.
+ */
+function detectPlaybookFolder(
+  folder: string,
+  withVariables: ReadonlySet<string>,
+  all: readonly string[],
+  inventory: readonly string[],
+): string | undefined {
+  const hasPlaybook = (each: string): boolean => containsPlaybook(each, all, inventory);
+  const hasPlaybooksFolder = (each: string): boolean =>
+    all.some((path) => path.startsWith(`${joinPath(each, 'playbooks')}/`));
+  const hasOtherYaml = (each: string): boolean =>
+    all.some((path) => folderOf(path) === each && /\.ya?ml$/.test(path) && !inventory.includes(path));
+  const candidates = playbookFoldersAbove(folder);
+  return candidates.find((candidate, index) => {
+    if (!withVariables.has(candidate)) return false;
+    // Ansible reads variables in the parent of `playbooks/` only if the parent also contains a playbook.
+    if (hasPlaybooksFolder(candidate) && !hasOtherYaml(candidate)) return false;
+    // With `inventory/prod`, the directory `inventory` does not count if the playbooks are further up.
+    return hasPlaybook(candidate) || !candidates.slice(index + 1).some(hasPlaybook);
+  });
+}
+
+/**
+ * Groups variables files by target, such as `prod/group_vars/all`, lowest precedence first. Ansible reads only the
+ * first that exists of NAME, NAME.yml, NAME.yaml and NAME.json. The community.sops plugin then adds NAME.sops.yaml,
+ * NAME.sops.yml or NAME.sops.json, and files with those endings in the directory NAME.
+ */
+export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, readonly string[]> {
+  const files = [...paths].sort().flatMap((path) => {
+    const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
+    return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
+  });
+  const byTarget = Map.groupBy(files, ({ target }) => target);
+  return new Map([...byTarget].map(([target, own]) => [target, selectReadFiles(own)]));
+}
+
+/** A path below `group_vars` or `host_vars`, as `VARIABLES_FILE` splits it. */
+interface VariablesPath {
+  readonly path: string;
+  readonly extension: string;
+  readonly within: string;
+}
+
+/** The files of one target that are read, lowest precedence first. */
+function selectReadFiles(files: readonly VariablesPath[]): readonly string[] {
+  const withFirstExtension = (extensions: readonly string[]): readonly string[] => {
+    const first = extensions.find((each) => files.some(({ extension }) => extension === each));
+    return files
+      .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
+      .map(({ path }) => path);
+  };
+  const builtIn = withFirstExtension(['', '.yml', '.yaml', '.json']);
+  return [
+    ...builtIn.filter((path) => !hasSopsName(path)),
+    ...withFirstExtension(SOPS_EXTENSIONS),
+    ...builtIn.filter(hasSopsName),
+  ];
+}
+
+/** Captures the target, such as `prod/group_vars/all`, its extension, and the rest if the target is a directory. */
+const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
+/** Ansible skips hidden files, other extensions, and subdirectories that have an extension. */
+const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;
+const SOPS_EXTENSIONS = ['.sops.yaml', '.sops.yml', '.sops.json'];
+
+export function hasSopsName(path: string): boolean {
+  return SOPS_EXTENSIONS.some((extension) => path.endsWith(extension));
+}
+
+/** Whether Ansible ignores a variables file only because its extension is not in lower case. */
+export function hasUpperCaseExtension(path: string): boolean {
+  return VARIABLES_FILE.test(path) && /\.(?:ya?ml|json)$/i.test(path) && !/\.(?:ya?ml|json)$/.test(path);
+}

@@ -1,0 +1,76 @@
+import { isCommand, MANUAL, quoteCommands, type Remedy, type RemedyAction } from './remedy.js';
+
+/**
+ * A problem and its fix, in words and as a remedy. The words and the commands are kept apart, because a report shows
+ * them in two forms. A list gives each command a line of its own:
+ *
+ *     n2 is not an etcd member. To repair it, run:
+ *       fleet-role rejoin n2
+ *
+ * JSON, annotations and titles need a single message, which `inlineCommands` builds:
+ *
+ *     n2 is not an etcd member. To repair it, run "fleet-role rejoin n2".
+ */
+export interface Advice {
+  /** What was observed, without the fix. `text` begins with it. It is shown alone if another problem has the fix. */
+  readonly cause?: string;
+  /** The cause and the fix. If `shown` has commands, the last sentence introduces them and ends with a colon. */
+  readonly text: string;
+  readonly remedy: Remedy;
+  /** The actions whose commands follow the text. */
+  readonly shown: readonly RemedyAction[];
+  /**
+   * The commands that `text` itself quotes or describes. Like those in `shown`, they get a warning if they would end
+   * jobs or cost quorum.
+   */
+  readonly described?: readonly RemedyAction[];
+}
+
+/** Advice whose commands follow its text. */
+export function advise(text: string, ...actions: readonly RemedyAction[]): Advice {
+  return { text, remedy: actions.length === 0 ? MANUAL : { actions }, shown: actions };
+}
+
+/** Advice whose text already says everything, so that no command follows it. */
+export function adviseInWords(text: string, ...actions: readonly RemedyAction[]): Advice {
+  return { ...advise(text, ...actions), shown: [], described: actions };
+}
+
+/** Adds what to do if the advice cannot be followed or does not help. The text is unchanged. */
+export function withFallback(advice: Advice, ...fallback: readonly RemedyAction[]): Advice {
+  return { ...advice, remedy: { ...advice.remedy, fallback } };
+}
+
+/** Puts `cause` ahead of the advice, and of any cause that it has already. */
+export function withCause(cause: string, advice: Advice): Advice {
+  const prependCause = (rest = ''): string => (rest === '' ? cause : `${cause} ${rest}`);
+  return { ...advice, cause: prependCause(advice.cause), text: prependCause(advice.text) };
+}
+
+/** Whether any command follows the text. */
+export function hasCommands({ shown }: Advice): boolean {
+  return shown.some(isCommand);
+}
+
+/** The parts of a refusal or a note that come from advice. */
+export interface InlinedAdvice {
+  /** The text with its commands quoted, for JSON, annotations and titles. */
+  readonly message: string;
+  readonly remedy: Remedy;
+  readonly advice: Advice;
+}
+
+/** Builds the single message of a refusal or a note, by quoting the commands at the end of the text. */
+export function inlineCommands(advice: Advice): InlinedAdvice {
+  const { text, remedy, shown } = advice;
+  if (!hasCommands(advice)) return { message: text, remedy, advice };
+  return { message: `${dropColonAfterRun(text)} ${quoteCommands(...shown)}.`, remedy, advice };
+}
+
+/**
+ * A quoted command reads better directly after "run", so `To repair it, run:` becomes `To repair it, run`. Any other
+ * introduction, such as `Fix the error in the log:`, keeps its colon.
+ */
+function dropColonAfterRun(text: string): string {
+  return text.endsWith('run:') ? text.slice(0, -1) : text;
+}

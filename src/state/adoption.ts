@@ -1,0 +1,33 @@
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+
+/**
+ * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
+ * because it has an even number of working servers.
+ */
+export function refillsCluster({ members, hosts, state }: Facts): boolean {
+  const working = members.healthyVoters.length;
+  const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
+  return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+}
+
+/**
+ * Whether the host is the one voter too many in a cluster that has an even number of them, and can be stopped without
+ * losing quorum. No valid inventory matches such a cluster either.
+ */
+export function isSurplusVoter({ members, hosts }: Facts, host: HostFacts): boolean {
+  const { length } = members.voters;
+  const staying = hosts.filter((each) => each.desiredRole === 'server');
+  const keepsOthers = staying.length === length - 1 && staying.every((each) => each.isHealthyVoter);
+  const isRunningVoter = host.member === 'voter' && host.isUp('server');
+  return length > 2 && keepsOthers && isRunningVoter && host.desiredRole !== 'server';
+}
+
+/**
+ * Whether a declared server has to wait until the cluster is adopted. Only a later apply migrates SQLite to etcd, and
+ * joining an odd number of voters would make it even, which no valid inventory matches.
+ */
+export function joinsAfterAdoption({ members, isAdopted }: Facts, host: HostFacts): boolean {
+  if (isAdopted || members.identity === null || members.recoveries.lastReset !== null) return false;
+  return members.isSqlite || (host.member === 'none' && members.voters.length % 2 === 1);
+}

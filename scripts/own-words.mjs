@@ -1,4 +1,4 @@
-// Writes the words and paths in the program's own strings, which src/loading/confidential.ts never replaces.
+// Writes the words and paths in the program's own strings, which src/loading/secrets/confidential.ts never replaces.
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseAst } from 'vitest/node';
 

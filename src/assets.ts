@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 
 /**
  * Reads a file that ships with the bundle, such as a node script. `path` is relative to `src/` in the source tree and
- * to `dist/` in the bundle. A missing file means a broken build, so it is not a UserError.
+ * to `dist/` in the bundle. It is resolved from this module's own URL, so the module must stay at the top of `src/`.
+ * A missing file means a broken build, so it is not a UserError.
  */
 export function asset(path: string): string {
   return readFileSync(new URL(`./${path}`, import.meta.url), 'utf8');

@@ -8,7 +8,7 @@ const SRC = fileURLToPath(new URL('../src', import.meta.url));
 
 /** The top-level modules of src/. Each may import only from those listed before it. */
 const MODULES =
-  'errors log wait remove-directory assets text options problem inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
+  'assets text messages system inventory fleet fitness operations state diagnosis hosts cluster preflight plan status report git settings github loading reconcile commands action cli index'.split(
     ' ',
   );
 const PURE = [
@@ -64,7 +64,7 @@ it.each(PURE)('%s is pure: no GitHub package, Node.js module, clock or randomnes
     (path) =>
       moduleOf(path) === name &&
       (effects.test(codeOf(path)) ||
-        dependenciesOf(path).some((each) => ['hosts', 'cluster', 'wait'].includes(moduleOf(each))) ||
+        dependenciesOf(path).some((each) => ['hosts', 'cluster', 'system'].includes(moduleOf(each))) ||
         importsOf(path).some((each) => /^(?:@actions|@octokit|node:)/.test(each))),
   );
   expect(impure).toEqual([]);
@@ -112,7 +112,7 @@ it('hosts and clusters are polled only through waitFor', () => {
     (codeOf(path).match(loops) ?? []).filter((loop) => /sleep|setTimeout|delay\(/i.test(loop)).map(() => path),
   );
   // The executor's loop plans and executes steps, and pauses only when none is permitted.
-  expect(polling).toEqual(['reconcile/execute.ts']);
+  expect(polling).toEqual(['reconcile/executor/execute.ts']);
 });
 
 it('the name of an interval or a limit has one value', () => {
@@ -125,8 +125,8 @@ it('no module variable holds the state of a host or cluster', () => {
   const state = /\bWeak(?:Map|Set)\b|^(?:export )?(?:let |const \w+(?:: .*)? = new (?:Map|Set)(?:<.*>)?\(\))/m;
   // The first memoizes scrypt, and the second lists the secrets to mask in any output.
   expect(clientFiles.filter((path) => state.test(codeOf(path))).sort()).toEqual([
-    'cluster/node-password.ts',
-    'hosts/redact.ts',
+    'cluster/nodes/node-password.ts',
+    'hosts/remote/redact-secrets.ts',
   ]);
 });
 

@@ -54,5 +54,5 @@ jobs:
           test/hosts/compose/files.test.ts
           test/hosts/compose/image.test.ts
           test/hosts/compose/runtime.test.ts
-          test/hosts/own-machine.test.ts
-          test/hosts/ssh/shell.test.ts
+          test/hosts/probes/own-machine.test.ts
+          test/hosts/ssh/script-frame.test.ts

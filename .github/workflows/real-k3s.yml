@@ -13,8 +13,10 @@ on:
       - src/cluster/**
       - src/hosts/**
       - src/node/**
-      - src/plan/maintenance/**
+      - src/plan/drain.ts
       - src/plan/recovery/**
+      - src/plan/restart/**
+      - src/plan/uncordon.ts
       - test/test-fleet/**
 permissions: {}
 concurrency:

@@ -1,5 +1,5 @@
 import * as core from '@actions/core';
-import { invoke } from '../commands/invoke.js';
+import { invoke } from '../commands/shared/invoke.js';
 import { cleanUp } from './post.js';
 import { STATE, saveState } from './state.js';
 

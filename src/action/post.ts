@@ -1,10 +1,10 @@
 import * as core from '@actions/core';
-import { messageOf } from '../errors.js';
 import { closeAbandonedCheckRun } from '../github/check-run.js';
 import { connectGitHub } from '../github/client.js';
 import { maskSecret, processLogger } from '../github/logger.js';
-import { removeDirectory } from '../remove-directory.js';
+import { messageOf } from '../messages/errors.js';
 import { listSecretInputs } from '../settings/settings.js';
+import { removeDirectory } from '../system/remove-directory.js';
 import { STATE } from './state.js';
 
 /** Removes key files and closes the check run in case the main step was killed. Never fails the job. */

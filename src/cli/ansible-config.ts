@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Logger } from '../log.js';
+import type { Logger } from '../messages/logger.js';
 import { absolutePath, pathToRoot } from './paths.js';
 
 export interface AnsibleSetting {

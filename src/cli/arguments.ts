@@ -3,7 +3,7 @@
 
 import type { Option } from 'commander';
 import { type Command, CommanderError } from 'commander';
-import { UserError } from '../errors.js';
+import { UserError } from '../messages/errors.js';
 import { commandNamed } from '../operations/command-properties.js';
 import { quoteWords } from '../text/quoting.js';
 import { SHELLS } from './completion/script.js';

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Logger } from '../log.js';
-import { removeDirectory } from '../remove-directory.js';
+import type { Logger } from '../messages/logger.js';
+import { removeDirectory } from '../system/remove-directory.js';
 import type { Options } from './arguments.js';
 
 interface Roles {

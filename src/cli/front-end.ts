@@ -1,9 +1,9 @@
 // Gives a command what the Action gets from its workflow: the inputs. On a workstation, they come from the options, the
 // environment, ansible.cfg, files and password prompts.
 
-import type { FrontEnd } from '../commands/invoke.js';
-import type { Operator } from '../commands/io.js';
-import type { Logger } from '../log.js';
+import type { FrontEnd } from '../commands/shared/invoke.js';
+import type { Operator } from '../commands/shared/io.js';
+import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import type { Options } from './arguments.js';

@@ -5,7 +5,7 @@
 import { join } from 'shlex';
 import { commandNamed } from '../operations/command-properties.js';
 import type { Retry } from '../report/block.js';
-import { escapeInvisible } from '../report/escape.js';
+import { escapeInvisible } from '../report/formats/escape.js';
 import { isFile } from './ansible-config.js';
 import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';

@@ -1,11 +1,11 @@
 // The entry point of the CLI. It parses the command line, prepares the terminal, and dispatches to the command.
 
-import { type FrontEnd, invoke } from '../commands/invoke.js';
-import { messageOf, UserError } from '../errors.js';
+import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
 import { processLogger } from '../github/logger.js';
-import type { Logger } from '../log.js';
-import { setFrontEnd } from '../options.js';
-import { planToJson } from '../report/plan-json.js';
+import { messageOf, UserError } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
+import { setFrontEnd } from '../messages/option-names.js';
+import { planToJson } from '../report/formats/plan-json.js';
 import { type Options, readCommandLine } from './arguments.js';
 import { printCompletionScript } from './completion/script.js';
 import { printSuggestions } from './completion/suggestions.js';

@@ -1,19 +1,19 @@
 // What a command shows on a terminal. By default, that is a short plan, a line for each phase as it finishes, and a
 // short report. With --verbose, it is the log of every step and the whole report, as in a workflow.
 
-import type { FrontEnd } from '../commands/invoke.js';
-import type { Operator } from '../commands/io.js';
-import type { ProgressView } from '../commands/progress.js';
+import type { FrontEnd } from '../commands/shared/invoke.js';
+import type { Operator } from '../commands/shared/io.js';
+import type { ProgressView } from '../commands/shared/progress.js';
 import { isOnRunner, terminalOptions } from '../github/logger.js';
-import type { Logger } from '../log.js';
+import type { Logger } from '../messages/logger.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import type { Block, Retry } from '../report/block.js';
-import { buildTerminalReport } from '../report/brief.js';
 import { buildDocument } from '../report/document.js';
-import { escapeInvisible } from '../report/escape.js';
-import { layOutParagraph } from '../report/paragraph.js';
-import type { RunReport } from '../report/run.js';
-import { toTerminal } from '../report/terminal.js';
+import { escapeInvisible } from '../report/formats/escape.js';
+import { layOutParagraph } from '../report/formats/paragraph.js';
+import { toTerminal } from '../report/formats/terminal.js';
+import type { RunReport } from '../report/run-report.js';
+import { buildTerminalReport } from '../report/terminal-report.js';
 import type { Options } from './arguments.js';
 import { phaseView } from './live-progress.js';
 import { ask } from './prompt.js';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
-import { messageOf, UserError } from '../errors.js';
-import type { Logger } from '../log.js';
+import { messageOf, UserError } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
 import { type AnsibleConfig, isFile } from './ansible-config.js';
 import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';

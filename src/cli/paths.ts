@@ -1,9 +1,9 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { UserError } from '../errors.js';
 import { locate } from '../git/location.js';
-import type { Logger } from '../log.js';
+import { UserError } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
 import type { Options } from './arguments.js';
 
 /** Also expands `~`, which shells leave alone in `--option=~/file`. */

@@ -4,8 +4,8 @@
 import { Command, Help, Option } from 'commander';
 import { asset } from '../assets.js';
 import { type CommandProperties, commandNamed } from '../operations/command-properties.js';
+import { declaredInputs, isSwitch } from './action-inputs.js';
 import { type CommandName, examplesOf } from './examples.js';
-import { declaredInputs, isSwitch } from './inputs.js';
 
 /** The options under each heading of the help. Every list of options in this file is separated by spaces. */
 export const GROUPS = {

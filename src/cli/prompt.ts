@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { UserError } from '../errors.js';
+import { UserError } from '../messages/errors.js';
 
 /** Reads one line from the terminal. Returns null after Ctrl-C or Ctrl-D, or once `signal` is aborted. */
 export function ask(prompt: string, options: { isSecret?: boolean; signal?: AbortSignal }): Promise<string | null> {

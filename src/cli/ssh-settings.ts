@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import type { Workstation } from '../hosts/ssh/options.js';
+import { UserError } from '../messages/errors.js';
 import { type AnsibleConfig, type AnsibleSetting, isFile } from './ansible-config.js';
 import type { Options } from './arguments.js';
 import { absolutePath } from './paths.js';

@@ -1,26 +1,26 @@
 import type { Host } from '../fleet/fleet.js';
-import type { MaintenanceRecord } from '../operations/maintenance-record.js';
+import type { MaintenanceRecord } from '../operations/restart-record.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { PendingWork } from '../state/apply-record.js';
-import type { ServerObservation } from '../state/cluster-observation.js';
-import type { Known } from '../state/known.js';
-import type { ClusterEvidence } from '../state/preflight-evidence.js';
-import type { Workloads } from '../state/workloads.js';
-import { recordBaseline } from './baseline.js';
-import type { Kubectl } from './kubectl.js';
-import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock.js';
-import { reachKubelet } from './node-readiness.js';
+import type { ServerObservation } from '../state/observed/cluster.js';
+import type { Known } from '../state/observed/known.js';
+import type { PendingWork } from '../state/observed/last-applied-record.js';
+import type { ClusterEvidence } from '../state/observed/preflight-evidence.js';
+import type { Workloads } from '../state/pods/workloads.js';
+import { type SnapshotResult, saveSnapshot } from './etcd/snapshot.js';
+import { executeStep } from './execute-step.js';
+import { Servers } from './kubectl/failover.js';
+import type { Kubectl } from './kubectl/kubectl.js';
+import { record, recordMaintenance, recordPending } from './last-applied-record.js';
+import { type AcquireResult, acquireLock, type LockState, readLockState } from './lock/cluster-lock.js';
+import { reachKubelet } from './nodes/readiness.js';
+import { Watches } from './nodes/restart-watch.js';
 import { observeServer, type Topic } from './observe.js';
 import type { ClusterOptions, ClusterStep } from './options.js';
+import { recordBaseline } from './pods/baseline.js';
+import { findOwnNodes, observeWorkloads } from './pods/workloads.js';
 import { probeCluster } from './preflight.js';
-import { record, recordMaintenance, recordPending } from './record.js';
-import { Servers } from './servers.js';
-import { type SnapshotResult, saveSnapshot } from './snapshot.js';
-import { executeStep } from './steps.js';
-import { Watches } from './watches.js';
-import { findOwnNodes, observeWorkloads } from './workloads.js';
 
-export type { AcquireResult, ClusterLock } from './lock.js';
+export type { AcquireResult, ClusterLock } from './lock/cluster-lock.js';
 
 /** One cluster's API, accessed with kubectl on its servers. Remote failures are returned, never thrown. */
 export interface ClusterApi {

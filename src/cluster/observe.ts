@@ -1,13 +1,13 @@
 // Asks one server what it knows of the cluster: its identity, etcd members, Nodes, readiness and last-applied record.
 // There is no failover, because the planner compares the servers' answers, for example to find a second cluster.
 
-import type { LastAppliedRecord } from '../state/apply-record.js';
-import type { Member, NodeObservation, ServerObservation } from '../state/cluster-observation.js';
-import { type Known, known, unknown, valueOr } from '../state/known.js';
-import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl.js';
-import { NODE_FIELDS, parseNodeRow } from './node-table.js';
-import { parseRecord } from './record.js';
-import { type Row, rowsIn, table } from './table.js';
+import type { Member, NodeObservation, ServerObservation } from '../state/observed/cluster.js';
+import { type Known, known, unknown, valueOr } from '../state/observed/known.js';
+import type { LastAppliedRecord } from '../state/observed/last-applied-record.js';
+import { type Kubectl, type KubectlResult, readApiUrl } from './kubectl/kubectl.js';
+import { type Row, rowsIn, table } from './kubectl/table.js';
+import { parseRecord } from './last-applied-record.js';
+import { NODE_FIELDS, parseNodeRow } from './nodes/node-table.js';
 
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
 const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance'];

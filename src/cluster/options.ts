@@ -1,6 +1,6 @@
 import type { ClusterAction, Step } from '../operations/step.js';
-import type { LastAppliedRecord } from '../state/apply-record.js';
-import type { LockOptions } from './lock.js';
+import type { LastAppliedRecord } from '../state/observed/last-applied-record.js';
+import type { LockOptions } from './lock/cluster-lock.js';
 
 /** A step that is executed through the Kubernetes API. */
 export type ClusterStep = Extract<Step, { readonly action: Exclude<ClusterAction['action'], 'snapshot'> }>;

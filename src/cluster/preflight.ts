@@ -1,9 +1,9 @@
-import { parseJoinUrl } from '../fleet/join-url.js';
-import { type Known, known, unknown } from '../state/known.js';
-import type { ClusterEvidence, UpgradePlan } from '../state/preflight-evidence.js';
-import { type Kubectl, readApiUrl } from './kubectl.js';
-import { INTERNAL_IPS } from './node-table.js';
-import { list } from './table.js';
+import { parseJoinUrl } from '../fleet/join-urls.js';
+import { type Known, known, unknown } from '../state/observed/known.js';
+import type { ClusterEvidence, UpgradePlan } from '../state/observed/preflight-evidence.js';
+import { type Kubectl, readApiUrl } from './kubectl/kubectl.js';
+import { list } from './kubectl/table.js';
+import { INTERNAL_IPS } from './nodes/node-table.js';
 
 const NAME = '.metadata.name';
 

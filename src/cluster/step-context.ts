@@ -1,6 +1,6 @@
-import type { Kubectl } from './kubectl.js';
+import type { Kubectl } from './kubectl/kubectl.js';
+import type { Watch } from './nodes/restart-watch.js';
 import type { ClusterStep } from './options.js';
-import type { Watch } from './watches.js';
 
 /** What one step works with. */
 export interface StepContext {

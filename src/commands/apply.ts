@@ -9,13 +9,13 @@
 // `planApply` decides the steps, or `planStopManaging` if the commit disables fleet-role.
 
 import { unreviewed } from '../github/reviewed-plan.js';
-import type { RunReport } from '../report/run.js';
-import type { Review } from '../state/state.js';
-import { withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RETRY_COMMIT } from './failures.js';
-import { reconcileFleet } from './reconcile-fleet.js';
-import { checkSource } from './source.js';
+import type { RunReport } from '../report/run-report.js';
+import type { Review } from '../state/cluster-state.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RETRY_COMMIT } from './shared/failures.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
 
 export async function apply(request: CommandContext): Promise<RunReport> {
   let context = request;

@@ -7,13 +7,13 @@
 //
 // `planDrain` decides the steps. `fleet-role uncordon` returns the node to service.
 
-import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RETRY_COMMAND } from './failures.js';
-import { reconcileFleet } from './reconcile-fleet.js';
-import { selectForNodeOperation } from './selection.js';
-import { checkSource } from './source.js';
+import type { RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RETRY_COMMAND } from './shared/failures.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
+import { selectForNodeOperation } from './shared/select-clusters.js';
 
 export async function drain(request: CommandContext): Promise<RunReport> {
   const context = selectForNodeOperation(request);

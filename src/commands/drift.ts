@@ -8,17 +8,17 @@
 // `planDrift` decides the steps. They are reported as differences, and never executed.
 
 import { isUnapplied, isWorse } from '../diagnosis/views/drift.js';
-import type { PlanInput } from '../plan/plan-inputs.js';
-import { type Assessment, factsOf } from '../reconcile/assess.js';
+import type { PlanInput } from '../plan/inputs/plan-inputs.js';
+import { type Assessment, factsOf } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';
-import { confirmDrift } from '../reconcile/confirm-drift.js';
-import { checkDrift } from '../reconcile/drift.js';
-import type { RunReport } from '../report/run.js';
-import { valueOr } from '../state/known.js';
-import { type FleetAccess, withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { measureAndPlan } from './measure-and-plan.js';
-import { checkSource } from './source.js';
+import { checkDrift } from '../reconcile/drift/check-drift.js';
+import { confirmDrift } from '../reconcile/drift/confirm-drift.js';
+import type { RunReport } from '../report/run-report.js';
+import { valueOr } from '../state/observed/known.js';
+import { type FleetAccess, withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { measureAndPlan } from './shared/measure-and-plan.js';
 
 /** The job that applies a merge needs about this long to get a runner and take the lock. */
 const APPLY_START_SECONDS = 60;

@@ -7,10 +7,10 @@
 // It takes no steps. `explainHost` decides what is shown.
 
 import { explainHost } from '../fleet/explain.js';
-import type { RunReport } from '../report/run.js';
-import type { CommandContext } from './context.js';
+import type { RunReport } from '../report/run-report.js';
 import { planOffline } from './plan.js';
-import { requireHost } from './selection.js';
+import type { CommandContext } from './shared/context.js';
+import { requireHost } from './shared/select-clusters.js';
 
 export function explain(context: CommandContext): RunReport {
   requireHost(context);

@@ -8,11 +8,11 @@
 // `planApply` decides the steps, as for an apply. `makePlan` simulates them to get the whole plan.
 
 import { makePlan } from '../plan/make-plan.js';
-import { planWithPreflight } from '../reconcile/preflight.js';
-import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
-import { measureAndPlan } from './measure-and-plan.js';
+import { planWithPreflight } from '../reconcile/preflight/run-checks.js';
+import type { RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { type CommandContext, createReport } from './shared/context.js';
+import { measureAndPlan } from './shared/measure-and-plan.js';
 
 export async function plan(context: CommandContext): Promise<RunReport> {
   if (!context.event.contactsHosts) return planOffline(context);

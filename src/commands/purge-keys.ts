@@ -9,16 +9,16 @@
 //
 // `planPurge` decides the steps.
 
-import { UserError } from '../errors.js';
-import type { PlanInput } from '../plan/plan-inputs.js';
+import { UserError } from '../messages/errors.js';
+import type { PlanInput } from '../plan/inputs/plan-inputs.js';
 import { assessPurge, executePurge, type PurgeOptions } from '../reconcile/purge-keys.js';
-import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
-import { type CommandContext, createPreview, createReport } from './context.js';
-import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './destructive.js';
-import { RETRY_COMMAND, toFailure } from './failures.js';
-import { findClusterOfHost } from './selection.js';
-import { checkSource } from './source.js';
+import type { RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
+import { type CommandContext, createPreview, createReport } from './shared/context.js';
+import { RETRY_COMMAND, toFailure } from './shared/failures.js';
+import { findClusterOfHost } from './shared/select-clusters.js';
 
 export async function purgeKeys(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;

@@ -10,28 +10,32 @@
 // With `abandon`, it gives up an unfinished recovery instead. `planRecovery` decides the steps.
 
 import { randomUUID } from 'node:crypto';
-import { UserError } from '../errors.js';
-import { optionValue } from '../options.js';
+import { UserError } from '../messages/errors.js';
+import { optionValue } from '../messages/option-names.js';
+import type { PlanInput } from '../plan/inputs/plan-inputs.js';
 import type { ClusterPlan } from '../plan/plan.js';
-import type { PlanInput } from '../plan/plan-inputs.js';
 import { adviseAfterFailure } from '../plan/recovery/after-failure.js';
-import { factsOf, planAssessed } from '../reconcile/assess.js';
+import { factsOf, planAssessed } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';
-import type { RunFailure } from '../reconcile/ending.js';
-import { applyCluster } from '../reconcile/execute.js';
-import { skipLeaderless } from '../reconcile/leaderless.js';
-import { assessRecovery, type RecoveryAssessment, type RecoveryOptions } from '../reconcile/recovery.js';
-import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/replication.js';
+import type { RunFailure } from '../reconcile/executor/ending.js';
+import { applyCluster } from '../reconcile/executor/execute.js';
+import { skipLeaderless } from '../reconcile/observe/leaderless.js';
+import {
+  assessRecovery,
+  type RecoveryAssessment,
+  type RecoveryOptions,
+} from '../reconcile/recovery/gather-evidence.js';
+import { DIVERGENCE_ADVICE, verifyReplication } from '../reconcile/recovery/verify-replication.js';
+import { EXPERIMENTAL_RECOVERY_NOTICE } from '../report/commands/recover.js';
 import { buildDocument } from '../report/document.js';
-import { EXPERIMENTAL_RECOVERY_NOTICE } from '../report/recovery.js';
-import type { Failure, RunReport } from '../report/run.js';
-import { toTerminal } from '../report/terminal.js';
-import { withClients } from './clients.js';
-import { type CommandContext, createPreview, createReport } from './context.js';
-import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './destructive.js';
-import { toFailure } from './failures.js';
-import { findClusterOfHost } from './selection.js';
-import { checkSource } from './source.js';
+import { toTerminal } from '../report/formats/terminal.js';
+import type { Failure, RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
+import { type CommandContext, createPreview, createReport } from './shared/context.js';
+import { toFailure } from './shared/failures.js';
+import { findClusterOfHost } from './shared/select-clusters.js';
 
 export async function recover(context: CommandContext): Promise<RunReport> {
   const { settings, io } = context;

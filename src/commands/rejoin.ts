@@ -8,14 +8,14 @@
 //
 // `planRejoin` decides the steps.
 
-import { UserError } from '../errors.js';
-import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RETRY_COMMIT } from './failures.js';
-import { reconcileFleet } from './reconcile-fleet.js';
-import { listClustersOfHost, requireHost } from './selection.js';
-import { checkSource } from './source.js';
+import { UserError } from '../messages/errors.js';
+import type { RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RETRY_COMMIT } from './shared/failures.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
+import { listClustersOfHost, requireHost } from './shared/select-clusters.js';
 
 export async function rejoin(request: CommandContext): Promise<RunReport> {
   requireHost(request);

@@ -8,17 +8,17 @@
 //
 // With `abandon`, it ends an unfinished restart instead. `planMaintenance` decides the steps.
 
-import { optionNamed } from '../options.js';
-import { type Assessment, factsOf } from '../reconcile/assess.js';
-import type { RunReport } from '../report/run.js';
-import { currentMaintenance } from '../state/maintenance.js';
-import { withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RESUME_MAINTENANCE } from './failures.js';
-import { prepareOperatorCommand, withMaintenanceRequest } from './maintenance.js';
-import { type FleetOptions, reconcileFleet } from './reconcile-fleet.js';
-import { selectForNodeOperation } from './selection.js';
-import { checkSource } from './source.js';
+import { optionNamed } from '../messages/option-names.js';
+import { type Assessment, factsOf } from '../reconcile/assess/assess.js';
+import type { RunReport } from '../report/run-report.js';
+import { currentMaintenance } from '../state/restart/maintenance-progress.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RESUME_MAINTENANCE } from './shared/failures.js';
+import { type FleetOptions, reconcileFleet } from './shared/reconcile-fleet.js';
+import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
+import { selectForNodeOperation } from './shared/select-clusters.js';
 
 export async function restart(request: CommandContext): Promise<RunReport> {
   const context = await withMaintenanceRequest('restart', selectForNodeOperation(request));

@@ -7,14 +7,14 @@
 //
 // It takes no steps. `evaluateStatus` decides the problems and their fixes.
 
-import { UserError } from '../errors.js';
-import type { Assessment } from '../reconcile/assess.js';
+import { UserError } from '../messages/errors.js';
+import type { Assessment } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';
-import { readStatus } from '../reconcile/status.js';
-import type { RunReport } from '../report/run.js';
-import type { ClusterStatus } from '../status/status.js';
-import { withClients } from './clients.js';
-import { type CommandContext, createReport } from './context.js';
+import { readStatus } from '../reconcile/status/read-status.js';
+import type { RunReport } from '../report/run-report.js';
+import type { ClusterStatus } from '../status/status-json.js';
+import { withClients } from './shared/clients.js';
+import { type CommandContext, createReport } from './shared/context.js';
 
 /** `init` passes `onAssessed`, which receives each cluster's observation, to compare it with the inventory. */
 export function status(context: CommandContext, onAssessed?: (assessment: Assessment) => void): Promise<RunReport> {

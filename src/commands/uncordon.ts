@@ -7,15 +7,15 @@
 //
 // `planUncordon` decides the steps.
 
-import type { Assessment } from '../reconcile/assess.js';
-import { awaitBoot, findBootingHost } from '../reconcile/await-boot.js';
-import type { RunReport } from '../report/run.js';
-import { type FleetAccess, withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RETRY_COMMAND } from './failures.js';
-import { reconcileFleet } from './reconcile-fleet.js';
-import { selectForNodeOperation } from './selection.js';
-import { checkSource } from './source.js';
+import type { Assessment } from '../reconcile/assess/assess.js';
+import { awaitBoot, findBootingHost } from '../reconcile/uncordon.js';
+import type { RunReport } from '../report/run-report.js';
+import { type FleetAccess, withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RETRY_COMMAND } from './shared/failures.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
+import { selectForNodeOperation } from './shared/select-clusters.js';
 
 export async function uncordon(request: CommandContext): Promise<RunReport> {
   const context = selectForNodeOperation(request);

@@ -8,14 +8,14 @@
 //
 // With `abandon`, it ends an unfinished upgrade instead. `planMaintenance` decides the steps.
 
-import type { RunReport } from '../report/run.js';
-import { withClients } from './clients.js';
-import type { CommandContext } from './context.js';
-import { RESUME_MAINTENANCE } from './failures.js';
-import { prepareOperatorCommand, withMaintenanceRequest } from './maintenance.js';
-import { reconcileFleet } from './reconcile-fleet.js';
-import { selectForNodeOperation } from './selection.js';
-import { checkSource } from './source.js';
+import type { RunReport } from '../report/run-report.js';
+import { withClients } from './shared/clients.js';
+import { checkSource } from './shared/commit-checks.js';
+import type { CommandContext } from './shared/context.js';
+import { RESUME_MAINTENANCE } from './shared/failures.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
+import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
+import { selectForNodeOperation } from './shared/select-clusters.js';
 
 export async function upgrade(request: CommandContext): Promise<RunReport> {
   const context = await withMaintenanceRequest('upgrade', selectForNodeOperation(request));

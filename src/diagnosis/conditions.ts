@@ -1,8 +1,7 @@
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
-import { withReplacementAdvice } from './advice/beyond-repair.js';
-import { addDisruptionWarnings } from './advice/costs.js';
+import { addDisruptionWarnings } from './advice/disruption-warnings.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
 import { nodePressure } from './cluster/pressure.js';
@@ -11,17 +10,18 @@ import { secondCluster } from './cluster/second-cluster.js';
 import { staleCommit } from './cluster/stale-commit.js';
 import * as unknownState from './cluster/unknown-state.js';
 import * as unlisted from './cluster/unlisted.js';
+import { offlineForMaintenance, takenOutNodes } from './drain.js';
 import type { ClusterDetector, ClusterFinding, Finding, HostDetector } from './finding.js';
 import * as access from './host/access.js';
 import * as agent from './host/agent.js';
-import * as identity from './host/identity.js';
 import { notInstalled } from './host/installation.js';
-import * as leftovers from './host/leftovers.js';
-import { lossUnconfirmed } from './host/lost.js';
-import { formerName, wrongMachine } from './host/name-conflict.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
-import { offlineForMaintenance, takenOutNodes } from './taken-out.js';
+import * as leftovers from './host/unfinished-work.js';
+import { withReplacementAdvice } from './lost-hosts/beyond-repair.js';
+import { lossUnconfirmed } from './lost-hosts/unconfirmed-loss.js';
+import { formerName, wrongMachine } from './node-names/conflicts.js';
+import * as identity from './node-names/missing-node.js';
 
 // Everything that can be wrong with a host or a cluster. Each condition has one detector, which supplies its cause and
 // its fix. A view is a table in views/ that says what the conditions mean to one kind of report. The views that decide

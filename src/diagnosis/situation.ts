@@ -1,7 +1,7 @@
+import type { ProblemCode } from '../messages/problem.js';
 import { type Advice, inlineCommands } from '../operations/advice.js';
 import { type Notice, noticeAsAdvice } from '../operations/refusal.js';
 import { isWritingCommand } from '../operations/remedy.js';
-import type { ProblemCode } from '../problem.js';
 
 /**
  * One circumstance that explains what is seen on several hosts. A report gives it first, with its command. For example,

@@ -1,7 +1,7 @@
 // The variable names and conventions of earlier releases, which must keep working.
 
 import type { Inventory } from '../inventory/inventory.js';
-import type { Warning } from '../problem.js';
+import type { Warning } from '../messages/problem.js';
 import type { Host, Role } from './fleet.js';
 import type { VariableReader } from './variable-reader.js';
 

@@ -3,7 +3,7 @@
 // Inventories come in two layouts. In the groups layout, a group or a variable such as `k3s_control_node` gives each
 // host its role. In the layout of the collection, exadev.github_runner, the order of the hosts does.
 
-import type { Problem, SourceLocation, VariableProblem, Warning } from '../problem.js';
+import type { Problem, SourceLocation, VariableProblem, Warning } from '../messages/problem.js';
 import type { RoleSettings } from './node-flags.js';
 
 export type Role = 'server' | 'agent';

@@ -2,7 +2,7 @@
 
 import { type Inventory, isOwn } from '../inventory/inventory.js';
 import type { Host } from './fleet.js';
-import { isLoopback } from './join-url.js';
+import { isLoopback } from './join-urls.js';
 
 const IP_ADDRESS = /^\d+(?:\.\d+){3}$|^[\da-f]*:[\da-f]*:[\da-f:]*$/i;
 const ADDRESS_VARIABLE = /(?:^|_)(?:ip(?:v?[46])?|addr(?:ess)?)$/;

@@ -3,11 +3,11 @@
 
 import type { Inventory } from '../inventory/inventory.js';
 import { type CommitFiles, normalizePath } from '../inventory/paths.js';
-import { option } from '../options.js';
+import { option } from '../messages/option-names.js';
 import type { Fleet } from './fleet.js';
-import type { Candidate } from './inventory-candidates.js';
-import { isNotFound, type NotFound } from './inventory-not-found.js';
-import { readInventoryAt, type SearchInputs, searchForInventory } from './inventory-search.js';
+import type { Candidate } from './inventory-search/candidates.js';
+import { isNotFound, type NotFound } from './inventory-search/not-found.js';
+import { readInventoryAt, type SearchInputs, searchForInventory } from './inventory-search/search.js';
 import { unreadableFleet } from './topology/clusters.js';
 
 /** The inputs that locate and decode the inventory. */

@@ -1,7 +1,7 @@
 import type { Inventory, Resolved, Variable } from '../inventory/inventory.js';
 import { NOT_SHOWN } from '../inventory/quoting.js';
 import { show, type Value } from '../inventory/value.js';
-import type { ProblemCode, SourceLocation, VariableProblem } from '../problem.js';
+import type { ProblemCode, SourceLocation, VariableProblem } from '../messages/problem.js';
 
 // The boolean spellings that Ansible accepts.
 const TRUE_WORDS = new Set(['y', 'yes', 'on', '1', 'true', 't', '1.0']);

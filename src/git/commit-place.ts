@@ -1,4 +1,4 @@
-import type { CommitPlace } from '../state/state.js';
+import type { CommitPlace } from '../state/cluster-state.js';
 import { type Git, GitError } from './git.js';
 
 /**

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
-import { messageOf, UserError } from '../errors.js';
-import type { Logger } from '../log.js';
+import { messageOf, UserError } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
 import { GitError } from './git.js';
 import type { Location } from './location.js';
 

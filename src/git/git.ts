@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { exec } from '@actions/exec';
-import { messageOf } from '../errors.js';
-import type { Logger } from '../log.js';
+import { messageOf } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 type GitSetting = readonly [name: string, value: string];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { UserError } from '../errors.js';
-import { option, optionNamed } from '../options.js';
+import { UserError } from '../messages/errors.js';
+import { option, optionNamed } from '../messages/option-names.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

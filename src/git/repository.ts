@@ -4,10 +4,10 @@
 
 import { mkdtempSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { messageOf, UserError } from '../errors.js';
-import { type OptionName, optionNamed } from '../options.js';
-import { removeDirectory } from '../remove-directory.js';
-import type { CommitPlace } from '../state/state.js';
+import { messageOf, UserError } from '../messages/errors.js';
+import { type OptionName, optionNamed } from '../messages/option-names.js';
+import type { CommitPlace } from '../state/cluster-state.js';
+import { removeDirectory } from '../system/remove-directory.js';
 import { findInClone } from './commit-place.js';
 import { type RetryOptions, rethrowFetchError, retryFetch } from './fetch.js';
 import { type FileEntry, linesOf, parseTree, readWorkTreeEntry } from './file-entries.js';

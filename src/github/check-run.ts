@@ -1,6 +1,6 @@
-import type { Logger } from '../log.js';
-import type { Annotation } from '../report/annotations.js';
-import type { Verdict } from '../report/result.js';
+import type { Logger } from '../messages/logger.js';
+import type { Annotation } from '../report/formats/annotations.js';
+import type { Verdict } from '../report/verdict.js';
 import { describeApiError, type GitHub, isDenied } from './client.js';
 
 /** The content of a check run, already truncated to GitHub's limits. */

@@ -1,8 +1,8 @@
 import { getOctokit } from '@actions/github';
 import { retry } from '@octokit/plugin-retry';
 import { throttling } from '@octokit/plugin-throttling';
-import type { Logger } from '../log.js';
-import { option } from '../options.js';
+import type { Logger } from '../messages/logger.js';
+import { option } from '../messages/option-names.js';
 import { type ApiError, isRateLimit, RateLimitGate } from './rate-limit.js';
 
 /** An authenticated REST and GraphQL client that retries transient errors and respects rate limits. */

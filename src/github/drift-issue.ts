@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import type { Severity } from '../diagnosis/views/drift.js';
 import { isWorse } from '../diagnosis/views/drift.js';
-import type { Logger } from '../log.js';
-import { optionValue } from '../options.js';
+import type { Logger } from '../messages/logger.js';
+import { optionValue } from '../messages/option-names.js';
 import { describeApiError, type GitHub } from './client.js';
 
 export interface DriftIssueOptions {

@@ -8,10 +8,10 @@
 //
 // Only merged commits may change hosts, so a mode that does is refused anywhere but on the fleet branch.
 
-import { UserError } from '../errors.js';
 import { branchName, branchRef, fleetBranchRef } from '../git/refs.js';
+import { UserError } from '../messages/errors.js';
+import { byFrontEnd, commandFor, optionNamed, optionNoun, optionValue } from '../messages/option-names.js';
 import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../operations/command-properties.js';
-import { byFrontEnd, commandFor, optionNamed, optionNoun, optionValue } from '../options.js';
 import type { Settings } from '../settings/settings.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

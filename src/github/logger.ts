@@ -1,8 +1,8 @@
 import * as core from '@actions/core';
-import type { Logger, LogLocation } from '../log.js';
-import { escapeForLog } from '../report/escape.js';
-import { layOutWithoutWrapping } from '../report/paragraph.js';
-import type { TerminalOptions } from '../report/terminal.js';
+import type { Logger, LogLocation } from '../messages/logger.js';
+import { escapeForLog } from '../report/formats/escape.js';
+import { layOutWithoutWrapping } from '../report/formats/paragraph.js';
+import type { TerminalOptions } from '../report/formats/terminal.js';
 
 /** Logs with workflow commands. Messages are escaped so that they cannot inject commands. */
 export const runnerLogger: Logger = {

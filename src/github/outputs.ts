@@ -1,8 +1,8 @@
 import * as core from '@actions/core';
-import { messageOf } from '../errors.js';
-import type { Logger } from '../log.js';
-import type { Annotation, AnnotationLevel } from '../report/annotations.js';
-import type { Result } from '../report/result.js';
+import { messageOf } from '../messages/errors.js';
+import type { Logger } from '../messages/logger.js';
+import type { Annotation, AnnotationLevel } from '../report/formats/annotations.js';
+import type { Result } from '../report/verdict.js';
 import { count } from '../text/sentences.js';
 
 /** The runner's limit for one step. */

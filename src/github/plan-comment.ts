@@ -1,4 +1,4 @@
-import type { Logger } from '../log.js';
+import type { Logger } from '../messages/logger.js';
 import { describeApiError, type GitHub, isDenied } from './client.js';
 
 export interface PlanCommentOptions {

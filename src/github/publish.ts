@@ -1,19 +1,19 @@
 // Publishes the end of a run to every destination that exists: the check run, the step's outputs, the job summary and
 // the log. A run ends with a report, with an error that prevented a report, or with nothing to do.
 
-import type { Logger } from '../log.js';
+import type { Logger } from '../messages/logger.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { buildAnnotations } from '../report/annotations.js';
 import type { Block } from '../report/block.js';
+import { describeFirstError } from '../report/commands/status.js';
+import { statusToTerminal } from '../report/commands/status-terminal.js';
 import { buildDocument, formatTitle } from '../report/document.js';
-import { escapeInvisible } from '../report/escape.js';
-import { LIMITS, toMarkdown, truncate, type WebSource } from '../report/markdown.js';
-import { planToJson } from '../report/plan-json.js';
-import { computeVerdict, type Verdict } from '../report/result.js';
-import type { Failure, RunReport } from '../report/run.js';
-import { describeFirstError } from '../report/status.js';
-import { statusToTerminal } from '../report/status-terminal.js';
-import { type TerminalOptions, toTerminal } from '../report/terminal.js';
+import { buildAnnotations } from '../report/formats/annotations.js';
+import { escapeInvisible } from '../report/formats/escape.js';
+import { LIMITS, toMarkdown, truncate, type WebSource } from '../report/formats/markdown.js';
+import { planToJson } from '../report/formats/plan-json.js';
+import { type TerminalOptions, toTerminal } from '../report/formats/terminal.js';
+import type { Failure, RunReport } from '../report/run-report.js';
+import { computeVerdict, type Verdict } from '../report/verdict.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
 import { isOnRunner } from './logger.js';
 import type { Outputs } from './outputs.js';

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import type { Logger } from '../log.js';
+import type { Logger } from '../messages/logger.js';
 
 /** The hourly quota can take much longer to reset, and a report must not delay an apply for that long. */
 const MAX_WAIT_SECONDS = 120;

@@ -3,30 +3,30 @@
 
 import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { ConfigProblem } from '../state/config-problem.js';
-import type { HostObservation, ReachedHost, ServiceObservation } from '../state/host-observation.js';
-import { type Known, valueOr } from '../state/known.js';
-import type { LeftoverKeys } from '../state/leftover-keys.js';
-import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/node-storage.js';
-import type { UrlProbe } from '../state/observation.js';
-import type { HostEvidence, StartEvidence } from '../state/preflight-evidence.js';
-import type { SourceEvidence } from '../state/recovery-request.js';
-import type { DatastoreEvidence } from '../state/status-evidence.js';
+import type { HostObservation, ReachedHost, ServiceObservation } from '../state/observed/host.js';
+import { type Known, valueOr } from '../state/observed/known.js';
+import type { UrlProbe } from '../state/observed/observation.js';
+import type { HostEvidence, StartEvidence } from '../state/observed/preflight-evidence.js';
+import type { DatastoreEvidence } from '../state/observed/status-evidence.js';
+import type { LeftoverKeys } from '../state/purge-keys.js';
+import type { SourceEvidence } from '../state/recovery/request.js';
+import type { ConfigProblem } from '../state/role-change/config-problem.js';
+import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/volumes.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
-import { readEtcdStatus } from './etcd-status.js';
 import { Inspections } from './inspections.js';
-import { readLog } from './logs.js';
-import { readMetrics } from './metrics.js';
-import { isOwnMachine } from './own-machine.js';
-import { type ProbeRequest, probeHost } from './preflight.js';
-import { reachUrl } from './reach.js';
+import { readEtcdStatus } from './probes/etcd-status.js';
+import { reachUrl } from './probes/join-urls.js';
+import { readLog } from './probes/logs.js';
+import { readMetrics } from './probes/metrics.js';
+import { isOwnMachine } from './probes/own-machine.js';
+import { type ProbeRequest, probeHost } from './probes/preflight.js';
+import { listSnapshotFiles } from './probes/snapshot-files.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
-import { openReleases, type Releases } from './releases.js';
 import type { ConnectedHost, HostStep, PrepareStep, Runtime, StartRequest } from './runtime.js';
-import { listSnapshotFiles } from './snapshot-files.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
+import { openReleases, type Releases } from './upgrade/releases.js';
 
 /** Operations on hosts. Connections open on first use. Remote failures are returned, never thrown. */
 export interface Hosts {

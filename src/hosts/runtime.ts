@@ -1,17 +1,17 @@
 import type { Host, Role } from '../fleet/fleet.js';
 import type { HostAction, Step } from '../operations/step.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { ConfigProblem } from '../state/config-problem.js';
-import type { HostObservation, ReachedHost } from '../state/host-observation.js';
-import type { Known } from '../state/known.js';
-import type { LeftoverKeys } from '../state/leftover-keys.js';
-import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/node-storage.js';
-import type { StartEvidence } from '../state/preflight-evidence.js';
-import type { SourceEvidence } from '../state/recovery-request.js';
+import type { HostObservation, ReachedHost } from '../state/observed/host.js';
+import type { Known } from '../state/observed/known.js';
+import type { StartEvidence } from '../state/observed/preflight-evidence.js';
+import type { LeftoverKeys } from '../state/purge-keys.js';
+import type { SourceEvidence } from '../state/recovery/request.js';
+import type { ConfigProblem } from '../state/role-change/config-problem.js';
+import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/volumes.js';
 import type { Inspections } from './inspections.js';
 import type { DatastoreQuery } from './recovery/datastore.js';
-import type { Releases } from './releases.js';
 import type { Connection } from './ssh/connection.js';
+import type { Releases } from './upgrade/releases.js';
 
 export type HostStep = Step & HostAction;
 export type PrepareStep = Extract<Step, { readonly action: 'prepare-service' }>;

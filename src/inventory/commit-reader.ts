@@ -1,12 +1,12 @@
 import { Vault } from 'ansible-vault';
 import { isMap } from 'yaml';
-import { option } from '../options.js';
-import type { Problem } from '../problem.js';
+import { option } from '../messages/option-names.js';
+import type { Problem } from '../messages/problem.js';
 import { credentialIn, credentialsIn } from './credentials.js';
 import { addVariables } from './inventory-files.js';
+import { withLineFeeds } from './line-endings.js';
 import { ownWords } from './quoting.js';
 import { hasCiphertext, isSopsFile, lockValues, type SopsDecrypter } from './sops.js';
-import { withLineFeeds } from './text.js';
 import { Budget, InventoryParseError, type Value, type Variables } from './value.js';
 import { Yaml } from './yaml.js';
 

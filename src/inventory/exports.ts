@@ -4,7 +4,7 @@
 //   inventory/.lab.proxmox.yml.export.json   fleet-role reads this in its place. Ansible skips hidden files.
 
 import { quote } from 'shlex';
-import { withLineFeeds } from './text.js';
+import { withLineFeeds } from './line-endings.js';
 
 export function exportPathOf(source: string): string {
   return source.replace(/[^/]*$/, '.$&.export.json');

@@ -1,4 +1,4 @@
-import type { Problem, SourceLocation } from '../problem.js';
+import type { Problem, SourceLocation } from '../messages/problem.js';
 import { ownWords } from './quoting.js';
 import { InventoryParseError, type Variables } from './value.js';
 

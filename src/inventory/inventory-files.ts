@@ -1,6 +1,6 @@
 import { split } from 'shlex';
 import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
-import type { Problem, SourceLocation } from '../problem.js';
+import type { Problem, SourceLocation } from '../messages/problem.js';
 import { awaitsCredential, withoutAssignedValue } from './credentials.js';
 import { exportCommand, exportedSource, isDynamic, isScript } from './exports.js';
 import type { Group, Groups } from './groups.js';

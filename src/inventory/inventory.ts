@@ -4,8 +4,8 @@
 // Reports are public, so it tracks whether a secret went into the result. For example, if `vault_ip` is encrypted, then
 // `ansible_host: "{{ vault_ip }}"` is confidential too, and its text is recorded in `confidential` for reports to hide.
 
-import { option } from '../options.js';
-import type { Problem, SourceLocation } from '../problem.js';
+import { option } from '../messages/option-names.js';
+import type { Problem, SourceLocation } from '../messages/problem.js';
 import { isCredentialName } from '../text/secret-names.js';
 import { type CommitReader, isEncrypted, type LockedFile } from './commit-reader.js';
 import { hasCredential } from './credentials.js';

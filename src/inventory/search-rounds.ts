@@ -1,6 +1,7 @@
-import { option } from '../options.js';
+import { option } from '../messages/option-names.js';
 import { listNames } from '../text/lists.js';
 import { exportedSource } from './exports.js';
+import { withLineFeeds } from './line-endings.js';
 import {
   type Entries,
   folderOf,
@@ -15,7 +16,6 @@ import {
   normalizePath,
   withExports,
 } from './paths.js';
-import { withLineFeeds } from './text.js';
 
 /** The limit per search round. The shallowest paths are kept. */
 const MAX_CANDIDATES = 300;

@@ -1,5 +1,5 @@
-import { option } from '../options.js';
-import type { ProblemCode, SourceLocation } from '../problem.js';
+import { option } from '../messages/option-names.js';
+import type { ProblemCode, SourceLocation } from '../messages/problem.js';
 import { InputError, ownWords, quoting, type Wording } from './quoting.js';
 
 /** An inventory value: any JSON value, or a string encrypted with Ansible Vault. */

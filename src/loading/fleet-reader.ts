@@ -4,15 +4,15 @@
 // may then show that discovery chose the wrong inventory or groups in the base. The base is therefore read first, then
 // the head, and then the base is revised.
 
-import { withoutDoubtedHosts } from '../fleet/diff/adoption.js';
+import { withoutDoubtedHosts } from '../fleet/diff/doubted-hosts.js';
 import { hasEnabledCluster } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import type { CommitFiles, Repository } from '../git/repository.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
-import type { ProblemCode } from '../problem.js';
+import type { ProblemCode } from '../messages/problem.js';
 import type { Settings } from '../settings/settings.js';
-import { type Audience, Confidential } from './confidential.js';
-import { secretsToMask } from './public-text.js';
+import { type Audience, Confidential } from './secrets/confidential.js';
+import { secretsToMask } from './secrets/public-text.js';
 
 const AUTO_DISCOVERY = { inventory: null, clusterGroups: [], serverGroups: [], agentGroups: [] };
 const NOT_FOUND_CODES: readonly ProblemCode[] = ['no-inventory', 'no-such-group'];

@@ -12,11 +12,11 @@ import { CommitError, type Repository } from '../git/repository.js';
 import type { BaseSpec } from '../github/events.js';
 import type { Inventory } from '../inventory/inventory.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
-import { type Base, NO_BASE } from '../plan/plan-inputs.js';
+import { type Base, NO_BASE } from '../plan/inputs/plan-inputs.js';
 import type { Settings } from '../settings/settings.js';
 import { findBaseBranchChanges, resolveBase } from './base-commit.js';
-import type { Audience, Confidential } from './confidential.js';
 import { changedFiles, type FleetAtCommit, FleetReader } from './fleet-reader.js';
+import type { Audience, Confidential } from './secrets/confidential.js';
 import { readWorkTree, type WorkTree, withoutLineEndingChanges } from './work-tree.js';
 
 /** The fleet at the two commits of a run. */

@@ -8,7 +8,7 @@
 
 import type { Role } from '../fleet/fleet.js';
 import { shellWord } from '../text/quoting.js';
-import type { MaintenanceMode } from './maintenance-record.js';
+import type { MaintenanceMode } from './restart-record.js';
 
 /** What the operator does about a refusal or a status problem. */
 export interface Remedy {

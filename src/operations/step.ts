@@ -7,7 +7,7 @@
 import type { Role } from '../fleet/fleet.js';
 import type { FlagChange } from '../fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
-import type { MaintenanceRecord, NodeBeforeRestart } from './maintenance-record.js';
+import type { MaintenanceRecord, NodeBeforeRestart } from './restart-record.js';
 
 /** One action for one host, executed on the host, through the Kubernetes API or by the run itself. */
 export type Step = StepBase & StepAction;

@@ -1,19 +1,19 @@
+import type { ClusterState } from '../state/cluster-state.js';
 import { hostsToContact } from '../state/desired.js';
 import { Facts, type SafetyRules } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { isNodeOperation, type Run, runOf } from '../state/run.js';
-import type { ClusterState } from '../state/state.js';
-import { planApply, planDrift, planRejoin, planRollback } from './converge.js';
-import { sortInFixOrder } from './fix-order.js';
+import { isNodeOperation, type Run, runOf } from '../state/run-kind.js';
+import { planApply, planDrift, planRejoin, planRollback } from './apply/apply-and-rejoin.js';
+import { planStopManaging } from './apply/stop-managing.js';
+import { planDrain } from './drain.js';
+import { restoreQuorum } from './etcd/restore-quorum.js';
 import { type NextSteps, stop } from './host-plan.js';
-import { planDrain } from './maintenance/drain-command.js';
-import { planMaintenance } from './maintenance/steps.js';
-import { planUncordon } from './maintenance/uncordon-command.js';
-import { checkCommandDeadline } from './maintenance/unfinished.js';
+import { checkRecoveries } from './recovery/blockers.js';
 import { planRecovery } from './recovery/steps.js';
-import { checkRecoveries } from './recovery/superseded.js';
-import { restoreQuorum } from './restore-quorum.js';
-import { planStopManaging } from './stop-managing.js';
+import { planMaintenance } from './restart/maintenance/restart-and-upgrade.js';
+import { checkCommandDeadline } from './restart/maintenance/unfinished.js';
+import { sortInFixOrder } from './rules/fix-order.js';
+import { planUncordon } from './uncordon.js';
 
 /** The steps that may run now. The function is pure and stateless, so any run can resume an interrupted one. */
 export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {

@@ -6,17 +6,17 @@ import type { Mode } from '../operations/command-properties.js';
 import type { Note, Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../preflight/check.js';
+import type { ClusterState } from '../state/cluster-state.js';
+import { quorumOf } from '../state/etcd/members.js';
 import { Facts } from '../state/facts.js';
-import { valueOr } from '../state/known.js';
-import { quorumOf } from '../state/members.js';
-import type { ClusterState } from '../state/state.js';
-import { simulateAgentRestarts } from './agent-turns.js';
-import { type Impact, NO_IMPACT } from './impact.js';
+import { valueOr } from '../state/observed/known.js';
 import { nextSteps } from './next-steps.js';
+import type { Goal } from './outline/goals.js';
+import { type Impact, NO_IMPACT } from './outline/impact.js';
 import type { PlannedStep, Voters } from './planned-step.js';
-import { predict } from './predict.js';
-import { preflightRefusals } from './preflight-refusals.js';
-import type { Goal } from './purpose.js';
+import { simulateAgentRestarts } from './prediction/agent-restart-shortcut.js';
+import { predict } from './prediction/predict-step.js';
+import { preflightRefusals } from './rules/preflight.js';
 
 export type { PlannedStep, StepState } from './planned-step.js';
 

@@ -1,5 +1,5 @@
 import type { FleetRoleCommand, RemedyAction } from '../operations/remedy.js';
-import { RESTART_CHECKS, type RestartCheck } from '../state/turn-checks.js';
+import { RESTART_CHECKS, type RestartCheck } from '../state/restart/overridable-checks.js';
 
 /**
  * Every preflight check, in report order. A `blocking` check stops the apply if it fails or its result is unknown. An

@@ -1,7 +1,12 @@
 import type { RefusalCode } from '../operations/refusal.js';
 import { STATUS } from '../operations/remedy.js';
-import { valueOr } from '../state/known.js';
-import { type ClusterEvidence, type EtcdHealth, type HostProbes, measured } from '../state/preflight-evidence.js';
+import { valueOr } from '../state/observed/known.js';
+import {
+  type ClusterEvidence,
+  type EtcdHealth,
+  type HostProbes,
+  measured,
+} from '../state/observed/preflight-evidence.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 

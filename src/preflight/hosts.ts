@@ -1,10 +1,10 @@
 import { wrongClock } from '../diagnosis/cluster/clocks.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
-import { findCommonCommands } from '../state/agent-commands.js';
-import type { ConfigProblem } from '../state/config-problem.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { type Known, valueOr } from '../state/known.js';
-import { type HostProbes, measured } from '../state/preflight-evidence.js';
+import { type Known, valueOr } from '../state/observed/known.js';
+import { type HostProbes, measured } from '../state/observed/preflight-evidence.js';
+import { findCommonCommands } from '../state/role-change/agent-commands.js';
+import type { ConfigProblem } from '../state/role-change/config-problem.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
 

@@ -1,7 +1,7 @@
-import { parseJoinUrl } from '../fleet/join-url.js';
+import { parseJoinUrl } from '../fleet/join-urls.js';
 import { isMeshAddress } from '../fleet/mesh-address.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { unknown, valueOr } from '../state/known.js';
+import { unknown, valueOr } from '../state/observed/known.js';
 import {
   type ClusterEvidence,
   type Endpoint,
@@ -9,7 +9,7 @@ import {
   type HostProbes,
   measured,
   type PortState,
-} from '../state/preflight-evidence.js';
+} from '../state/observed/preflight-evidence.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, isRunning, type Scope } from './scope.js';
 

@@ -1,9 +1,9 @@
 import { displacesPods } from '../operations/step-properties.js';
-import { isGivenUp } from '../state/absence.js';
 import type { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
-import { currentMaintenance } from '../state/maintenance.js';
-import { isNodeOperation } from '../state/run.js';
+import { isGivenUp } from '../state/lost-hosts/absence.js';
+import { currentMaintenance } from '../state/restart/maintenance-progress.js';
+import { isNodeOperation } from '../state/run-kind.js';
 import type { PlannedSteps } from './planned-steps.js';
 
 // A failed preflight check protects a working node from a change. It must not block a repair: steps that finish or

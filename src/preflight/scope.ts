@@ -4,16 +4,16 @@ import type { Refusal } from '../operations/refusal.js';
 import { APPLY, type FleetRoleCommand, type Switches } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
 import { displacesPods, isPrerequisite, restartsService, startsService } from '../operations/step-properties.js';
-import { listPendingReplacements } from '../state/dead-servers.js';
+import type { ClusterState, Intent } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
-import { currentMaintenance } from '../state/maintenance.js';
-import type { NodeChange } from '../state/node-changes.js';
-import { runOf } from '../state/run.js';
-import type { ClusterState, Intent } from '../state/state.js';
-import type { DisruptedNode } from '../state/workloads.js';
-import { listDisruptedNodes, listNodeChanges } from './disrupted-nodes.js';
+import { listPendingReplacements } from '../state/lost-hosts/dead-voters.js';
+import type { NodeChange } from '../state/pods/node-changes.js';
+import type { DisruptedNode } from '../state/pods/workloads.js';
+import { currentMaintenance } from '../state/restart/maintenance-progress.js';
+import { runOf } from '../state/run-kind.js';
 import { PlannedSteps } from './planned-steps.js';
+import { listDisruptedNodes, listNodeChanges } from './pods/disrupted-nodes.js';
 import { isRepair } from './repairs.js';
 
 /**

@@ -1,8 +1,8 @@
 import type { Role } from '../fleet/fleet.js';
 import { versionsDiffer } from '../fleet/k3s-version.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { type Known, valueOr } from '../state/known.js';
-import type { HostProbes, ImageEvidence, StartEvidence } from '../state/preflight-evidence.js';
+import { type Known, valueOr } from '../state/observed/known.js';
+import type { HostProbes, ImageEvidence, StartEvidence } from '../state/observed/preflight-evidence.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { compareWithServers } from './hosts.js';
 import type { Scope } from './scope.js';

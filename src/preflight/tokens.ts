@@ -1,7 +1,7 @@
 import type { Role } from '../fleet/fleet.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/known.js';
-import { type HostProbes, measured, type TokenDigest } from '../state/preflight-evidence.js';
+import { valueOr } from '../state/observed/known.js';
+import { type HostProbes, measured, type TokenDigest } from '../state/observed/preflight-evidence.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 import type { Start } from './starts.js';

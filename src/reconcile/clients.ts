@@ -3,7 +3,7 @@ import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { WaitOptions } from '../wait.js';
+import type { WaitOptions } from '../system/wait.js';
 
 /** One run of the operator's command. */
 export interface CommandRequest {

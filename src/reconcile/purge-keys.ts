@@ -4,16 +4,16 @@
 import type { Note } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Facts } from '../state/facts.js';
-import { planPurge } from '../status/purge-plan.js';
-import type { ApplyOptions, ApplyResult } from './apply-options.js';
-import type { Assessment } from './assess.js';
+import { planPurge } from '../status/purge-keys/plan.js';
+import type { Assessment } from './assess/assess.js';
 import type { Clients } from './clients.js';
-import { executeStep } from './execute-step.js';
-import { RunLock } from './run-lock.js';
-import { RunOutcome } from './run-outcome.js';
-import { readHealth } from './status.js';
-import type { StepContext } from './step-context.js';
-import { StepTracker } from './step-tracker.js';
+import type { ApplyOptions, ApplyResult } from './executor/apply-options.js';
+import { executeStep } from './executor/execute-step.js';
+import { RunLock } from './executor/run-lock.js';
+import { RunOutcome } from './executor/run-outcome.js';
+import type { StepContext } from './executor/step-context.js';
+import { StepTracker } from './executor/step-tracker.js';
+import { readHealth } from './status/read-status.js';
 
 export interface Purge {
   /** The state that the plan was made from. */

@@ -3,8 +3,8 @@
 //
 // A function whose name ends in `Blocks` returns an empty list if it has nothing to show, so callers can spread it.
 
+import type { SourceLocation } from '../messages/problem.js';
 import type { FixCommand, Remedy } from '../operations/remedy.js';
-import type { SourceLocation } from '../problem.js';
 
 export type Block = HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock;
 

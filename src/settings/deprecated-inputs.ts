@@ -1,5 +1,12 @@
-import { UserError } from '../errors.js';
-import { bareOption, OPTION_NAMES, type OptionName, optionNamed, optionNoun, optionValue } from '../options.js';
+import { UserError } from '../messages/errors.js';
+import {
+  bareOption,
+  OPTION_NAMES,
+  type OptionName,
+  optionNamed,
+  optionNoun,
+  optionValue,
+} from '../messages/option-names.js';
 
 type ReadInput = (name: OptionName) => string;
 

@@ -1,9 +1,9 @@
 // Parses the value of a single input. An invalid value throws a UserError that names the input and the accepted values.
 
-import { UserError } from '../errors.js';
 import { isUserName } from '../fleet/topology/connection.js';
 import { hasControlCharacter } from '../fleet/variable-reader.js';
-import { bareOption, byFrontEnd, type OptionName, optionNamed } from '../options.js';
+import { UserError } from '../messages/errors.js';
+import { bareOption, byFrontEnd, type OptionName, optionNamed } from '../messages/option-names.js';
 import { IGNORABLE_CHECKS } from '../preflight/check.js';
 import { translateInputs } from './deprecated-inputs.js';
 

@@ -1,8 +1,8 @@
 // Validates the inputs of a run, which are the same for the Action and the CLI. action.yml describes each of them.
 
-import { UserError } from '../errors.js';
+import { UserError } from '../messages/errors.js';
+import { byFrontEnd, option, optionNamed } from '../messages/option-names.js';
 import { COMMAND_INPUTS, commandNamed, MODES, type Mode, modesWhere } from '../operations/command-properties.js';
-import { byFrontEnd, option, optionNamed } from '../options.js';
 import { formatList } from '../text/lists.js';
 import {
   createInputReader,

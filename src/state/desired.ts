@@ -1,7 +1,7 @@
 import { type HostPairs, projectOf } from '../fleet/diff/host-pairs.js';
 import type { Cluster, Host } from '../fleet/fleet.js';
-import type { Unreachable } from './host-observation.js';
 import { memoize } from './memoize.js';
+import type { Unreachable } from './observed/host.js';
 
 /**
  * One host of an edit, which leads from a base commit to a head commit. For example, if the edit promotes n4, then

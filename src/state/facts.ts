@@ -1,14 +1,19 @@
 import { type Host, ROLES } from '../fleet/fleet.js';
 import type { Refusal } from '../operations/refusal.js';
+import type { ClusterState } from './cluster-state.js';
 import { type DesiredHost, hostsNamed } from './desired.js';
+import { Members } from './etcd/members.js';
 import { HostFacts } from './host-facts.js';
-import { JoinUrls } from './join-urls.js';
-import { Members } from './members.js';
+import { JoinUrls } from './join-urls/current-urls.js';
+import { withoutUnusableHosts } from './lost-hosts/unusable-hosts.js';
 import { memoize } from './memoize.js';
-import { assumeMapping, listUncheckedNames, mapHostsToNodes, withNodeNames } from './node-names.js';
-import type { NodeMapping } from './observation.js';
-import type { ClusterState } from './state.js';
-import { withoutUnusableHosts } from './unusable-hosts.js';
+import {
+  assumeMapping,
+  listUncheckedNames,
+  mapHostsToNodes,
+  withNodeNames,
+} from './node-names/host-to-node-mapping.js';
+import type { NodeMapping } from './observed/observation.js';
 
 // `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read.
 // It settles two questions first, because all others depend on them: which node each host is, and which of the

@@ -1,24 +1,24 @@
 import { type Host, ROLES, type Role, withArticle } from '../fleet/fleet.js';
 import type { Action, ClusterAction } from '../operations/step.js';
 import { startsService } from '../operations/step-properties.js';
-import type { MemberActivity, NodeObservation } from './cluster-observation.js';
+import type { ClusterState } from './cluster-state.js';
 import type { DesiredHost } from './desired.js';
+import type { MemberState, Members } from './etcd/members.js';
+import { isDeclaredLost } from './lost-hosts/declared-lost.js';
+import { memoize } from './memoize.js';
+import type { MemberActivity, NodeObservation } from './observed/cluster.js';
 import {
   type ReachedHost,
   type RecoveryFiles,
   recoveryFilesOf,
   type ServiceObservation,
   type Unreachable,
-} from './host-observation.js';
-import { valueOr } from './known.js';
-import { isDeclaredLost } from './lost-hosts.js';
-import type { MemberState, Members } from './members.js';
-import { memoize } from './memoize.js';
-import type { DoneStep } from './observation.js';
-import { pendingActivation } from './rollout.js';
-import { rejoinTarget } from './run.js';
-import type { ClusterState } from './state.js';
-import { ignoresCheck } from './turn-checks.js';
+} from './observed/host.js';
+import { valueOr } from './observed/known.js';
+import type { DoneStep } from './observed/observation.js';
+import { ignoresCheck } from './restart/overridable-checks.js';
+import { pendingActivation } from './restart/rollout.js';
+import { rejoinTarget } from './run-kind.js';
 
 type DrainAction = ClusterAction & { readonly action: 'drain' };
 

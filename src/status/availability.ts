@@ -2,22 +2,22 @@
 // example, etcd has no quorum while a recovery is unfinished, but the usual fix, starting the stopped servers, would
 // interfere with that recovery. The explanations are therefore tried from the most specific to the most general.
 
-import { listFormerServers } from '../diagnosis/advice/former-servers.js';
 import { readLog } from '../diagnosis/advice/host-commands.js';
-import { listHostsWithOrphanedGuards } from '../diagnosis/advice/orphaned-guards.js';
-import { adviseOutage } from '../diagnosis/advice/outage.js';
+import { adviseOutage } from '../diagnosis/outage/advice.js';
+import { listFormerServers } from '../diagnosis/outage/former-servers.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/outage/orphaned-guards.js';
 import { diagnoseCluster } from '../diagnosis/views/status.js';
+import { adviseUnfinishedRecovery, checkRecoveries } from '../plan/recovery/blockers.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
-import { adviseUnfinishedRecovery, checkRecoveries } from '../plan/recovery/superseded.js';
 import { blockersBesidesOutage } from '../plan/rules/blockers.js';
+import { votersToStart } from '../state/etcd/regaining-quorum.js';
+import { estimateMembership, findSqliteServers, isForeign, isObserved } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
-import { votersToStart } from '../state/regaining-quorum.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
-import { estimateMembership, findSqliteServers, isForeign, isObserved } from '../state/voters.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
 import { namesOf } from '../text/lists.js';
 import { error, errorFromAdvice, errorFromNotice, type Fault } from './fault.js';
 import { explainLostQuorum } from './quorum.js';
-import type { ClusterReadings } from './status.js';
+import type { ClusterReadings } from './status-json.js';
 
 export function checkAvailability(facts: Facts, readings: ClusterReadings, evidence: StatusEvidence): readonly Fault[] {
   // 1. A recovery comes first, because any other advice would interfere with it.

@@ -5,24 +5,24 @@
 // as its replacement instead, because no server can join beside a voter that is down.
 
 import type { Host } from '../fleet/fleet.js';
-import { formatJoinUrl } from '../fleet/join-url.js';
+import { formatJoinUrl } from '../fleet/join-urls.js';
 import { asEnabled } from '../fleet/topology/declare-cluster.js';
 import { planSteps } from '../plan/plan.js';
 import type { CheckOutcome, Preflight } from '../preflight/check.js';
 import { isRunning, Scope } from '../preflight/scope.js';
-import { isGivenUp } from '../state/absence.js';
-import { inferApiPort } from '../state/api-port.js';
-import { findMemberNodeName, isDeadVoter, listDeadVoters } from '../state/dead-servers.js';
+import type { ClusterState } from '../state/cluster-state.js';
 import type { Desired, DesiredHost } from '../state/desired.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { Unreachable } from '../state/host-observation.js';
-import { known, valueOr } from '../state/known.js';
-import type { ClusterState } from '../state/state.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
-import { withUnreachable } from '../state/unusable-hosts.js';
+import { inferApiPort } from '../state/join-urls/api-port.js';
+import { isGivenUp } from '../state/lost-hosts/absence.js';
+import { findMemberNodeName, isDeadVoter, listDeadVoters } from '../state/lost-hosts/dead-voters.js';
+import { withUnreachable } from '../state/lost-hosts/unusable-hosts.js';
+import type { Unreachable } from '../state/observed/host.js';
+import { known, valueOr } from '../state/observed/known.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
 import { namesOf } from '../text/lists.js';
-import type { Candidate } from './status.js';
+import type { Candidate } from './status-json.js';
 
 type CandidateFinding = Candidate['findings'][number] & {
   /** The message without its fix. The advice on replacing a dead server quotes it. */

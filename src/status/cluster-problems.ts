@@ -5,13 +5,13 @@ import { findVersionDifferences } from '../diagnosis/cluster/versions.js';
 import { finding, findingToAdvice } from '../diagnosis/finding.js';
 import { diagnoseCluster } from '../diagnosis/views/status.js';
 import { APPLY, STATUS } from '../operations/remedy.js';
-import { maintenanceNotes } from '../plan/maintenance/unfinished.js';
+import { maintenanceNotes } from '../plan/restart/maintenance/unfinished.js';
 import type { Facts } from '../state/facts.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
 import { checkAvailability } from './availability.js';
 import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-problems.js';
 import { asWarning, error, errorFromInventory, errorFromNotice, type Fault, warning } from './fault.js';
-import type { ClusterReadings } from './status.js';
+import type { ClusterReadings } from './status-json.js';
 
 export function findClusterProblems(
   facts: Facts,

@@ -1,16 +1,16 @@
 // The checks of a status that concern etcd's database and its snapshots.
 
-import { addDisruptionWarnings } from '../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../diagnosis/advice/disruption-warnings.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
 import { type Advice, adviseInWords } from '../operations/advice.js';
 import { quoteCommands } from '../operations/remedy.js';
+import { estimateMembership, isObserved } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/known.js';
-import type { DatastoreEvidence, StatusEvidence } from '../state/status-evidence.js';
-import { estimateMembership, isObserved } from '../state/voters.js';
+import { valueOr } from '../state/observed/known.js';
+import type { DatastoreEvidence, StatusEvidence } from '../state/observed/status-evidence.js';
 import { error, errorFromAdvice, type Fault, warning } from './fault.js';
-import type { ClusterReadings } from './status.js';
+import type { ClusterReadings } from './status-json.js';
 
 /** k3s saves a snapshot every twelve hours by default. */
 const SNAPSHOT_MAX_AGE_SECONDS = 25 * 3600;

@@ -4,27 +4,27 @@
 // For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
 // both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
 
-import { listHostsWithOrphanedGuards } from '../diagnosis/advice/orphaned-guards.js';
+import { listHostsWithOrphanedGuards } from '../diagnosis/outage/orphaned-guards.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
-import { sortInFixOrder } from '../plan/fix-order.js';
-import { type NextApply, planNextApply } from '../plan/next-apply.js';
-import type { PlanInput } from '../plan/plan-inputs.js';
+import type { PlanInput } from '../plan/inputs/plan-inputs.js';
+import { type NextApply, planNextApply } from '../plan/next-apply/plan-next-apply.js';
+import { sortInFixOrder } from '../plan/rules/fix-order.js';
+import type { ClusterState } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
-import type { ClusterState } from '../state/state.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
 import { type CheckedCandidate, toPublishedCandidate } from './candidates.js';
 import { findClusterProblems } from './cluster-problems.js';
 import { errorFromInventory, type Fault, toStatusProblem } from './fault.js';
 import { findHostProblem } from './host-problems.js';
-import { checkLeftoverKeys } from './leftover-keys.js';
 import { checkLeftoverVolumes } from './leftover-volumes.js';
-import { checkLostHostList } from './lost-hosts.js';
+import { checkLostHostList } from './lost-hosts/obsolete-entries.js';
 import { findLeavingHostProblem, withEachFixOnce, withPlannedFix, withPlannedStarts } from './planned-fixes.js';
+import { findWorkloadProblems } from './pods.js';
+import { checkLeftoverKeys } from './purge-keys/leftover-keys.js';
 import { readClusterValues, readHostStatus } from './readings.js';
 import { explainBySituation, findSituation } from './situation.js';
-import type { ClusterReadings, ClusterStatus } from './status.js';
-import { findWorkloadProblems } from './workload-problems.js';
+import type { ClusterReadings, ClusterStatus } from './status-json.js';
 
 /** `state` treats every cluster as enabled, so that its hosts are observed. `input` says whether it really is. */
 export function evaluateStatus(

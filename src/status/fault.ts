@@ -1,8 +1,8 @@
+import { type Warning, withLocation } from '../messages/problem.js';
 import { type Advice, advise } from '../operations/advice.js';
 import { type Note, noticeAsAdvice, type Refusal } from '../operations/refusal.js';
 import { formatActionCommands, type RemedyAction } from '../operations/remedy.js';
-import { type Warning, withLocation } from '../problem.js';
-import type { StatusProblem } from './status.js';
+import type { StatusProblem } from './status-json.js';
 
 type Code = StatusProblem['code'];
 

@@ -1,13 +1,13 @@
 import { createHostProblemCheck, diagnoseCluster, findRootCause } from '../diagnosis/views/status.js';
 import { withCause } from '../operations/advice.js';
 import { noticeAsAdvice } from '../operations/refusal.js';
-import { checkCommandDeadline } from '../plan/maintenance/unfinished.js';
+import { checkCommandDeadline } from '../plan/restart/maintenance/unfinished.js';
+import { findSqliteServers, mayBeServer } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { memoize } from '../state/memoize.js';
-import { findSqliteServers, mayBeServer } from '../state/voters.js';
 import { errorFromAdvice, type Fault } from './fault.js';
-import type { ClusterReadings } from './status.js';
+import type { ClusterReadings } from './status-json.js';
 
 /** Why the host cannot be reached or read, if that is so. */
 const findAccessProblem = createHostProblemCheck('access');

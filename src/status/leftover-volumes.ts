@@ -1,6 +1,6 @@
 import type { Facts } from '../state/facts.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
-import { listObjects } from '../state/workloads.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
+import { listObjects } from '../state/pods/workloads.js';
 import { type Fault, warning } from './fault.js';
 
 /**

@@ -11,7 +11,7 @@ import { type Advice, advise, withCause, withFallback } from '../operations/advi
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
 import { APPLY, isWritingCommand, MANUAL, type Remedy } from '../operations/remedy.js';
 import type { Action } from '../operations/step.js';
-import { findRootRefusal, type NextApply } from '../plan/next-apply.js';
+import { findRootRefusal, type NextApply } from '../plan/next-apply/plan-next-apply.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Fault } from './fault.js';
 

@@ -1,12 +1,12 @@
-import { adviseOutage } from '../diagnosis/advice/outage.js';
+import { adviseOutage } from '../diagnosis/outage/advice.js';
 import { withCause } from '../operations/advice.js';
+import { quorumOf } from '../state/etcd/members.js';
+import { findServerFault } from '../state/etcd/server-faults.js';
+import { estimateMembership, isForeign, isObserved } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import { valueOr } from '../state/known.js';
-import { quorumOf } from '../state/members.js';
-import { findServerFault } from '../state/server-faults.js';
-import { isInQuorum, type StatusEvidence } from '../state/status-evidence.js';
-import { estimateMembership, isForeign, isObserved } from '../state/voters.js';
+import { valueOr } from '../state/observed/known.js';
+import { isInQuorum, type StatusEvidence } from '../state/observed/status-evidence.js';
 import { namesOf } from '../text/lists.js';
 import { errorFromAdvice, type Fault } from './fault.js';
 

@@ -1,16 +1,21 @@
 // The values that a status shows for the cluster and for each host, without any judgement. Null means unknown.
 
 import { ROLES } from '../fleet/fleet.js';
-import { compareClocks } from '../state/clocks.js';
+import { quorumOf } from '../state/etcd/members.js';
+import { estimateMembership, isForeign, isObserved } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
-import type { ServiceObservation } from '../state/host-observation.js';
-import { valueOr } from '../state/known.js';
-import { quorumOf } from '../state/members.js';
-import { type DatastoreEvidence, metricsOf, newestSnapshot, type StatusEvidence } from '../state/status-evidence.js';
-import { estimateMembership, isForeign, isObserved } from '../state/voters.js';
+import { compareClocks } from '../state/observed/clocks.js';
+import type { ServiceObservation } from '../state/observed/host.js';
+import { valueOr } from '../state/observed/known.js';
+import {
+  type DatastoreEvidence,
+  metricsOf,
+  newestSnapshot,
+  type StatusEvidence,
+} from '../state/observed/status-evidence.js';
 import { hasQuorum } from './quorum.js';
-import type { ClusterReadings, HostStatus } from './status.js';
+import type { ClusterReadings, HostStatus } from './status-json.js';
 
 /** The values that describe the whole cluster. Servers of another cluster contribute nothing. */
 export function readClusterValues(facts: Facts, evidence: StatusEvidence, enabled: boolean): ClusterReadings {

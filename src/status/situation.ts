@@ -8,11 +8,11 @@ import { describeSlowApi } from '../diagnosis/cluster/unknown-state.js';
 import { RETRY_LATER } from '../diagnosis/finding.js';
 import { blocksEveryRun, causeOnly, dependsOnCommit, type Situation } from '../diagnosis/situation.js';
 import { withCause } from '../operations/advice.js';
-import type { NextApply } from '../plan/next-apply.js';
+import type { NextApply } from '../plan/next-apply/plan-next-apply.js';
 import type { Facts } from '../state/facts.js';
-import type { StatusEvidence } from '../state/status-evidence.js';
+import type { StatusEvidence } from '../state/observed/status-evidence.js';
 import type { Fault } from './fault.js';
-import { explainUnreadWorkloads } from './workload-problems.js';
+import { explainUnreadWorkloads } from './pods.js';
 
 /** Usually the situation that the planner has found. A status reads more of the API, so it may also find that slow. */
 export function findSituation(apply: NextApply, { workloads }: StatusEvidence): Situation | null {

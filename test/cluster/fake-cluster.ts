@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
-import { DEFAULT_TIMEOUT_SECONDS, type Kubectl, type KubectlResult } from '../../src/cluster/kubectl.js';
+import { DEFAULT_TIMEOUT_SECONDS, type Kubectl, type KubectlResult } from '../../src/cluster/kubectl/kubectl.js';
 import type { ClusterOptions } from '../../src/cluster/options.js';
 import type { Host } from '../../src/fleet/fleet.js';
 import { MemoryCluster } from '../helpers/kubectl.js';

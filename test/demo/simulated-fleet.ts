@@ -1,5 +1,5 @@
 import type { Clients } from '../../src/reconcile/clients.js';
-import type { LastAppliedRecord } from '../../src/state/apply-record.js';
+import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
 import { advance, Simulation } from '../model/clients.js';
 import { type State, votersOf } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';

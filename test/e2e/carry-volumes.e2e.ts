@@ -6,7 +6,7 @@ import type { Host, Role } from '../../src/fleet/fleet.js';
 import { compose as runtime } from '../../src/hosts/compose/runtime.js';
 import { type Connection, createConnector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
-import { statusToTerminal } from '../../src/report/status-terminal.js';
+import { statusToTerminal } from '../../src/report/commands/status-terminal.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { fleetOf } from '../helpers/inventory.js';

@@ -3,7 +3,7 @@ import { compose } from '../../src/hosts/compose/runtime.js';
 import type { ConnectedHost } from '../../src/hosts/runtime.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
-import type { ReachedHost } from '../../src/state/host-observation.js';
+import type { ReachedHost } from '../../src/state/observed/host.js';
 import type { Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { DIRECTORY } from '../test-fleet/tools/collection-compose.js';

@@ -2,7 +2,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { OWN_ADDRESS } from '../../src/fleet/collection-settings.js';
+import { OWN_ADDRESS } from '../../src/fleet/tools/collection-settings.js';
 import { exportIn } from '../cli/export/run.js';
 import { initVariables, LAYOUTS, VAULT_FILE, VAULT_PASSWORD, writeFiles } from '../cli/init/layouts.js';
 import { command } from '../helpers/command.js';

@@ -6,7 +6,7 @@ import type { Host } from '../../src/fleet/fleet.js';
 import { createHosts } from '../../src/hosts/hosts.js';
 import { createConnector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
-import type { ReachedHost } from '../../src/state/host-observation.js';
+import type { ReachedHost } from '../../src/state/observed/host.js';
 import { until } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { fleetOf } from '../helpers/inventory.js';

@@ -9,8 +9,8 @@ import { expectResult, SERVER_START, stages } from './scenario.js';
 // A promotion that fails at each of its steps. The executor runs in this process, so that a step can be made to fail.
 
 const fault = vi.hoisted(() => ({ step: '' }));
-vi.mock('../../src/reconcile/execute.js', async (importOriginal) => {
-  const { applyCluster } = await importOriginal<typeof import('../../src/reconcile/execute.js')>();
+vi.mock('../../src/reconcile/executor/execute.js', async (importOriginal) => {
+  const { applyCluster } = await importOriginal<typeof import('../../src/reconcile/executor/execute.js')>();
   const failsOnce = (step: Partial<Step>) => {
     if ([step.action, 'role' in step ? step.role : []].flat().join(' ') !== fault.step) return null;
     fault.step = '';

@@ -7,7 +7,7 @@ import type { HostConnection, SshOption } from '../../src/fleet/fleet.js';
 import { type Connection, type Connector, createConnector } from '../../src/hosts/ssh/connection.js';
 import type { ConnectorOptions } from '../../src/hosts/ssh/options.js';
 import { readPrivateKeys } from '../../src/hosts/ssh/private-key.js';
-import { frame } from '../../src/hosts/ssh/shell.js';
+import { frame } from '../../src/hosts/ssh/script-frame.js';
 import { command, tryCommand, until } from '../helpers/command.js';
 import { freePort, Sshd, silentHost } from '../helpers/sshd.js';
 import { TestUser } from '../helpers/test-user.js';

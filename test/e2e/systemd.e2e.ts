@@ -4,7 +4,7 @@ import { Inspections } from '../../src/hosts/inspections.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { HostAction } from '../../src/operations/step.js';
-import type { ReachedHost } from '../../src/state/host-observation.js';
+import type { ReachedHost } from '../../src/state/observed/host.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import { DOMAIN } from '../test-fleet/tools/tool.js';
 import { connectorFor } from './connect.js';

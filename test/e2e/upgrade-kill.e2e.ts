@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
-import type { ReachedHost } from '../../src/state/host-observation.js';
+import type { ReachedHost } from '../../src/state/observed/host.js';
 import { fleetOf } from '../helpers/inventory.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';

@@ -1,7 +1,7 @@
 import type { Repository } from '../../src/git/repository.js';
 import { readFleets } from '../../src/loading/read-fleets.js';
+import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { planInputs } from '../../src/plan/plan-inputs.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { commitOf } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';

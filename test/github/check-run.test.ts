@@ -7,7 +7,7 @@ import {
   type OpenCheckRun,
 } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
-import type { Annotation } from '../../src/report/annotations.js';
+import type { Annotation } from '../../src/report/formats/annotations.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 

@@ -1,6 +1,5 @@
 import { createRequire } from 'node:module';
 import { describe, expect, test } from 'vitest';
-import { UserError } from '../../src/errors.js';
 import {
   type BaseSpec,
   type EventContext,
@@ -9,6 +8,7 @@ import {
   readEvent,
 } from '../../src/github/events.js';
 import { runUrl } from '../../src/github/urls.js';
+import { UserError } from '../../src/messages/errors.js';
 import {
   type ActionEvent,
   environmentOf,

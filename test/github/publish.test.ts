@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vit
 import { CheckRun } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
 import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/github/publish.js';
-import type { RunReport } from '../../src/report/run.js';
+import type { RunReport } from '../../src/report/run-report.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';

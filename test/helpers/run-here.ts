@@ -1,9 +1,9 @@
 import { rm } from 'node:fs/promises';
-import { run } from '../../src/commands/run.js';
+import { run } from '../../src/commands/shared/dispatch.js';
 import { readEvent } from '../../src/github/events.js';
-import { planToJson } from '../../src/report/plan-json.js';
-import { computeVerdict, type Verdict } from '../../src/report/result.js';
-import type { RunReport } from '../../src/report/run.js';
+import { planToJson } from '../../src/report/formats/plan-json.js';
+import type { RunReport } from '../../src/report/run-report.js';
+import { computeVerdict, type Verdict } from '../../src/report/verdict.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
 import { RecordingLogger } from './recording-logger.js';

@@ -3,10 +3,10 @@ import { checkEdit } from '../../src/fleet/diff/check-edit.js';
 import { declareClusters } from '../../src/fleet/topology/clusters.js';
 import { CommitReader } from '../../src/inventory/commit-reader.js';
 import { Inventory } from '../../src/inventory/inventory.js';
+import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
+import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { assumeBase } from '../../src/plan/offline.js';
-import { planInputs } from '../../src/plan/plan-inputs.js';
-import { known } from '../../src/state/known.js';
+import { known } from '../../src/state/observed/known.js';
 import { INTENT } from '../model/explore.js';
 import { NO_INPUTS } from './commit-files.js';
 

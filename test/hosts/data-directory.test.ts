@@ -12,10 +12,15 @@ import {
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
-import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../../src/hosts/manifests.js';
-import { readMetrics } from '../../src/hosts/metrics.js';
+import {
+  checkDataDirectory,
+  copyManifests,
+  type DataDirectory,
+  setManifestsAside,
+} from '../../src/hosts/data-directory/manifests.js';
+import { SET_DATASTORE_ASIDE } from '../../src/hosts/data-directory/set-datastore-aside.js';
+import { readMetrics } from '../../src/hosts/probes/metrics.js';
 import type { PrepareStep } from '../../src/hosts/runtime.js';
-import { SET_DATASTORE_ASIDE } from '../../src/hosts/set-aside.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';

@@ -3,7 +3,7 @@ import { datastoreResult, parseInspection } from '../../src/hosts/recovery/datas
 import { buildRecoveryFile, parseRecoveryFiles } from '../../src/hosts/recovery/files.js';
 import { parseService } from '../../src/hosts/systemd/inspect.js';
 import { resetUnit } from '../../src/hosts/systemd/recovery.js';
-import { known, unknown } from '../../src/state/known.js';
+import { known, unknown } from '../../src/state/observed/known.js';
 
 const RECORD =
   '{"id":1772366400,"host":"n2","snapshot":null,"identity":"uid","formerMember":"n2-0badcafe","member":null}';

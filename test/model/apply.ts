@@ -1,8 +1,8 @@
-import type { ApplyOptions } from '../../src/reconcile/apply-options.js';
-import { applyCluster } from '../../src/reconcile/execute.js';
-import { observe } from '../../src/reconcile/observe.js';
-import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery.js';
-import type { Intent } from '../../src/state/state.js';
+import type { ApplyOptions } from '../../src/reconcile/executor/apply-options.js';
+import { applyCluster } from '../../src/reconcile/executor/execute.js';
+import { observe } from '../../src/reconcile/observe/observe-cluster.js';
+import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
+import type { Intent } from '../../src/state/cluster-state.js';
 import { type Hooks, Simulation } from './clients.js';
 import { INTENT } from './explore.js';
 import type { State } from './fleet.js';

@@ -1,19 +1,19 @@
 import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
 import { queryServer, type Topic } from '../../src/cluster/observe.js';
 import type { Host } from '../../src/fleet/fleet.js';
-import { parseJoinUrl } from '../../src/fleet/join-url.js';
+import { parseJoinUrl } from '../../src/fleet/join-urls.js';
 import type { Hosts } from '../../src/hosts/hosts.js';
 import type { Action, Step } from '../../src/operations/step.js';
 import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import type { Clients } from '../../src/reconcile/clients.js';
-import type { LastAppliedRecord } from '../../src/state/apply-record.js';
-import type { ServerObservation } from '../../src/state/cluster-observation.js';
-import { known, notRunning, unknown, valueOr } from '../../src/state/known.js';
-import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
-import { UNAFFECTED_STORAGE } from '../../src/state/node-storage.js';
-import type { Observation } from '../../src/state/observation.js';
-import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/preflight-evidence.js';
-import { NO_WORKLOADS, type Workloads } from '../../src/state/workloads.js';
+import type { ServerObservation } from '../../src/state/observed/cluster.js';
+import { known, notRunning, unknown, valueOr } from '../../src/state/observed/known.js';
+import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
+import type { Observation } from '../../src/state/observed/observation.js';
+import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/observed/preflight-evidence.js';
+import { NO_WORKLOADS, type Workloads } from '../../src/state/pods/workloads.js';
+import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
+import { UNAFFECTED_STORAGE } from '../../src/state/volumes.js';
 import { observeContainer, recreateContainer } from './containers.js';
 import {
   hasQuorum,

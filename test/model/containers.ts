@@ -1,6 +1,6 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import type { Step } from '../../src/operations/step.js';
-import type { HostObservation } from '../../src/state/host-observation.js';
+import type { HostObservation } from '../../src/state/observed/host.js';
 import { isActive, type Machine, machineOf, type State, withMachine } from './fleet.js';
 
 // The variables with which the collection's containers were created. Only `withContainers` makes a fleet have them.

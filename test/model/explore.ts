@@ -1,11 +1,11 @@
 import type { Refusal } from '../../src/operations/refusal.js';
 import type { Step } from '../../src/operations/step.js';
 import { nextSteps } from '../../src/plan/next-steps.js';
-import { needsRollback, withRollback } from '../../src/plan/rollback.js';
-import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
+import { needsRollback, withRollback } from '../../src/plan/role-change/rollback.js';
+import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
+import type { Intent } from '../../src/state/cluster-state.js';
 import { Facts, type SafetyRules } from '../../src/state/facts.js';
-import type { DoneStep } from '../../src/state/observation.js';
-import type { Intent } from '../../src/state/state.js';
+import type { DoneStep } from '../../src/state/observed/observation.js';
 import {
   faults,
   hasQuorum,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Step } from '../../src/operations/step.js';
 import { failed } from '../../src/operations/step-result.js';
-import { known, valueOr } from '../../src/state/known.js';
-import type { Observation } from '../../src/state/observation.js';
+import { known, valueOr } from '../../src/state/observed/known.js';
+import type { Observation } from '../../src/state/observed/observation.js';
 import { sweepSteps } from '../helpers/sweeps.js';
 import { onSqlite, restart, stop } from './events.js';
 import { type Machine, machineOf, type State, withMachine } from './fleet.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
+import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
 import type { SafetyRules } from '../../src/state/facts.js';
 import { sweep } from '../helpers/sweeps.js';
 import { explore } from './explore.js';

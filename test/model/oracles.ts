@@ -2,8 +2,8 @@ import type { Mode } from '../../src/operations/command-properties.js';
 import { formatActionCommand, formatActionCommands } from '../../src/operations/remedy.js';
 import type { Step } from '../../src/operations/step.js';
 import { type ClusterPlan, restoresApi } from '../../src/plan/plan.js';
-import { buildTerminalReport } from '../../src/report/brief.js';
-import { toTerminal } from '../../src/report/terminal.js';
+import { toTerminal } from '../../src/report/formats/terminal.js';
+import { buildTerminalReport } from '../../src/report/terminal-report.js';
 import { planOf, reportOf } from '../report/builders.js';
 import { type Inventory, powerOff } from './events.js';
 import {

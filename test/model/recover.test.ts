@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known } from '../../src/state/known.js';
+import { known } from '../../src/state/observed/known.js';
 import { sweep } from '../helpers/sweeps.js';
 import { applyToModel } from './apply.js';
 import { faults, machineOf, type State, servedBy, votersOf } from './fleet.js';

@@ -1,20 +1,20 @@
-import { assertNever } from '../../src/errors.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
-import { parseJoinUrl } from '../../src/fleet/join-url.js';
+import { parseJoinUrl } from '../../src/fleet/join-urls.js';
 import { asEnabled } from '../../src/fleet/topology/declare-cluster.js';
+import { assertNever } from '../../src/messages/errors.js';
 import type { Step } from '../../src/operations/step.js';
-import { type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../src/state/cluster-observation.js';
+import type { ClusterState, Intent } from '../../src/state/cluster-state.js';
 import type { Desired, DesiredHost } from '../../src/state/desired.js';
+import { type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../src/state/observed/cluster.js';
 import type {
   EngineFault,
   HostObservation,
   ReachedHost,
   ServiceObservation,
   ServiceState,
-} from '../../src/state/host-observation.js';
-import { known, unknown } from '../../src/state/known.js';
-import type { Observation } from '../../src/state/observation.js';
-import type { ClusterState, Intent } from '../../src/state/state.js';
+} from '../../src/state/observed/host.js';
+import { known, unknown } from '../../src/state/observed/known.js';
+import type { Observation } from '../../src/state/observed/observation.js';
 import { wipe } from './events.js';
 import {
   type Death,

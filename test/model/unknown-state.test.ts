@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Step } from '../../src/operations/step.js';
-import { unknown } from '../../src/state/known.js';
-import type { Observation } from '../../src/state/observation.js';
+import { unknown } from '../../src/state/observed/known.js';
+import type { Observation } from '../../src/state/observed/observation.js';
 import { sweepRuns } from '../helpers/sweeps.js';
 import { applyToModel } from './apply.js';
 import { violationOf } from './explore.js';

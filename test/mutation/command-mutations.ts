@@ -28,100 +28,100 @@ const RECOVERY: readonly Mutation[] = [
   },
   {
     name: 'recovery: the marker does not block an apply',
-    file: 'src/plan/recovery/superseded.ts',
+    file: 'src/plan/recovery/blockers.ts',
     from: 'pending[0] !== undefined',
     to: 'false',
     test: modelTest('three servers.*killed'),
   },
   {
     name: 'recovery: the larger side is preferred',
-    file: 'src/state/managed-cluster.ts',
+    file: 'src/state/etcd/managed-cluster.ts',
     from: '!recoveries.oldServers.has(name)',
     to: 'true',
     test: modelTest('are reported'),
   },
   {
     name: 'recovery: old servers are started to regain quorum',
-    file: 'src/plan/restore-quorum.ts',
+    file: 'src/plan/etcd/restore-quorum.ts',
     from: 'certain.includes(host)',
     to: 'host.hasEtcdDatastore',
     test: modelTest('recovered server alone'),
   },
   {
     name: 'recovery: a run goes on after a takeover',
-    file: 'src/reconcile/execute-step.ts',
+    file: 'src/reconcile/executor/execute-step.ts',
     from: 'recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run',
     to: 'false',
     test: modelTest('takes over'),
   },
 ];
 
-const MANDATE = 'src/reconcile/mandate.ts';
-const mandateTest = (name: string) => ({ file: 'test/reconcile/mandate.test.ts', name });
+const MANDATE = 'src/reconcile/executor/step-authorization.ts';
+const mandateTest = (name: string) => ({ file: 'test/reconcile/executor/step-authorization.test.ts', name });
 
 const WORKLOADS: readonly Mutation[] = [
   {
     name: 'workloads: DNS is evicted before its replacement is ready',
-    file: 'src/cluster/drain.ts',
+    file: 'src/cluster/drain/drain-node.ts',
     from: 'recorded.ok && hasDns ?',
     to: 'false ?',
-    test: { file: 'test/cluster/system-pods.test.ts', name: 'only once its replacement' },
+    test: { file: 'test/cluster/pods/system-pods.test.ts', name: 'only once its replacement' },
   },
   {
     name: 'workloads: a Deployment is not followed',
-    file: 'src/state/baseline.ts',
+    file: 'src/state/pods/baseline.ts',
     from: 'set?.controller ? workloadKey(pod.namespace, set.controller) : own',
     to: 'own',
-    test: { file: 'test/cluster/baseline.test.ts', name: 'followed through' },
+    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'followed through' },
   },
   {
     name: 'workloads: a missing pod counts as recovered',
-    file: 'src/state/baseline.ts',
+    file: 'src/state/pods/baseline.ts',
     from: 'Math.max(before, pods.length)',
     to: 'pods.length',
-    test: { file: 'test/cluster/baseline.test.ts', name: 'while its owner exists' },
+    test: { file: 'test/cluster/pods/baseline.test.ts', name: 'while its owner exists' },
   },
   {
     name: 'workloads: placement ignores volumes',
-    file: 'src/state/scheduling.ts',
+    file: 'src/state/pods/scheduling.ts',
     from: 'this.#residents.get(node.name), volumes)',
     to: 'this.#residents.get(node.name))',
-    test: { file: 'test/preflight/placement.test.ts', name: 'local volume' },
+    test: { file: 'test/preflight/pods/placement.test.ts', name: 'local volume' },
   },
 ];
 
 const TRUST: readonly Mutation[] = [
   {
     name: "observation: a drain rests on the servers' earlier health",
-    file: 'src/reconcile/reused-answers.ts',
+    file: 'src/reconcile/executor/reused-answers.ts',
     from: '|| !matchesAny(step, HARMLESS)',
     to: '',
-    test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
+    test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: the earlier health serves a step that the plan did not predict',
-    file: 'src/reconcile/execute.ts',
+    file: 'src/reconcile/executor/execute.ts',
     from: '!observer.isFreshEnoughFor(next.steps)',
     to: 'false',
-    test: { file: 'test/reconcile/reused-answers.test.ts', name: 'every server is asked' },
+    test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
     name: 'observation: a server with other members keeps its identity',
-    file: 'src/reconcile/observe-servers.ts',
+    file: 'src/reconcile/observe/observe-servers.ts',
     from: '&& memberNames(server) === memberNames(reference)',
     to: '',
-    test: { file: 'test/reconcile/observe-servers.test.ts', name: 'the questions are' },
+    test: { file: 'test/reconcile/observe/observe-servers.test.ts', name: 'the questions are' },
   },
   {
     name: 'lock: an overdue renewal is trusted',
-    file: 'src/cluster/lock.ts',
+    file: 'src/cluster/lock/cluster-lock.ts',
     from: 'if (trustsRenewal && isCurrent) return OK;',
     to: 'if (trustsRenewal) return OK;',
-    test: { file: 'test/cluster/lock.test.ts', name: 'trusted and on time' },
+    test: { file: 'test/cluster/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
     name: 'mandate: the executor ignores the check',
-    file: 'src/reconcile/execute-batch.ts',
+    file: 'src/reconcile/executor/execute-batch.ts',
     from: 'if (!needsAuthorization(step)) return true;',
     to: 'return true;',
     test: mandateTest('refuses the Node of a listed agent'),
@@ -156,42 +156,42 @@ const TRUST: readonly Mutation[] = [
   },
   {
     name: 'trust: a silent host is taken for a server that works',
-    file: 'src/state/node-names.ts',
+    file: 'src/state/node-names/host-to-node-mapping.ts',
     from: 'nodes.get(node)?.ready !== true',
     to: 'true',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'not taken for a working server' },
   },
   {
     name: "trust: an agent's record of a recovery is believed",
-    file: 'src/state/recovery-history.ts',
+    file: 'src/state/recovery/history.ts',
     from: 'const wouldStop = this.#findOldServers(file);',
     to: 'const wouldStop = []; return true;',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'under systemd.*record of a drill' },
   },
   {
     name: 'trust: a candidate chooses which file is read from a server',
-    file: 'src/hosts/systemd/named-files.ts',
+    file: 'src/hosts/systemd/config/named-files.ts',
     from: 'paths.filter((path) => usedByPeer.has(path))',
     to: 'paths',
-    test: { file: 'test/hosts/systemd/named-files.test.ts', name: 'a server is not asked' },
+    test: { file: 'test/hosts/systemd/config/named-files.test.ts', name: 'a server is not asked' },
   },
   {
     name: "trust: an agent's path replaces a file of a demoted server",
-    file: 'src/hosts/systemd/agent-paths.ts',
+    file: 'src/hosts/systemd/role-change/agent-paths.ts',
     from: 'if (digest === null)',
     to: 'if (true)',
-    test: { file: 'test/hosts/systemd/agent-paths.test.ts', name: 'a demotion is refused' },
+    test: { file: 'test/hosts/systemd/role-change/agent-paths.test.ts', name: 'a demotion is refused' },
   },
   {
     name: "trust: one agent's command counts as common",
-    file: 'src/state/agent-commands.ts',
+    file: 'src/state/role-change/agent-commands.ts',
     from: 'Math.max(1, agents.length / 2)',
     to: '0',
-    test: { file: 'test/state/agent-commands.test.ts', name: 'a dry run follows' },
+    test: { file: 'test/state/role-change/agent-commands.test.ts', name: 'a dry run follows' },
   },
   {
     name: 'trust: keys are purged in an unhealthy cluster',
-    file: 'src/status/purge-plan.ts',
+    file: 'src/status/purge-keys/plan.ts',
     from: 'healthy && voters?.healthy === voters?.total && ',
     to: '',
     test: { file: 'test/commands/purge-keys.test.ts', name: 'is refused' },
@@ -208,41 +208,41 @@ const TRUST: readonly Mutation[] = [
 const VOLUMES: readonly Mutation[] = [
   {
     name: 'volumes: an older copy is served if there is nothing to copy',
-    file: 'src/hosts/compose/storage.sh',
+    file: 'src/hosts/compose/volumes/storage.sh',
     from: 'mkdir -p "$to" && retire "$to"',
     to: 'mkdir -p "$to"',
     test: { file: 'test/hosts/compose/storage.test.ts', name: 'an older copy is set aside' },
   },
   {
     name: 'volumes: the holder file counts after the new role has started',
-    file: 'src/hosts/compose/storage-holder.ts',
+    file: 'src/hosts/compose/volumes/owning-role.ts',
     from: "files.get('role') === ''",
     to: 'true',
     test: { file: 'test/hosts/compose/storage.test.ts', name: 'only behind the fence' },
   },
   {
     name: "volumes: a claim's only data is set aside",
-    file: 'src/preflight/node-storage.ts',
+    file: 'src/preflight/volumes.ts',
     from: 'isDuplicate || claimed.length === 0',
     to: 'true',
-    test: { file: 'test/reconcile/node-storage.test.ts', name: 'the only copy' },
+    test: { file: 'test/reconcile/preflight/volumes.test.ts', name: 'the only copy' },
   },
 ];
 
 const TURNS: readonly Mutation[] = [
   {
     name: 'turns: a rollout does not verify the node',
-    file: 'src/plan/rollout.ts',
+    file: 'src/plan/restart/rollout.ts',
     from: 'next && asHostPlan(next)',
     to: 'null',
-    test: { file: 'test/model/shared-turn.test.ts', name: 'returns with another address' },
+    test: { file: 'test/model/restart-and-rollout.test.ts', name: 'returns with another address' },
   },
   {
     name: 'turns: a rollout may change the version',
     file: 'src/preflight/scope.ts',
     from: 'this.has(host, restartsService)',
     to: 'false',
-    test: { file: 'test/model/shared-turn.test.ts', name: 'the newer image' },
+    test: { file: 'test/model/restart-and-rollout.test.ts', name: 'the newer image' },
   },
   {
     name: 'turns: a server probes only its own name before a bootstrap',
@@ -253,41 +253,41 @@ const TURNS: readonly Mutation[] = [
   },
 ];
 
-const lostTest = (name: string) => ({ file: 'test/commands/lost-host.test.ts', name });
-const deadTest = (name: string) => ({ file: 'test/commands/dead-server.test.ts', name });
+const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.test.ts', name });
+const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.test.ts', name });
 
 const LOST_HOSTS: readonly Mutation[] = [
   {
     name: 'lost: etcd is not asked',
-    file: 'src/state/giving-up.ts',
+    file: 'src/state/lost-hosts/giving-up.ts',
     from: "host.memberActivity === 'silent'",
     to: 'true',
     test: lostTest('etcd still hears'),
   },
   {
     name: 'lost: a host that could start unguarded is given up',
-    file: 'src/state/giving-up.ts',
+    file: 'src/state/lost-hosts/giving-up.ts',
     from: '!mayStartUnguarded(facts, host)',
     to: 'true',
     test: deadTest('without guards'),
   },
   {
     name: 'lost: another machine is taken for the host',
-    file: 'src/state/unusable-hosts.ts',
+    file: 'src/state/lost-hosts/unusable-hosts.ts',
     from: '!isFormerHost && isOtherMachine(candidate)',
     to: 'false',
     test: deadTest('stranger.*one merge'),
   },
   {
     name: 'lost: the member is removed before the drain',
-    file: 'src/plan/schedule.ts',
+    file: 'src/plan/apply/schedule.ts',
     from: 'first === undefined || first.isDrained',
     to: 'true',
     test: deadTest('a failed drain'),
   },
   {
     name: 'lost: a withdrawn declaration counts',
-    file: 'src/plan/rules/withdrawal.ts',
+    file: 'src/plan/rules/lost-hosts-reverted.ts',
     from: 'withdrawal === undefined || forceUnreachable',
     to: 'true',
     test: lostTest('fleet branch has withdrawn'),
@@ -301,19 +301,19 @@ const LOST_HOSTS: readonly Mutation[] = [
   },
 ];
 
-const takeOutTest = (name: string) => ({ file: 'test/commands/take-out.test.ts', name });
+const takeOutTest = (name: string) => ({ file: 'test/commands/drain-and-uncordon.test.ts', name });
 
 const TAKEN_OUT: readonly Mutation[] = [
   {
     name: 'taken out: a second server may stop',
-    file: 'src/plan/rules/taken-out.ts',
+    file: 'src/plan/rules/drain.ts',
     from: 'each !== host && each.isMember',
     to: 'false',
     test: takeOutTest('no second server stops'),
   },
   {
     name: 'taken out: an apply ends the turn',
-    file: 'src/plan/turn/end.ts',
+    file: 'src/plan/restart/node-restart-finish.ts',
     from: ' && !host.isTakenOut',
     to: '',
     test: takeOutTest('through a power cycle'),

@@ -212,7 +212,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'an eligible host loses the override',
-    file: 'src/fleet/collection-override.ts',
+    file: 'src/fleet/tools/collection-override.ts',
     from: 'eligible === true',
     to: 'false',
     test: composeTest('controller off'),
@@ -220,7 +220,7 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'a pinned host loses the override',
-    file: 'src/fleet/collection-override.ts',
+    file: 'src/fleet/tools/collection-override.ts',
     from: '|| pinned',
     to: '',
     test: composeTest('controller off'),
@@ -236,10 +236,10 @@ const COMPOSE_ROWS: readonly Mutation[] = [
   {
     row: 12,
     name: 'a cluster that was never managed is written to',
-    file: 'src/plan/stop-managing.ts',
+    file: 'src/plan/apply/stop-managing.ts',
     from: '!wasManaged ||',
     to: '',
-    test: { file: 'test/plan/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },
+    test: { file: 'test/plan/rules/collection.test.ts', name: 'only from a cluster that fleet-role has managed' },
   },
 ];
 

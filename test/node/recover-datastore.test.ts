@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { crc32, deflateRawSync, gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseInspection } from '../../src/hosts/recovery/datastore.js';
-import { valueOr } from '../../src/state/known.js';
+import { valueOr } from '../../src/state/observed/known.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { onPath } from './shells.js';
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { assumeBase } from '../../src/plan/offline.js';
-import { NO_PENDING_WORK } from '../../src/state/apply-record.js';
-import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
-import { known } from '../../src/state/known.js';
-import type { ClusterState } from '../../src/state/state.js';
+import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
+import type { ClusterState } from '../../src/state/cluster-state.js';
+import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
+import { known } from '../../src/state/observed/known.js';
+import { NO_PENDING_WORK } from '../../src/state/observed/last-applied-record.js';
 import { toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { readFleet } from '../../src/fleet/read-fleet.js';
-import { assumeBase } from '../../src/plan/offline.js';
-import { type PlanInput, planInputs } from '../../src/plan/plan-inputs.js';
-import { SAFETY_RULES } from '../../src/plan/rules/membership.js';
-import { PLAIN_NODE } from '../../src/state/cluster-observation.js';
+import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
+import { type PlanInput, planInputs } from '../../src/plan/inputs/plan-inputs.js';
+import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
 import { Facts } from '../../src/state/facts.js';
-import { known } from '../../src/state/known.js';
+import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
+import { known } from '../../src/state/observed/known.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { INTENT } from '../model/explore.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { formatActionCommands } from '../../src/operations/remedy.js';
-import { checkMemberRemoval } from '../../src/plan/rules/membership.js';
+import { checkMemberRemoval } from '../../src/plan/rules/etcd-membership.js';
 import { Facts } from '../../src/state/facts.js';
-import { known, unknown } from '../../src/state/known.js';
+import { known, unknown } from '../../src/state/observed/known.js';
 import { useCliWording } from '../helpers/front-end.js';
 import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
 import { INTENT } from '../model/explore.js';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { failed, OK } from '../../src/operations/step-result.js';
-import { observe } from '../../src/reconcile/observe.js';
+import { observe } from '../../src/reconcile/observe/observe-cluster.js';
 import { assessPurge, executePurge } from '../../src/reconcile/purge-keys.js';
-import { readStatus } from '../../src/reconcile/status.js';
-import { known, unknown } from '../../src/state/known.js';
-import { NO_LEFTOVER_KEYS } from '../../src/state/leftover-keys.js';
+import { readStatus } from '../../src/reconcile/status/read-status.js';
+import { known, unknown } from '../../src/state/observed/known.js';
+import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
 import { Simulation } from '../model/clients.js';
 import { powerOff } from '../model/events.js';
 import { INTENT } from '../model/explore.js';

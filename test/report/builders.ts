@@ -1,9 +1,9 @@
 import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
-import { NO_IMPACT } from '../../src/plan/impact.js';
+import { declaredGoals } from '../../src/plan/outline/goals.js';
+import { NO_IMPACT } from '../../src/plan/outline/impact.js';
 import type { ClusterPlan, Plan, PlannedStep } from '../../src/plan/plan.js';
-import { declaredGoals } from '../../src/plan/purpose.js';
-import type { RunReport } from '../../src/report/run.js';
+import type { RunReport } from '../../src/report/run-report.js';
 
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';
 export const BASE = 'ba5eba11ba5eba11ba5eba11ba5eba11ba5eba11';

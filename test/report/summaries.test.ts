@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { withContinuityProblems } from '../../src/fleet/diff/continuity.js';
 import { readFleet } from '../../src/fleet/read-fleet.js';
+import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { planInputs } from '../../src/plan/plan-inputs.js';
 import { lineText } from '../../src/report/block.js';
-import type { RunReport } from '../../src/report/run.js';
-import { listSummaryLines } from '../../src/report/summary.js';
-import { drawTimeline } from '../../src/report/timeline.js';
-import type { Intent } from '../../src/state/state.js';
+import type { RunReport } from '../../src/report/run-report.js';
+import { drawTimeline } from '../../src/report/sections/timeline.js';
+import { listSummaryLines } from '../../src/report/summary/summary.js';
+import type { Intent } from '../../src/state/cluster-state.js';
 import { INTENT } from '../model/explore.js';
 
 // The summary for each kind of edit. The expected text is in summaries.md.

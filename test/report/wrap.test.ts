@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { wrap } from '../../src/report/paragraph.js';
-import { statusToTerminal } from '../../src/report/status-terminal.js';
+import { statusToTerminal } from '../../src/report/commands/status-terminal.js';
+import { wrap } from '../../src/report/formats/paragraph.js';
 
 test('a quoted command stays on one line, so that it can be pasted', () => {
   const command = '"cd ~/.github-runner && docker compose build k3s"';

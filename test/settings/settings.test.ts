@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../../src/errors.js';
+import { UserError } from '../../src/messages/errors.js';
 import { listSecretInputs, readSettings } from '../../src/settings/settings.js';
 
 const read = (inputs: Readonly<Record<string, string>>) => readSettings((name) => inputs[name] ?? '');

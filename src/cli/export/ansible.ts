@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { join as shellWords } from 'shlex';
-import { INTERRUPTS } from '../../commands/interrupts.js';
-import { UserError } from '../../errors.js';
+import { INTERRUPTS } from '../../commands/shared/interrupts.js';
+import { UserError } from '../../messages/errors.js';
 import { type Listing, parseListing } from './listing.js';
 
 export interface AnsibleRun {

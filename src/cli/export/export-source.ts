@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
-import { UserError } from '../../errors.js';
 import { computeExportChecksum, exportPathOf } from '../../inventory/exports.js';
+import { UserError } from '../../messages/errors.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { listInventory } from './ansible.js';
 import { contribution, formatExport, hostsIn, type Listing } from './listing.js';

@@ -2,19 +2,19 @@
 // plugin or script. This command runs them through Ansible, and writes their hosts, groups and addresses to a file
 // beside each one, for the operator to commit.
 
-import type { FrontEnd } from '../../commands/invoke.js';
-import { UserError } from '../../errors.js';
+import type { FrontEnd } from '../../commands/shared/invoke.js';
 import type { CommitFiles } from '../../inventory/paths.js';
-import type { Logger } from '../../log.js';
+import { UserError } from '../../messages/errors.js';
+import type { Logger } from '../../messages/logger.js';
 import { readSettings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
-import { inventoryInputs, type Workspace, withWorkspace } from '../editing.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { requireTracked, withIgnoredConfigs } from '../inventory-editor/ignored-files.js';
+import { inventoryInputs, type Workspace, withWorkspace } from '../inventory-editor/workspace.js';
 import { say, show } from '../print.js';
 import { exportSource } from './export-source.js';
 import { describeNextSteps } from './next-steps.js';
-import { checkOmitted } from './omitted.js';
+import { checkOmitted } from './omitted-variables.js';
 import { findSources } from './sources.js';
 
 /** Returns the exit code. */

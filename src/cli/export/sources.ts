@@ -1,10 +1,10 @@
 import { join, relative } from 'node:path';
-import { UserError } from '../../errors.js';
 import { CommitReader, isEncrypted } from '../../inventory/commit-reader.js';
 import { findDumps, readTexts } from '../../inventory/dumps.js';
 import { exportedSource, isDynamic } from '../../inventory/exports.js';
 import { type CommitFiles, folderOf, type InventorySource, inventoryAt } from '../../inventory/paths.js';
 import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
+import { UserError } from '../../messages/errors.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 
 /** What Ansible reads as one inventory. */

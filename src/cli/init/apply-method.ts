@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.js';
+import { UserError } from '../../messages/errors.js';
 import type { Block } from '../../report/block.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
@@ -7,11 +7,11 @@ import { say, show } from '../print.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
 import { choicesIn, isGenerated } from './existing-workflow.js';
 import { planAccess } from './logins.js';
-import type { Names } from './names.js';
 import { nextSteps } from './next-steps.js';
 import type { InitSession } from './session.js';
 import { terminalSteps } from './terminal-steps.js';
 import { renderWorkflow, type WorkflowSpec } from './workflow.js';
+import type { Names } from './workflow-names.js';
 
 /** How commits will be applied: by a workflow, or from the terminal. */
 export interface ApplyMethod {

@@ -1,9 +1,9 @@
 // Decides what goes into the workflow. Each choice comes from the first of these that has it: the options, the workflow
 // that init wrote earlier, and the repository or a question on the terminal.
 
-import { UserError } from '../../errors.js';
 import { CONNECTION_VARIABLES, PASSWORD_VARIABLES } from '../../fleet/variables.js';
 import { branchName } from '../../git/refs.js';
+import { UserError } from '../../messages/errors.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';

@@ -2,11 +2,11 @@
 // and without a workflow.
 
 import { join, quote } from 'shlex';
-import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/collection-override.js';
 import type { Cluster } from '../../fleet/fleet.js';
+import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/tools/collection-override.js';
 import { normalizePath } from '../../inventory/paths.js';
 import { filesToRead } from '../../inventory/variables-files.js';
-import { locationOf } from '../../problem.js';
+import { locationOf } from '../../messages/problem.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';

@@ -1,8 +1,8 @@
 // A host that is in the cluster's group, but in no group of servers or agents, may be an agent or just another machine,
 // such as a NAS. Discovery takes it for an agent. Before init pins the groups, it asks the user.
 
-import { UserError } from '../../errors.js';
 import { doubtedHosts } from '../../fleet/discovery/propose-pins.js';
+import { UserError } from '../../messages/errors.js';
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import { say } from '../print.js';

@@ -2,7 +2,7 @@
 // `api_endpoint` declares that address, every plan warns, and assumes that the nodes join the first server.
 
 import type { SharedAddress } from '../../fleet/fleet.js';
-import { parseJoinUrl } from '../../fleet/join-url.js';
+import { parseJoinUrl } from '../../fleet/join-urls.js';
 import type { Project } from '../inventory-editor/project.js';
 import { trackedFilesWith } from '../inventory-editor/search.js';
 import { say } from '../print.js';

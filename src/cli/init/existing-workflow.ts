@@ -4,7 +4,6 @@
 import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '../../inventory/paths.js';
 import type { Project } from '../inventory-editor/project.js';
-import { DEFAULT_NAMES, type Names, namesFor } from './names.js';
 import type { Network } from './network.js';
 import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
 import {
@@ -16,6 +15,7 @@ import {
   WORKFLOW_PATH,
   type WorkflowSpec,
 } from './workflow.js';
+import { DEFAULT_NAMES, type Names, namesFor } from './workflow-names.js';
 
 /** A further inventory gets its own workflow, key and secrets, so that the first keeps working. */
 export function chooseNames({ checkout, files, source }: Project, overwrite: boolean): Names {

@@ -5,32 +5,32 @@
 // later runs need not infer that from their names.
 
 import { join } from 'node:path';
-import type { FrontEnd } from '../../commands/invoke.js';
-import { audienceOf } from '../../commands/io.js';
-import { UserError } from '../../errors.js';
-import { Confidential } from '../../loading/confidential.js';
-import type { Logger } from '../../log.js';
+import type { FrontEnd } from '../../commands/shared/invoke.js';
+import { audienceOf } from '../../commands/shared/io.js';
+import { Confidential } from '../../loading/secrets/confidential.js';
+import { UserError } from '../../messages/errors.js';
+import type { Logger } from '../../messages/logger.js';
 import { readSettings } from '../../settings/settings.js';
 import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
-import { readWorkspaceProject, withWorkspace } from '../editing.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { filesWithVariables } from '../inventory-editor/group-all.js';
 import { type Project, withoutHosts } from '../inventory-editor/project.js';
+import { readWorkspaceProject, withWorkspace } from '../inventory-editor/workspace.js';
 import { say, show } from '../print.js';
 import { applyFromTerminal, applyThroughWorkflow } from './apply-method.js';
 import { readChoices } from './choices.js';
-import { offerComparison } from './compare.js';
-import { discoveryBlocks } from './display.js';
+import { offerComparison } from './compare-with-cluster.js';
+import { discoveryBlocks } from './discovery-report.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
 import { declarableAddress, offerEndpoint } from './endpoint.js';
 import { chooseNames } from './existing-workflow.js';
 import { withInventoryConfig } from './logins.js';
-import { DEFAULT_NAMES, type Names } from './names.js';
 import { createQuestions } from './questions.js';
 import type { InitSession } from './session.js';
 import { planVariables } from './variables.js';
+import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
 /** Returns the exit code. */
 export async function runInit(options: Options, { readInput, operator }: FrontEnd, logger: Logger): Promise<number> {

@@ -4,7 +4,7 @@ import { join } from 'shlex';
 import type { Options } from '../arguments.js';
 import { absolutePath } from '../paths.js';
 import type { Login } from './logins.js';
-import type { Names } from './names.js';
+import type { Names } from './workflow-names.js';
 
 export interface KeyCommands {
   /** Creates the workflow's key, unless it exists, and authorises it. */

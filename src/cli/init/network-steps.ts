@@ -1,12 +1,12 @@
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
-import { RUNNER_TAG, sshGrant } from './grant.js';
 import { headscaleKeyStep } from './headscale-steps.js';
 import type { Login } from './logins.js';
-import type { Names } from './names.js';
 import { HOSTED, isHosted, type Labels } from './runners.js';
+import { RUNNER_TAG, sshGrant } from './ssh-grant.js';
 import type { WorkflowSpec } from './workflow.js';
+import type { Names } from './workflow-names.js';
 
 /** The steps that give the runner a route to the hosts. */
 export function networkSteps(

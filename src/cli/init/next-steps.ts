@@ -21,7 +21,6 @@ import {
 import { headscalePolicySteps } from './headscale-steps.js';
 import { keyCommands } from './key-commands.js';
 import type { Access } from './logins.js';
-import type { Names } from './names.js';
 import { networkSteps } from './network-steps.js';
 import { PLACEHOLDER_ACTION } from './own-action.js';
 import { pinSteps, protectionSteps } from './security-steps.js';
@@ -29,6 +28,7 @@ import { sopsSteps } from './sops-steps.js';
 import { applyCommand } from './terminal-steps.js';
 import { clustersLeftOff } from './variables.js';
 import { PASSWORD_SECRETS, type WorkflowSpec } from './workflow.js';
+import type { Names } from './workflow-names.js';
 
 /** What remains after init, as numbered steps with commands to paste. `paths` are the files to commit. */
 export function nextSteps(

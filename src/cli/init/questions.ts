@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.js';
+import { UserError } from '../../messages/errors.js';
 import { NETWORKS, type Network } from './network.js';
 import { isActionReference } from './own-action.js';
 

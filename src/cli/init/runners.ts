@@ -1,4 +1,4 @@
-import { UserError } from '../../errors.js';
+import { UserError } from '../../messages/errors.js';
 import type { Network } from './network.js';
 
 /** A job's `runs-on`. The runner must have all of the labels. */

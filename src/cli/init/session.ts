@@ -1,5 +1,5 @@
 import type { Options } from '../arguments.js';
-import type { Workspace } from '../editing.js';
+import type { Workspace } from '../inventory-editor/workspace.js';
 import type { Questions } from './questions.js';
 
 /** What every stage of one run of init works with. */

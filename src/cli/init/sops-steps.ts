@@ -3,8 +3,8 @@ import type { LockedFile } from '../../inventory/commit-reader.js';
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
-import type { Names } from './names.js';
 import { SOPS_SECRET, type WorkflowSpec } from './workflow.js';
+import type { Names } from './workflow-names.js';
 
 /** The steps that let the workflow decrypt the SOPS files. `sopsJobs` are those of the workflow on disk. */
 export function sopsSteps(

@@ -6,18 +6,18 @@
 //
 // Hosts that run k3s with Docker Compose get more, so that a playbook keeps the guards and an apply rolls out changes.
 
-import { UserError } from '../../errors.js';
-import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/collection-override.js';
-import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/collection-settings.js';
 import { DEPRECATED_NAMES, usesDeprecatedController } from '../../fleet/deprecated.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
-import { adviseReplacingDump, describeSecretsInDump } from '../../fleet/export-warnings.js';
 import { allHosts, type Cluster, type Host } from '../../fleet/fleet.js';
+import { adviseReplacingDump, describeSecretsInDump } from '../../fleet/inventory-search/export-warnings.js';
 import { readFleet } from '../../fleet/read-fleet.js';
+import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/tools/collection-override.js';
+import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/tools/collection-settings.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
 import { findDumps } from '../../inventory/dumps.js';
 import type { Variable } from '../../inventory/inventory.js';
 import type { Value, ValueMap } from '../../inventory/value.js';
+import { UserError } from '../../messages/errors.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
 import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';

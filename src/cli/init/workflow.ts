@@ -4,11 +4,11 @@
 import type { Document } from 'yaml';
 import { parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '../../assets.js';
-import { UserError } from '../../errors.js';
-import { DEFAULT_NAMES, type Names } from './names.js';
+import { UserError } from '../../messages/errors.js';
 import type { Network } from './network.js';
 import { defaultLabels, HOSTED, type Labels } from './runners.js';
 import { escapePattern } from './trigger-paths.js';
+import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
 export const WORKFLOW_PATH = DEFAULT_NAMES.path;
 

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, type Stats, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { join as shellJoin } from 'shlex';
-import { messageOf, UserError } from '../../errors.js';
 import { isEncrypted } from '../../inventory/commit-reader.js';
+import { messageOf, UserError } from '../../messages/errors.js';
 
 export interface FileEdit {
   /** From the repository root. */

@@ -13,7 +13,7 @@ import { exportCommand, exportedSource } from '../../inventory/exports.js';
 import { isOwn, type Variable } from '../../inventory/inventory.js';
 import { isYamlInventory } from '../../inventory/inventory-files.js';
 import type { Value } from '../../inventory/value.js';
-import type { SourceLocation } from '../../problem.js';
+import type { SourceLocation } from '../../messages/problem.js';
 import { isCredentialName } from '../../text/secret-names.js';
 import type { FileEdit } from './checkout.js';
 import { findGenerated, type WhyGenerated } from './generated-files.js';

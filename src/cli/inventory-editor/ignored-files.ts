@@ -3,10 +3,10 @@
 // ignored ansible.cfg to find the real inventory, and stop if that is ignored too.
 
 import { join } from 'shlex';
-import { UserError } from '../../errors.js';
 import { type CommitFiles, type Entries, type InventorySource, normalizePath } from '../../inventory/paths.js';
 import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
 import { filesToRead } from '../../inventory/variables-files.js';
+import { UserError } from '../../messages/errors.js';
 import type { Checkout } from './checkout.js';
 import { plainTokenWarnings } from './plain-tokens.js';
 

@@ -1,15 +1,15 @@
 // Reads the working tree that `init` and `move` edit: its inventory, the clusters in it, and what it takes to decrypt
 // it.
 
-import { UserError } from '../../errors.js';
 import type { Fleet } from '../../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../../fleet/read-fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, type InventorySource, inventoryAt, normalizePath } from '../../inventory/paths.js';
 import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
 import type { SopsResult } from '../../inventory/sops.js';
-import { type Audience, Confidential } from '../../loading/confidential.js';
-import { withLocation } from '../../problem.js';
+import { type Audience, Confidential } from '../../loading/secrets/confidential.js';
+import { UserError } from '../../messages/errors.js';
+import { withLocation } from '../../messages/problem.js';
 import type { Checkout } from './checkout.js';
 import { ignoredVariables, requireTracked, withIgnoredConfigs } from './ignored-files.js';
 import { type SopsUse, sopsUse } from './sops-use.js';

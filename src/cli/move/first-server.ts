@@ -5,8 +5,8 @@
 // join address. Each of these passes to `first`, a server that remains.
 
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
-import { meansFirstServer } from '../../fleet/discovery/role-groups.js';
-import { parseJoinUrl } from '../../fleet/join-url.js';
+import { meansFirstServer } from '../../fleet/discovery/group-names.js';
+import { parseJoinUrl } from '../../fleet/join-urls.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { VariableReader } from '../../fleet/variable-reader.js';
 import { PREFIX } from '../../fleet/variables.js';

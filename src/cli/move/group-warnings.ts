@@ -1,7 +1,7 @@
 // `move` edits only the groups from which fleet-role takes the roles. A playbook may use others too, so these warnings
 // point the operator to them.
 
-import { isK3sName, parseRoleGroupName } from '../../fleet/discovery/role-groups.js';
+import { isK3sName, parseRoleGroupName } from '../../fleet/discovery/group-names.js';
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import type { Draft } from '../inventory-editor/draft.js';

@@ -7,7 +7,7 @@ import { PREFIX } from '../../fleet/variables.js';
 import { type Inventory, isOwn, type Resolved } from '../../inventory/inventory.js';
 import { isTemplate } from '../../inventory/templates.js';
 import { textsIn, type Value, Vaulted } from '../../inventory/value.js';
-import { locationOf } from '../../problem.js';
+import { locationOf } from '../../messages/problem.js';
 import { formatList } from '../../text/lists.js';
 import { isCredentialName } from '../../text/secret-names.js';
 import type { Draft } from '../inventory-editor/draft.js';

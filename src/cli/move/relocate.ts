@@ -12,7 +12,7 @@
 // INI. `keepSettings` restores them afterwards.
 
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
-import { locationOf, type SourceLocation } from '../../problem.js';
+import { locationOf, type SourceLocation } from '../../messages/problem.js';
 import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { reduceToComments, withComment } from '../inventory-editor/text/comments.js';

@@ -4,9 +4,9 @@
 // or made this move already, and may be repeating it to add --lost. Only the git history tells these apart: after an
 // earlier move, FROM is a server in an older commit.
 
-import { UserError } from '../../errors.js';
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host, Role } from '../../fleet/fleet.js';
+import { UserError } from '../../messages/errors.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import { listNames } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';

@@ -2,9 +2,9 @@
 // sets a role variable such as `k3s_control_node`, or is a child of a group that does either.
 
 import { discoverWithoutPins } from '../../fleet/discovery/find-clusters.js';
+import { parseRoleGroupName } from '../../fleet/discovery/group-names.js';
 import { findDiscoveredCounterpart } from '../../fleet/discovery/pinned-clusters.js';
 import { hasAutoAgents } from '../../fleet/discovery/pins.js';
-import { parseRoleGroupName } from '../../fleet/discovery/role-groups.js';
 import type { Cluster, Role } from '../../fleet/fleet.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import type { Move } from './request.js';

@@ -1,8 +1,8 @@
 // Exchanges the roles of the two hosts in an inventory that assigns them with variables. For example,
 // `k3s_control_node: true` passes from the old server to the new one.
 
+import { ROLE_FLAG, roleFromVariable } from '../../fleet/discovery/by-role-variables.js';
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
-import { ROLE_FLAG, roleFromVariable } from '../../fleet/discovery/role-variables.js';
 import type { Cluster, Role } from '../../fleet/fleet.js';
 import { VariableReader } from '../../fleet/variable-reader.js';
 import { HOST_ROLE_VARIABLES, PREFIX } from '../../fleet/variables.js';

@@ -1,11 +1,11 @@
 // A host that changes groups gains and loses the variables files of those groups. A file that was not read may set the
 // host's login, so the read-back cannot show that the host is still reachable.
 
-import { UserError } from '../../errors.js';
 import { ENDPOINT_VARIABLES } from '../../fleet/variables.js';
 import type { LockedFile } from '../../inventory/commit-reader.js';
 import type { Inventory } from '../../inventory/inventory.js';
-import { locationOf } from '../../problem.js';
+import { UserError } from '../../messages/errors.js';
+import { locationOf } from '../../messages/problem.js';
 import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';

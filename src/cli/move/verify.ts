@@ -6,7 +6,7 @@ import { hasSameAccess } from '../../fleet/diff/compare-clusters.js';
 import { type Fleet, type Host, withArticle } from '../../fleet/fleet.js';
 import { ENDPOINT_VARIABLES, LOST_HOSTS } from '../../fleet/variables.js';
 import { isOwn } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { type ChangedVariable, changedVariables } from '../inventory-editor/changed-variables.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { isFirstServerFlag } from './first-server.js';

@@ -1,6 +1,6 @@
-import { compareClocks } from '../../state/clocks.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { compareClocks } from '../../state/observed/clocks.js';
 import { formatAge } from '../age.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 

@@ -1,4 +1,4 @@
-import type { Pressure } from '../../state/cluster-observation.js';
+import type { Pressure } from '../../state/observed/cluster.js';
 import { type ClusterDetector, finding } from '../finding.js';
 
 const WORDS: Readonly<Record<Pressure, { readonly resource: string; readonly fix: string }>> = {

@@ -2,9 +2,9 @@ import { canRunOneAtATime } from '../../fleet/tools/advice.js';
 import { ONE_AT_A_TIME } from '../../fleet/tools/tools.js';
 import { type Advice, advise } from '../../operations/advice.js';
 import { APPLY, type FleetRoleCommand } from '../../operations/remedy.js';
+import type { ClusterState } from '../../state/cluster-state.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { ClusterState } from '../../state/state.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterDetector, type ClusterFinding, finding } from '../finding.js';
 

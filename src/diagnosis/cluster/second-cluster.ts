@@ -1,13 +1,13 @@
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, MANUAL, rejoin, STATUS } from '../../operations/remedy.js';
-import { haveDifferentCas } from '../../state/authority.js';
+import { haveDifferentCas } from '../../state/certificates/ca-rotation.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rejoinTarget } from '../../state/run.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { declareRole } from '../advice/actions.js';
 import { stopServer } from '../advice/host-commands.js';
-import { addStaleIdentityAdvice } from '../advice/leftover-identity.js';
+import { declareRole } from '../advice/manual-actions.js';
+import { addStaleIdentityAdvice } from '../advice/stale-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
 // The hosts of one inventory belong to more than one cluster. For example, the server n1 is wiped, and a playbook

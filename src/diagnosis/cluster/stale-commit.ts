@@ -1,7 +1,7 @@
+import { byFrontEnd, optionValue } from '../../messages/option-names.js';
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, git } from '../../operations/remedy.js';
-import { byFrontEnd, optionValue } from '../../options.js';
-import type { Intent } from '../../state/state.js';
+import type { Intent } from '../../state/cluster-state.js';
 import { namesOf } from '../../text/lists.js';
 import type { ClusterDetector, Finding } from '../finding.js';
 

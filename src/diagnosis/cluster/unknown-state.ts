@@ -1,10 +1,10 @@
 import { withFallback } from '../../operations/advice.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { SplitFlag } from '../../state/host-observation.js';
+import type { SplitFlag } from '../../state/observed/host.js';
 import { namesOf } from '../../text/lists.js';
 import { readLog } from '../advice/host-commands.js';
 import { type ClusterDetector, type Finding, finding, RETRY_LATER } from '../finding.js';
-import { describeRenamedServer } from '../host/name-conflict.js';
+import { describeRenamedServer } from '../node-names/conflicts.js';
 
 // Conditions in which the cluster's state is not known well enough to change anything.
 

@@ -1,12 +1,12 @@
 import { NODE_NAME } from '../../fleet/variables.js';
+import { optionValue } from '../../messages/option-names.js';
 import { adviseInWords } from '../../operations/advice.js';
 import { APPLY, type RemedyAction } from '../../operations/remedy.js';
-import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import { listNames } from '../../text/lists.js';
 import { deleteNode } from '../advice/host-commands.js';
-import { findSecondNode } from '../advice/rename.js';
 import { type ClusterDetector, type ClusterFinding, type Finding, finding } from '../finding.js';
+import { findSecondNode } from '../node-names/advice.js';
 
 // etcd members and Nodes that belong to no host of the inventory. One that only seems to, because a host's node name is
 // wrong, must not be reported: the fix would remove a working node.

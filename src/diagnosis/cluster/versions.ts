@@ -1,9 +1,9 @@
 import { versionsDiffer } from '../../fleet/k3s-version.js';
-import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { currentMaintenance } from '../../state/maintenance.js';
-import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade-faults.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
+import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
 

@@ -1,16 +1,16 @@
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, STATUS } from '../../operations/remedy.js';
-import { isDeferred } from '../../state/absence.js';
-import { isDeadVoter } from '../../state/dead-servers.js';
-import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { Unreachable } from '../../state/host-observation.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
+import { wasServer } from '../../state/lost-hosts/deferred-work.js';
+import type { Unreachable } from '../../state/observed/host.js';
 import { sentence } from '../../text/sentences.js';
-import { declareRole, powerOff, reconnect } from '../advice/actions.js';
 import { chooseActionForMissingContainer } from '../advice/host-commands.js';
-import { adviseIfLost } from '../advice/lost-host.js';
+import { declareRole, powerOff, reconnect } from '../advice/manual-actions.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
+import { adviseIfLost } from '../lost-hosts/advice.js';
 
 // Conditions that keep fleet-role from observing or changing a host.
 

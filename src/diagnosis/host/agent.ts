@@ -1,9 +1,9 @@
 import { advise, withFallback } from '../../operations/advice.js';
 import { APPLY } from '../../operations/remedy.js';
+import { trustsForeignCa } from '../../state/certificates/foreign-ca.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/known.js';
-import { trustsForeignCa } from '../../state/trust.js';
+import { valueOr } from '../../state/observed/known.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { finding, type HostDetector } from '../finding.js';
 

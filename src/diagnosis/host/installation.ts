@@ -1,4 +1,4 @@
-import { parseJoinUrl } from '../../fleet/join-url.js';
+import { parseJoinUrl } from '../../fleet/join-urls.js';
 import {
   addAgentBeforeApply,
   addAgents,
@@ -7,13 +7,13 @@ import {
   reinstallServer,
 } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
+import { optionNamed } from '../../messages/option-names.js';
 import { type Advice, advise } from '../../operations/advice.js';
 import { APPLY, rejoin, STATUS } from '../../operations/remedy.js';
-import { optionNamed } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isDriftCheck } from '../../state/run.js';
-import { declareRole, installK3s } from '../advice/actions.js';
+import { isDriftCheck } from '../../state/run-kind.js';
+import { declareRole, installK3s } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
 
 // A host without k3s. fleet-role never installs k3s, so the fix says when it is safe to run the provisioning tool.

@@ -1,14 +1,14 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import { predictRoleSideEffects, roleEdit } from '../../fleet/topology/role-edit.js';
+import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { type Advice, advise } from '../../operations/advice.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { byFrontEnd, commandFor } from '../../options.js';
 import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
+import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isForeign } from '../../state/voters.js';
-import { declareRole } from '../advice/actions.js';
 import { stopServer } from '../advice/host-commands.js';
+import { declareRole } from '../advice/manual-actions.js';
 import { adviseSurplusVoter } from '../advice/surplus-voter.js';
 import { type Finding, finding, type HostDetector } from '../finding.js';
 

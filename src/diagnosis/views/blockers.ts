@@ -1,9 +1,9 @@
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { findAbsence } from '../../state/absence.js';
-import { hasLostNode } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rejoinTarget } from '../../state/run.js';
+import { findAbsence } from '../../state/lost-hosts/absence.js';
+import { hasLostNode } from '../../state/lost-hosts/deferred-work.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 import {
   type ClusterRow,
   type ClusterView,

@@ -2,16 +2,16 @@ import { inlineCommands } from '../../operations/advice.js';
 import { type Note, type NoteCode, noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
 import { APPLY } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
-import { isDeferred } from '../../state/absence.js';
 import { listTakenOutHosts } from '../../state/drain.js';
+import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
-import { estimateMembership, isObserved } from '../../state/voters.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { type FailedVoterSummary, summarizeFailedVoters } from '../cluster/lost-voters.js';
 import { findVersionDifferences } from '../cluster/versions.js';
+import { describeTakenOut } from '../drain.js';
 import { finding, findingToNotice } from '../finding.js';
+import { type FailedVoterSummary, summarizeFailedVoters } from '../lost-hosts/failed-voters.js';
 import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situation.js';
-import { describeTakenOut } from '../taken-out.js';
 
 // Rates the result of a drift check. Nobody watches such a check, so its first line has to say how bad things are. The
 // plan's steps, refusals and notes have the causes and fixes, and this view picks the worst of them.

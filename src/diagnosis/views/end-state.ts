@@ -1,9 +1,9 @@
 import { inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { isDeferred } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isDriftCheck } from '../../state/run.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { isDriftCheck } from '../../state/run-kind.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
 import {
   type ClusterRow,

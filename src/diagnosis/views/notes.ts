@@ -1,7 +1,7 @@
 import type { Note, NoteCode } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rolloutScope } from '../../state/rollout.js';
+import { rolloutScope } from '../../state/restart/rollout.js';
 import { listsWholeCluster } from '../cluster/unlisted.js';
 import {
   type ClusterRow,

@@ -1,9 +1,9 @@
 import type { Advice } from '../../operations/advice.js';
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
-import { isDeferred } from '../../state/absence.js';
-import { wasServer } from '../../state/deferred-work.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { wasServer } from '../../state/lost-hosts/deferred-work.js';
 import { adviseLog } from '../advice/host-commands.js';
 import { knowsAllNodeNames } from '../cluster/unlisted.js';
 import {

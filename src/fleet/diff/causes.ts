@@ -6,7 +6,7 @@
 // is the cause: "n0 was added".
 
 import type { Cluster, Host } from '../fleet.js';
-import { formatJoinUrl } from '../join-url.js';
+import { formatJoinUrl } from '../join-urls.js';
 import { assignRoles, type Roles } from '../topology/assign-roles.js';
 import { ENDPOINT_VARIABLES, FLAG_VARIABLES, HOST_ROLE_VARIABLES, PREFIX, ROLE_SOURCE } from '../variables.js';
 import type { Cause } from './change.js';

@@ -1,4 +1,4 @@
-import type { SourceLocation } from '../../problem.js';
+import type { SourceLocation } from '../../messages/problem.js';
 import type { Role } from '../fleet.js';
 
 export const CHANGE_KINDS = [

@@ -1,4 +1,4 @@
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import type { ReadFleet } from '../read-fleet.js';
 import { hasNewSshAddress } from '../ssh-address.js';
@@ -13,9 +13,9 @@ import { unknownLostHosts } from './lost-hosts.js';
 import { checkPin } from './pin-checks.js';
 import { arcVariablesOnFormerServers, lateLanAddresses, recreatedContainers } from './playbook-effects.js';
 import { nativeHostsWithoutDomain, removedHeadscaleHosts } from './playbook-rejections.js';
+import { possibleRenames, takenAddresses } from './possible-renames.js';
 import { rejectedServerCount } from './pyratlabs-rejections.js';
 import { removalProblems, stillListed } from './removals.js';
-import { possibleRenames, takenAddresses } from './renames.js';
 import { movesOnOldVersion, versionEdits } from './version-edits.js';
 
 /** Adds the findings that need both commits' inventories. `changed` lists the files that differ. */

@@ -2,9 +2,9 @@
 // server". Hosts are first paired across the two commits, so that a renamed host is not taken for a removal and an
 // addition.
 
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { Cluster, Host } from '../fleet.js';
-import { formatJoinUrl, sameJoinUrl } from '../join-url.js';
+import { formatJoinUrl, sameJoinUrl } from '../join-urls.js';
 import { hasNewSshAddress } from '../ssh-address.js';
 import { inlineTokenWarnings } from '../tools/token.js';
 import { CONNECTION_VARIABLES, ENABLED } from '../variables.js';

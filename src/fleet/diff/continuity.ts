@@ -1,9 +1,9 @@
-import { option } from '../../options.js';
-import type { Problem, Warning } from '../../problem.js';
+import { option } from '../../messages/option-names.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import type { Cluster, Fleet, Host } from '../fleet.js';
 import { unreadableCluster } from '../topology/clusters.js';
 import { machineOf } from '../topology/connection.js';
-import { renameHint } from './renames.js';
+import { renameHint } from './possible-renames.js';
 
 // Clusters are discovered separately in each commit, from file and group names. A typo or an unrelated new group can
 // therefore select different hosts. These checks keep such accidents from being applied.

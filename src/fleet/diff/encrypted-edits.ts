@@ -1,5 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Edit } from './edit.js';
 

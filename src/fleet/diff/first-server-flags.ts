@@ -2,10 +2,10 @@
 // servers with its host, the playbook runs its server role on an agent, or starts a second cluster after a reinstall.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
-import { meansFirstServer } from '../discovery/role-groups.js';
+import { meansFirstServer } from '../discovery/group-names.js';
 import { VariableReader } from '../variable-reader.js';
 import { type Edit, findSurvivingServer } from './edit.js';
 

@@ -4,13 +4,13 @@
 
 import { type Inventory, isOwn, type Variable } from '../../inventory/inventory.js';
 import { isValueMap, type Value, Vaulted } from '../../inventory/value.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { isCredentialName } from '../../text/secret-names.js';
-import { parseRoleGroupName } from '../discovery/role-groups.js';
+import { parseRoleGroupName } from '../discovery/group-names.js';
 import type { Host } from '../fleet.js';
 import { listHostAliases, mentions } from '../host-aliases.js';
-import { parseJoinUrl } from '../join-url.js';
+import { parseJoinUrl } from '../join-urls.js';
 import { PREFIX } from '../variables.js';
 import { type Edit, findSurvivingServer } from './edit.js';
 

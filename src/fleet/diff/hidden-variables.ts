@@ -1,4 +1,4 @@
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { Fleet } from '../fleet.js';
 
 const VARIABLES_FILE = /^((?:.*\/)?(?:group|host)_vars\/[^/]+)\.(?:ya?ml|json)$/;

@@ -2,7 +2,7 @@
 // about one outage, so a host that is lost a second time is listed a second time.
 
 import { show } from '../../inventory/value.js';
-import type { Problem, SourceLocation, Warning } from '../../problem.js';
+import type { Problem, SourceLocation, Warning } from '../../messages/problem.js';
 import type { Cluster } from '../fleet.js';
 import { LOST_HOSTS } from '../variables.js';
 import type { Edit } from './edit.js';

@@ -6,13 +6,13 @@
 // An edit of the pin itself is taken as the user's answer.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { doubtedMembers } from '../discovery/doubts.js';
 import { discoverWithoutPins } from '../discovery/find-clusters.js';
+import { isK3sName, parseRoleGroupName, suggestsNodes } from '../discovery/group-names.js';
 import { findDiscoveredCounterpart, pinnedCluster } from '../discovery/pinned-clusters.js';
-import { isK3sName, parseRoleGroupName, suggestsNodes } from '../discovery/role-groups.js';
 import type { Cluster, Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import type { Edit } from './edit.js';

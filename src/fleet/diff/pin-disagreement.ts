@@ -1,7 +1,7 @@
 // Words a disagreement between `fleet_role_clusters` and discovery, with the edit that would resolve it.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { hasAutoAgents } from '../discovery/pins.js';

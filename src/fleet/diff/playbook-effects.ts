@@ -3,11 +3,11 @@
 // whose variables or mounts differ, without a drain.
 
 import type { Inventory, Resolved } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
-import { isCollectionComposeHost, losesOverride, takesPartInController } from '../collection-override.js';
 import type { Cluster, Host } from '../fleet.js';
 import { canRunOneAtATime } from '../tools/advice.js';
+import { isCollectionComposeHost, losesOverride, takesPartInController } from '../tools/collection-override.js';
 import { ONE_AT_A_TIME } from '../tools/tools.js';
 import { PREFIX, ROLLOUT } from '../variables.js';
 import type { Edit } from './edit.js';

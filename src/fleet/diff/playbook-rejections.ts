@@ -1,4 +1,4 @@
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Host } from '../fleet.js';
 import { formatAssignment, rejection } from '../topology/playbook-checks/rejection.js';

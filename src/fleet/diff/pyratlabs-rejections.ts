@@ -1,5 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { Cluster, Host } from '../fleet.js';
 import { formatAssignment } from '../topology/playbook-checks/rejection.js';
 import { VariableReader } from '../variable-reader.js';

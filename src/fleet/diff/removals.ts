@@ -3,9 +3,9 @@
 // the other cases get a warning.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
-import { suggestsNodes } from '../discovery/role-groups.js';
+import { suggestsNodes } from '../discovery/group-names.js';
 import type { Host } from '../fleet.js';
 import { PINS, ROLE_SOURCE } from '../variables.js';
 import type { Edit } from './edit.js';

@@ -2,7 +2,7 @@
 // `ansible_host`, either two machines were renumbered or two machines swapped names. If only one of them is a server,
 // the second reading changes both roles. The operator decides with `fleet_role_previous_name`.
 
-import type { Problem } from '../../problem.js';
+import type { Problem } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { PREVIOUS_NAME } from '../variables.js';

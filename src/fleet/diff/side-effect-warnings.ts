@@ -1,11 +1,11 @@
 // Warnings about a valid edit that does more than its author may expect. For example, listing a new host first can make
 // it the bootstrap server and demote another host. Most warnings also say how to avoid the effect.
 
-import { commandFor } from '../../options.js';
-import type { SourceLocation, Warning } from '../../problem.js';
+import { commandFor } from '../../messages/option-names.js';
+import type { SourceLocation, Warning } from '../../messages/problem.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
-import { parseJoinUrl } from '../join-url.js';
+import { parseJoinUrl } from '../join-urls.js';
 import { toolOf } from '../tools/tools.js';
 import { describeSideEffects, predictRoleSideEffects } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';

@@ -1,9 +1,9 @@
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
-import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../known-issues.js';
-import { checkUpgradePath, exposuresByRole } from '../upgrade-path.js';
+import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
+import { checkUpgradePath, exposuresByRole } from '../upgrade/upgrade-path.js';
 import type { Edit } from './edit.js';
 
 export interface VersionEdits {

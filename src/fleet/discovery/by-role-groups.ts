@@ -6,8 +6,8 @@
 // same hosts.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import { option } from '../../options.js';
-import type { SourceLocation } from '../../problem.js';
+import { option } from '../../messages/option-names.js';
+import type { SourceLocation } from '../../messages/problem.js';
 import type { Pin } from '../fleet.js';
 import {
   DEFAULT_CLUSTER_NAME,
@@ -22,7 +22,7 @@ import {
   notFound,
 } from './discovered-cluster.js';
 import { findRoleGroups } from './find-role-groups.js';
-import { isAuxiliaryGroup, isK3sName, isWholeCluster, parseRoleGroupName } from './role-groups.js';
+import { isAuxiliaryGroup, isK3sName, isWholeCluster, parseRoleGroupName } from './group-names.js';
 import { selectAgentGroups, selectServerGroups } from './select-groups.js';
 
 /** Groups that the user has named. An empty list means automatic detection. */

@@ -1,6 +1,6 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import { type OptionName, option, optionNoun } from '../../options.js';
-import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
+import { type OptionName, option, optionNoun } from '../../messages/option-names.js';
+import type { Problem, ProblemCode, SourceLocation } from '../../messages/problem.js';
 import type { Pin, Role } from '../fleet.js';
 
 export interface Member {

@@ -2,13 +2,13 @@
 // the groups `server` and `agent`, counts as an agent, but may be a load balancer.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import { option } from '../../options.js';
-import type { Warning } from '../../problem.js';
+import { option } from '../../messages/option-names.js';
+import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
+import { roleConflict } from './by-role-variables.js';
 import type { DiscoveredCluster, Member } from './discovered-cluster.js';
-import { isK3sName, parseRoleGroupName } from './role-groups.js';
-import { roleConflict } from './role-variables.js';
+import { isK3sName, parseRoleGroupName } from './group-names.js';
 
 const PIN_HINT = `pin the groups in ${PINS}, which "fleet-role init" writes`;
 

@@ -10,13 +10,13 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import { usesDeprecatedController } from '../deprecated.js';
 import { byRoleGroups, findSharedParent, type NamedGroups } from './by-role-groups.js';
+import { byControlNodes, byRoleVariables, separateClusters } from './by-role-variables.js';
 import { byHostOrder, COLLECTION_GROUP, findCollectionGroups, usesCollection } from './collection-groups.js';
 import { type DiscoveredCluster, describeRoles, inGroups, missingGroup } from './discovered-cluster.js';
 import { findRoleGroups } from './find-role-groups.js';
+import { isClusterName, parseRoleGroupName } from './group-names.js';
 import { pinnedClusters } from './pinned-clusters.js';
 import { readPins } from './pins.js';
-import { isClusterName, parseRoleGroupName } from './role-groups.js';
-import { byControlNodes, byRoleVariables, separateClusters } from './role-variables.js';
 
 /** Inputs that override discovery. */
 export interface GroupInputs extends NamedGroups {

@@ -15,7 +15,7 @@ import {
   isWholeCluster,
   marksFirst,
   parseRoleGroupName,
-} from './role-groups.js';
+} from './group-names.js';
 
 /** Caches `rankRoleGroups`. */
 const rankedGroups = new WeakMap<Inventory, readonly string[]>();

@@ -1,8 +1,9 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem } from '../../problem.js';
+import type { Problem } from '../../messages/problem.js';
 import type { Pin } from '../fleet.js';
 import { VariableReader } from '../variable-reader.js';
 import { isGlobal, PINS } from '../variables.js';
+import { roleFromVariable } from './by-role-variables.js';
 import {
   DEFAULT_CLUSTER_NAME,
   DISABLE_HINT,
@@ -15,7 +16,6 @@ import {
   notFound,
 } from './discovered-cluster.js';
 import { AUTO, hasAutoAgents, memberGroupsOf, type NamedPin, type Pins } from './pins.js';
-import { roleFromVariable } from './role-variables.js';
 
 // Builds clusters from `fleet_role_clusters`. Nothing here interprets a group's name.
 

@@ -7,7 +7,7 @@ import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { NOT_SHOWN } from '../../inventory/quoting.js';
 import { isValueMap, type Value } from '../../inventory/value.js';
 import { parseValue } from '../../inventory/yaml.js';
-import type { Problem, ProblemCode, SourceLocation } from '../../problem.js';
+import type { Problem, ProblemCode, SourceLocation } from '../../messages/problem.js';
 import type { Pin } from '../fleet.js';
 import { quoteFrom } from '../variable-reader.js';
 import { PINS } from '../variables.js';

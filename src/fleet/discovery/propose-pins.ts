@@ -3,16 +3,16 @@
 
 import type { Inventory } from '../../inventory/inventory.js';
 import type { ValueMap } from '../../inventory/value.js';
-import { option } from '../../options.js';
+import { option } from '../../messages/option-names.js';
 import { listNames } from '../../text/lists.js';
 import type { Pin } from '../fleet.js';
 import { PINS } from '../variables.js';
 import { type DiscoveredCluster, type Member, NO_LOCATION } from './discovered-cluster.js';
 import { doubtedMembers } from './doubts.js';
 import { discoverWithoutPins, findClusters, type GroupInputs } from './find-clusters.js';
+import { parseRoleGroupName } from './group-names.js';
 import { pinnedCluster } from './pinned-clusters.js';
 import { AUTO } from './pins.js';
-import { parseRoleGroupName } from './role-groups.js';
 
 export type PinProposal =
   /** `value` is the value for `fleet_role_clusters`. */

@@ -6,7 +6,7 @@
 
 import type { Inventory } from '../../inventory/inventory.js';
 import { ancestorsOfAll, findRoleGroups } from './find-role-groups.js';
-import { hasAuxiliaryWord, isOutOfService, marksFirst, parseRoleGroupName } from './role-groups.js';
+import { hasAuxiliaryWord, isOutOfService, marksFirst, parseRoleGroupName } from './group-names.js';
 
 const ENVIRONMENT = /\b(?:prod(?:uction)?|stag(?:e|ing)|dev(?:elopment)?|test(?:ing)?|qa)\b/;
 

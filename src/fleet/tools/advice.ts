@@ -1,7 +1,7 @@
-import { byFrontEnd, optionNamed } from '../../options.js';
+import { byFrontEnd, optionNamed } from '../../messages/option-names.js';
 import { quoteWords } from '../../text/quoting.js';
-import { losesOverride } from '../collection-override.js';
 import type { Cluster, Host } from '../fleet.js';
+import { losesOverride } from './collection-override.js';
 import { inlineTokenFault, SET_TOKEN } from './token.js';
 import { type Detour, GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
 

@@ -1,5 +1,5 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { Cluster, DeclaredToken, Host } from '../fleet.js';
 import type { AnsibleRun } from './ansible-run.js';
 

@@ -1,4 +1,4 @@
-import type { Problem, Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { PREFIX } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 

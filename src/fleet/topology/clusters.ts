@@ -2,7 +2,7 @@
 // and collects every problem and warning that one commit shows on its own.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { DEFAULT_CLUSTER_NAME, type DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import { discoveryDoubts } from '../discovery/doubts.js';
 import { findClusters, type GroupInputs } from '../discovery/find-clusters.js';

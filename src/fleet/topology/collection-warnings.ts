@@ -1,4 +1,4 @@
-import type { Warning } from '../../problem.js';
+import type { Warning } from '../../messages/problem.js';
 import type { ClusterSettings, Host } from '../fleet.js';
 import { ROLE_SOURCE } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';

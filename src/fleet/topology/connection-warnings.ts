@@ -1,4 +1,4 @@
-import type { VariableProblem, Warning } from '../../problem.js';
+import type { VariableProblem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { DeclaredHost } from './declared-host.js';
 

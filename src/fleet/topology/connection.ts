@@ -6,7 +6,7 @@
 
 import { split } from 'shlex';
 import type { HostConnection, SshOption } from '../fleet.js';
-import { isMalformedIp } from '../join-url.js';
+import { isMalformedIp } from '../join-urls.js';
 import type { VariableReader } from '../variable-reader.js';
 import { PASSWORD_VARIABLES } from '../variables.js';
 

@@ -1,9 +1,9 @@
-import type { Problem, Warning } from '../../problem.js';
-import { droppedOverrideWarnings } from '../collection-override.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { deprecationWarnings } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { Cluster, ClusterSettings, Host } from '../fleet.js';
-import { formatJoinUrl } from '../join-url.js';
+import { formatJoinUrl } from '../join-urls.js';
+import { droppedOverrideWarnings } from '../tools/collection-override.js';
 import { PREFIX } from '../variables.js';
 import { determineApiPort } from './api-port.js';
 import { assignRoles } from './assign-roles.js';

@@ -5,11 +5,11 @@
 // exadev.github_runner, host order gives the role, k3s runs under Compose, and the node name is the inventory name.
 
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { COMPOSE_FILES } from '../collection-override.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
 import { type ClusterSettings, type Host, ROLES, type Source, type ToolName } from '../fleet.js';
-import { parseJoinUrl } from '../join-url.js';
+import { parseJoinUrl } from '../join-urls.js';
+import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { readToken } from '../tools/token.js';
 import { VariableReader } from '../variable-reader.js';
 import { isKnownVariable, LOST_HOSTS, PREVIOUS_NAME, ROLE_SOURCE, sourceOf } from '../variables.js';

@@ -2,7 +2,7 @@
 // them on purpose, so only an encrypted role is a problem, and the rest are warnings.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, VariableProblem, Warning } from '../../problem.js';
+import type { Problem, VariableProblem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { CONNECTION_VARIABLES, HOST_ROLE_VARIABLES, isReadVariable, PASSWORD_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';

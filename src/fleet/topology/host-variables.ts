@@ -1,12 +1,12 @@
 // Reads and validates the individual settings of a host for `declareHost`. An invalid value is recorded in the reader.
 
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { isOverride } from '../collection-override.js';
-import { TLS_SANS } from '../collection-settings.js';
 import { readRenamed } from '../deprecated.js';
 import type { ClusterSettings, Datastore, DeclaredVersion, Host, Role, Runtime } from '../fleet.js';
-import { isJoinable, parseJoinUrl } from '../join-url.js';
+import { isJoinable, parseJoinUrl } from '../join-urls.js';
 import { parseK3sVersion } from '../k3s-version.js';
+import { isOverride } from '../tools/collection-override.js';
+import { TLS_SANS } from '../tools/collection-settings.js';
 import type { VariableReader } from '../variable-reader.js';
 import { COLLECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX, ROLLOUT, VERSION_VARIABLES } from '../variables.js';
 import { readChecksumPin } from './checksum-pin.js';

@@ -1,9 +1,9 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import type { SkippedEntry } from '../../inventory/inventory-files.js';
-import type { Problem } from '../../problem.js';
+import type { Problem } from '../../messages/problem.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
+import { isK3sName, parseRoleGroupName } from '../discovery/group-names.js';
 import { memberGroupsOf } from '../discovery/pins.js';
-import { isK3sName, parseRoleGroupName } from '../discovery/role-groups.js';
 import { isKnownVariable } from '../variables.js';
 
 // Mistakes about which Ansible only warns. They are errors where they can affect a cluster.

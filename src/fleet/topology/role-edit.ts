@@ -1,4 +1,4 @@
-import type { SourceLocation } from '../../problem.js';
+import type { SourceLocation } from '../../messages/problem.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
 import { PREFIX, ROLE_SOURCE } from '../variables.js';
 import { assignRoles } from './assign-roles.js';

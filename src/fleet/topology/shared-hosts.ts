@@ -1,7 +1,7 @@
 // Finds hosts that are in two clusters, and hosts that would overwrite each other's k3s installation on one machine.
 // For example, two Compose hosts may have the same `ansible_host`, but not the same project directory as well.
 
-import type { Problem } from '../../problem.js';
+import type { Problem } from '../../messages/problem.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import { PREFIX } from '../variables.js';
 import { machineOf } from './connection.js';

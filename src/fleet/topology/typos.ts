@@ -1,7 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
-import { parseRoleGroupName } from '../discovery/role-groups.js';
-import { isMalformedIp } from '../join-url.js';
+import type { Problem, Warning } from '../../messages/problem.js';
+import { parseRoleGroupName } from '../discovery/group-names.js';
+import { isMalformedIp } from '../join-urls.js';
 import { isFreeForm, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 import { intendedVariable, isOneTypo } from './misspellings.js';

@@ -1,8 +1,8 @@
 import type { Inventory } from '../../inventory/inventory.js';
-import type { Problem, Warning } from '../../problem.js';
+import type { Problem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { SharedAddress } from '../fleet.js';
-import { isJoinable, isLoopback, parseJoinUrl } from '../join-url.js';
+import { isJoinable, isLoopback, parseJoinUrl } from '../join-urls.js';
 import { FLAG_VARIABLES, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 import { mergeByLocation } from './validate.js';

@@ -1,9 +1,9 @@
 import { show } from '../../inventory/value.js';
-import type { Problem, ProblemCode } from '../../problem.js';
+import type { Problem, ProblemCode } from '../../messages/problem.js';
 import { isPinActive } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Role } from '../fleet.js';
-import { isLoopback, parseJoinUrl } from '../join-url.js';
+import { isLoopback, parseJoinUrl } from '../join-urls.js';
 import { ENABLED, PREFIX, ROLLOUT } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 

@@ -2,7 +2,7 @@
 
 import { join, quote } from 'shlex';
 import { dockerCommand, type Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../state/host-observation.js';
+import type { ReachedHost } from '../../state/observed/host.js';
 import { isLiteral, variableIn } from './env.js';
 import type { Definition, Project } from './project.js';
 

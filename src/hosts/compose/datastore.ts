@@ -2,9 +2,9 @@
 // server's volume is examined even if its container has been removed.
 
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { DatastoreObservation, ReachedHost } from '../../state/host-observation.js';
-import { type Known, known, unknown } from '../../state/known.js';
-import { DATASTORE_PATHS } from '../paths.js';
+import type { DatastoreObservation, ReachedHost } from '../../state/observed/host.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
+import { DATASTORE_PATHS } from '../data-directory/paths.js';
 import { composeCommand } from './advice.js';
 import { parseProbe } from './probe.js';
 import { CONTAINER_DATA_DIR, type Project } from './project.js';

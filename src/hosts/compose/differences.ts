@@ -1,7 +1,7 @@
 // How a Compose project differs from what its guards and its role require.
 
 import type { Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../state/host-observation.js';
+import type { ReachedHost } from '../../state/observed/host.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { editsForPeerAddress, variableIn } from './env.js';
 import { isMounted, type Project } from './project.js';

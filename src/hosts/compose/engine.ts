@@ -6,9 +6,9 @@
 
 import { posix } from 'node:path';
 import { quote } from 'shlex';
-import type { EngineFault } from '../../state/host-observation.js';
-import { firstLine } from '../output.js';
-import { remoteScript } from '../remote-script.js';
+import type { EngineFault } from '../../state/observed/host.js';
+import { firstLine } from '../remote/output.js';
+import { remoteScript } from '../remote/script.js';
 
 const NO_REPLY = 'no reply from the engine';
 

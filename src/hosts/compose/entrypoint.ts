@@ -1,8 +1,8 @@
 import { asset } from '../../assets.js';
-import { OVERRIDE } from '../../fleet/collection-override.js';
+import { OVERRIDE } from '../../fleet/tools/collection-override.js';
 import { failed, OK } from '../../operations/step-result.js';
 import { quote } from '../../text/quoting.js';
-import { describeFailure } from '../remote-command.js';
+import { describeFailure } from '../remote/command.js';
 import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
 import { inspectProject } from './inspect-project.js';

@@ -6,7 +6,7 @@
 
 import type { Host, Role } from '../../fleet/fleet.js';
 import { changedValues, type FlagChange, inDeclaredOrder } from '../../fleet/node-flags.js';
-import { includesTaint } from '../../state/taint.js';
+import { includesTaint } from '../../state/role-change/taints.js';
 
 /** A variable in a Compose project's `.env`. Secrets are never read: see `ENV_NAMES`. */
 export interface EnvVariable {

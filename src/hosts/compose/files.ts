@@ -3,11 +3,11 @@
 // Those files are the role directory, fleet-role.d, and the override: a Compose file that mounts the role directory
 // into both services, and that COMPOSE_FILE in `.env` lists.
 
-import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host } from '../../fleet/fleet.js';
-import type { ReachedHost } from '../../state/host-observation.js';
+import { isOverride, isOverrideListedByPlaybook, OVERRIDE } from '../../fleet/tools/collection-override.js';
+import type { ReachedHost } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
-import { remoteScript } from '../remote-script.js';
+import { remoteScript } from '../remote/script.js';
 import { type EnvEdit, editsForJoinUrl, isCollectionEnv, variableIn } from './env.js';
 import { isMounted, type Project, ROLE_FILES, ROLE_MOUNT } from './project.js';
 

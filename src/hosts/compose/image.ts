@@ -3,13 +3,13 @@
 
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
-import { type Known, known, unknown, valueOr } from '../../state/known.js';
-import type { ImageEvidence, StartEvidence } from '../../state/preflight-evidence.js';
+import { type Known, known, unknown, valueOr } from '../../state/observed/known.js';
+import type { ImageEvidence, StartEvidence } from '../../state/observed/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
-import { installedVersion } from '../preflight.js';
-import { describeFailure } from '../remote-command.js';
+import { installedVersion } from '../probes/preflight.js';
+import { parseTokenDigest, TOKEN_DIGEST } from '../probes/token-digest.js';
+import { describeFailure } from '../remote/command.js';
 import type { ConnectedHost, StartRequest } from '../runtime.js';
-import { parseTokenDigest, TOKEN_DIGEST } from '../token-digest.js';
 import { composeCommand } from './advice.js';
 import { variableIn } from './env.js';
 import { inspectProject } from './inspect-project.js';

@@ -3,14 +3,14 @@
 // inspect.sh prints lines that start with a key, such as `role server`, `env 3:K3S_NODE_NAME=n4` or `container {…}`.
 // After the line `config` follows Compose's own JSON for the project, and after `project ` Compose's error, if any.
 
-import { OVERRIDE } from '../../fleet/collection-override.js';
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { Unreachable } from '../../state/host-observation.js';
+import { OVERRIDE } from '../../fleet/tools/collection-override.js';
+import type { Unreachable } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import { INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
-import { firstLine } from '../output.js';
-import { confirmingTimeouts, describeFailure } from '../remote-command.js';
-import { remoteScript } from '../remote-script.js';
+import { confirmingTimeouts, describeFailure } from '../remote/command.js';
+import { firstLine } from '../remote/output.js';
+import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { ENGINE_FUNCTIONS, parseEngine } from './engine.js';

@@ -1,13 +1,18 @@
 // The part of `prepare-service`, and of its preflight check, that works in the data directory of a Compose host.
-// ../manifests.ts does the work, and this file tells it how to enter the container.
+// data-directory/manifests.ts does the work, and this file tells it how to enter the container.
 
 import { dockerCommand } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { type ConfigProblem, configFailure } from '../../state/config-problem.js';
-import { type Known, known, unknown } from '../../state/known.js';
-import { checkDataDirectory, copyManifests, type DataDirectory, setManifestsAside } from '../manifests.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
+import { type ConfigProblem, configFailure } from '../../state/role-change/config-problem.js';
+import {
+  checkDataDirectory,
+  copyManifests,
+  type DataDirectory,
+  setManifestsAside,
+} from '../data-directory/manifests.js';
+import { checkSnapshotDir, listSnapshotFiles } from '../probes/snapshot-files.js';
 import type { ConnectedHost, PrepareStep } from '../runtime.js';
-import { checkSnapshotDir, listSnapshotFiles } from '../snapshot-files.js';
 import { HostError } from '../systemd/commands.js';
 import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, type Project } from './project.js';

@@ -7,11 +7,11 @@ import {
   type ReachedHost,
   type ServiceObservation,
   type ServiceState,
-} from '../../state/host-observation.js';
-import { known, unknown, valueOr } from '../../state/known.js';
-import { assessStability } from '../crash-loop.js';
+} from '../../state/observed/host.js';
+import { known, unknown, valueOr } from '../../state/observed/known.js';
+import { assessStability } from '../probes/crash-loop.js';
 import { parseRecoveryFiles } from '../recovery/files.js';
-import { maskTrailingText } from '../redact.js';
+import { maskTrailingText } from '../remote/redact-secrets.js';
 import { composeCommand, explainMissedNode, missingServices, recreateCommands, restoreCommands } from './advice.js';
 import { observeDatastore, unknownDatastore } from './datastore.js';
 import { observeGuards, serverLeftovers } from './differences.js';
@@ -31,7 +31,7 @@ import {
   type Project,
 } from './project.js';
 import { missingPeerAddress, staleServerSettings } from './server-settings.js';
-import { observeStorage } from './storage-holder.js';
+import { observeStorage } from './volumes/owning-role.js';
 
 type Probes = Readonly<Record<Role, Probe>>;
 

@@ -2,9 +2,9 @@
 // combines the answers.
 
 import type { Host } from '../../fleet/fleet.js';
-import type { HostObservation, ReachedHost } from '../../state/host-observation.js';
+import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
 import type { Inspections } from '../inspections.js';
-import { confirmingTimeouts } from '../remote-command.js';
+import { confirmingTimeouts } from '../remote/command.js';
 import type { Connection } from '../ssh/connection.js';
 import { locateDatastore } from './datastore.js';
 import { asUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';

@@ -6,15 +6,15 @@
 
 import { asset } from '../../assets.js';
 import type { Role } from '../../fleet/fleet.js';
-import { type CaBundle, type Certificate, SPLIT_FLAGS, type SplitFlag } from '../../state/host-observation.js';
-import { type Known, known, unknown } from '../../state/known.js';
-import { ROLE_KEYS } from '../../state/taint.js';
+import { type CaBundle, type Certificate, SPLIT_FLAGS, type SplitFlag } from '../../state/observed/host.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
+import { ROLE_KEYS } from '../../state/role-change/taints.js';
 import { quote } from '../../text/quoting.js';
-import { bundlesIn, firstExpiryIn } from '../certificates.js';
-import { nodeFactsFunction, parseNodeFacts } from '../node-facts.js';
-import { firstLine } from '../output.js';
-import { DATASTORE_PATHS, NODE_PASSWORD } from '../paths.js';
-import { remoteScript } from '../remote-script.js';
+import { DATASTORE_PATHS, NODE_PASSWORD } from '../data-directory/paths.js';
+import { bundlesIn, firstExpiryIn } from '../probes/certificates.js';
+import { nodeFactsFunction, parseNodeFacts } from '../probes/node-facts.js';
+import { firstLine } from '../remote/output.js';
+import { remoteScript } from '../remote/script.js';
 import { CONTAINER_DATA_DIR, type Container, ROLE_MOUNT } from './project.js';
 
 const SETTING_FILTERS = remoteScript('hosts/compose/setting-filters.sh', {

@@ -2,7 +2,7 @@
 // fleet-role.d, that both mount. inspect-project.ts reads all of this from the host.
 
 import type { Host, Role } from '../../fleet/fleet.js';
-import type { EngineFault } from '../../state/host-observation.js';
+import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';

@@ -4,8 +4,8 @@
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import { failed, type StepResult } from '../../operations/step-result.js';
-import { type Known, known, unknown } from '../../state/known.js';
-import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
+import { backupName, type SourceEvidence } from '../../state/recovery/request.js';
 import { quote } from '../../text/quoting.js';
 import {
   copyArguments,
@@ -17,7 +17,7 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
-import { remoteScript } from '../remote-script.js';
+import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { inspectProject } from './inspect-project.js';
@@ -27,7 +27,7 @@ const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
 /** The role directory of the reset container. It allows the server role and has no join URL. */
 const DIRECTORY = 'fleet-role.d/reset';
-const RESET_FUNCTIONS = remoteScript('hosts/compose/reset.sh', { RESET_JOB, DIRECTORY });
+const RESET_FUNCTIONS = remoteScript('hosts/compose/recovery-reset.sh', { RESET_JOB, DIRECTORY });
 
 interface Server {
   readonly service: string;

@@ -1,27 +1,27 @@
 import { asset } from '../../assets.js';
 import { dockerCommand, type Host, type Role } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import type { ReachedHost } from '../../state/host-observation.js';
-import { valueOr } from '../../state/known.js';
+import type { ReachedHost } from '../../state/observed/host.js';
+import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { describeFailure } from '../remote-command.js';
+import { describeFailure } from '../remote/command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
-import { carryVolumes } from './carry-volumes.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
 import { inspectProject } from './inspect-project.js';
-import { inspectStorage, listLeftoverVolumes } from './inspect-storage.js';
-import { listKeys, purgeKeys } from './leftover-keys.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
 import { HOLDER_FILE, projectDirectory, projectPreamble } from './project.js';
+import { listKeys, purgeKeys } from './purge-keys.js';
 import { changeDatastore, inspectDatastore } from './recovery.js';
 import { declaredNames } from './server-settings.js';
 import { type ProjectStep, planWork, recordServersScript } from './step-scripts.js';
-import { recordHolderScript } from './storage-holder.js';
+import { carryVolumes } from './volumes/copy-to-new-role.js';
+import { inspectStorage, listLeftoverVolumes } from './volumes/inspect.js';
+import { recordHolderScript } from './volumes/owning-role.js';
 
 /** k3s in the containers of a Compose project, one service for each role. */
 export const compose: Runtime = {

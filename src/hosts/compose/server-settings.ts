@@ -1,8 +1,8 @@
 // A move changes two variables of the servers that stay: their TLS SANs and their join URL. When the collection's
 // playbook writes those, Compose recreates the servers without a drain. A rollout therefore applies them first.
 
-import { serverUrlInEnv } from '../../fleet/collection-settings.js';
 import type { Host } from '../../fleet/fleet.js';
+import { serverUrlInEnv } from '../../fleet/tools/collection-settings.js';
 import { type EnvEdit, type EnvVariable, findPeerAddress, isLiteral, joinUrlIn, variableIn } from './env.js';
 import type { Project } from './project.js';
 

@@ -6,18 +6,18 @@
 // of the step's role and `$spare` that of the other role. containers.sh defines `make` and `copy_identity`.
 
 import { asset } from '../../assets.js';
-import { assertNever } from '../../errors.js';
-import { urlForContainer } from '../../fleet/collection-settings.js';
 import type { Host, Role } from '../../fleet/fleet.js';
+import { urlForContainer } from '../../fleet/tools/collection-settings.js';
+import { assertNever } from '../../messages/errors.js';
 import type { DatastoreAction, RecoveryFileAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import type { ReachedHost, ServiceObservation } from '../../state/host-observation.js';
-import { valueOr } from '../../state/known.js';
+import type { ReachedHost, ServiceObservation } from '../../state/observed/host.js';
+import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
-import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pod-processes.js';
-import { remoteScript } from '../remote-script.js';
+import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
+import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pods/pod-processes.js';
+import { remoteScript } from '../remote/script.js';
 import type { HostStep, PrepareStep } from '../runtime.js';
-import { SET_DATASTORE_ASIDE } from '../set-aside.js';
 import {
   type EnvVariable,
   editsForJoinUrl,
@@ -40,7 +40,7 @@ import {
   type Project,
 } from './project.js';
 import { declaredNames, editsForServerSettings } from './server-settings.js';
-import { recordHolderScript } from './storage-holder.js';
+import { recordHolderScript } from './volumes/owning-role.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
 const STOP = 'docker stop -t 60';
@@ -162,7 +162,7 @@ function refuseIfStartedSince(context: WorkContext, role: Role): Work | null {
 function stopService({ observed, project }: WorkContext, role: Role): Work {
   const stop = stopScript(project.containers[role]);
   if (stop === '') return NOTHING_TO_DO;
-  // Once a fenced host has stopped, only the holder file shows which role has its volumes (see storage-holder.ts).
+  // Once a fenced host has stopped, only the holder file shows which role has its volumes (see owning-role.ts).
   const lacksHolderFile = project.files.get('role') === '' && !project.files.has(HOLDER_FILE);
   const recordHolder = lacksHolderFile ? recordHolderScript(observed) : '';
   return { script: recordHolder + stop, seconds: 120 };

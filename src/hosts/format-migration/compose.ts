@@ -2,7 +2,7 @@
 
 import { asset } from '../../assets.js';
 import { quote } from '../../text/quoting.js';
-import { remoteScript } from '../remote-script.js';
+import { remoteScript } from '../remote/script.js';
 import { isReleased } from './released.js';
 
 /** Kept up to date and never deleted: the override or a custom entrypoint may run them from the role directory. */

@@ -4,13 +4,13 @@
 // tools leave readable secrets as well, and restore those modes at every run. So only a host whose role was changed is
 // examined, and only once: k3s-ansible may make config.yaml readable again without causing drift.
 
-import { AGENT_PODS, DEMOTED_DATASTORE } from '../paths.js';
+import { AGENT_PODS, DEMOTED_DATASTORE } from '../data-directory/paths.js';
+import { planNamedFiles } from '../systemd/config/named-files.js';
+import { holdsSecret, isPrivate } from '../systemd/config/secrets.js';
+import { filesOf, valueOfFlag } from '../systemd/config/service-settings.js';
+import type { TextFile } from '../systemd/config/settings-files.js';
 import { ensureFiles, makePrivate } from '../systemd/files.js';
 import { type Machine, persistentUnits, SECRETS_CHECKED_FILE, type Unit } from '../systemd/machine.js';
-import { planNamedFiles } from '../systemd/named-files.js';
-import { holdsSecret, isPrivate } from '../systemd/secrets.js';
-import { filesOf, valueOfFlag } from '../systemd/service-settings.js';
-import type { TextFile } from '../systemd/settings.js';
 
 const CHECKED: TextFile = { path: SECRETS_CHECKED_FILE, mode: '644', text: '' };
 

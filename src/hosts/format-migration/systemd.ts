@@ -1,11 +1,11 @@
 // Upgrades a systemd host from stored format 1. See docs/upgrading.md.
 
 import { run } from '../systemd/commands.js';
+import { filesOf, valueOfFlag } from '../systemd/config/service-settings.js';
+import type { TextFile } from '../systemd/config/settings-files.js';
 import { ensureFiles } from '../systemd/files.js';
-import { buildJoinFile, parseJoinFile, withJoinUrl } from '../systemd/join-settings.js';
+import { buildJoinFile, parseJoinFile, withJoinUrl } from '../systemd/join-urls/settings.js';
 import { JOIN_FILE, type Machine, persistentUnits, ROLE_DIRECTORY, systemctl } from '../systemd/machine.js';
-import { filesOf, valueOfFlag } from '../systemd/service-settings.js';
-import type { TextFile } from '../systemd/settings.js';
 
 const ENVIRONMENT_FILE = `${ROLE_DIRECTORY}/k3s.env`;
 const ROLE_FILE = `${ROLE_DIRECTORY}/role`;

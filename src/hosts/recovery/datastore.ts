@@ -1,11 +1,11 @@
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { type Known, known, unknown } from '../../state/known.js';
-import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
+import { backupName, type SourceEvidence } from '../../state/recovery/request.js';
 import { quote } from '../../text/quoting.js';
-import { relevantLines } from '../logs.js';
-import { describeFailure } from '../remote-command.js';
+import { relevantLines } from '../probes/logs.js';
+import { describeFailure } from '../remote/command.js';
 import type { Connection, Result } from '../ssh/connection.js';
 import { isCorruptDatabase, type MetaSample } from './bbolt.js';
 

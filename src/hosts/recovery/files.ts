@@ -3,8 +3,8 @@
 
 import type { RecoveryMarker, RecoveryRecord } from '../../operations/host-files.js';
 import type { RecoveryFileAction } from '../../operations/step.js';
-import type { RecoveryFiles } from '../../state/host-observation.js';
-import { type Known, known, unknown } from '../../state/known.js';
+import type { RecoveryFiles } from '../../state/observed/host.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
 
 const MARKER = 'recovering';
 const RECORD = 'recovered';

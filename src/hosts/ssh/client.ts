@@ -2,11 +2,11 @@
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { UserError } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
+import { UserError } from '../../messages/errors.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import type { Unreachable } from '../../state/host-observation.js';
-import { realSleep, waitFor } from '../../wait.js';
+import type { Unreachable } from '../../state/observed/host.js';
+import { realSleep, waitFor } from '../../system/wait.js';
 import { sshConfig } from './config.js';
 import { hostKeyFailure, isNotFound, loginFailure } from './failures.js';
 import type { ConnectorOptions } from './options.js';

@@ -2,21 +2,21 @@
 //
 // Each script passes through three layers. The login is opened if necessary (client.ts). A shell is chosen, with sudo
 // if the host needs it (sudo.ts). That shell then gets the script on its input, wrapped so that it is killed on a
-// timeout or a disconnect, and so that its output can be told from that of the login shell (shell.ts).
+// timeout or a disconnect, and so that its output can be told from that of the login shell (script-frame.ts).
 
 import { randomUUID } from 'node:crypto';
 import { join, resolve } from 'node:path';
-import { messageOf } from '../../errors.js';
 import type { HostConnection } from '../../fleet/fleet.js';
-import { removeDirectory } from '../../remove-directory.js';
-import type { Unreachable } from '../../state/host-observation.js';
-import { redactSecrets } from '../redact.js';
+import { messageOf } from '../../messages/errors.js';
+import type { Unreachable } from '../../state/observed/host.js';
+import { removeDirectory } from '../../system/remove-directory.js';
+import { redactSecrets } from '../remote/redact-secrets.js';
 import { type SshLogin, sshArguments, sshLogin, writeSshFiles } from './client.js';
 import { answered, loginFailure, oneLine, unreachable } from './failures.js';
 import type { ConnectorOptions } from './options.js';
 import { Process, type ProcessResult } from './process.js';
+import { frame } from './script-frame.js';
 import { type Question, Session } from './session.js';
-import { frame } from './shell.js';
 import {
   CHECK_PASSWORD,
   missingPassword,

@@ -2,9 +2,9 @@
 // answers is up, so a run must not treat it as powered off.
 
 import { createHash } from 'node:crypto';
-import { bareOption } from '../../options.js';
-import type { Unreachable } from '../../state/host-observation.js';
-import { redactSecrets } from '../redact.js';
+import { bareOption } from '../../messages/option-names.js';
+import type { Unreachable } from '../../state/observed/host.js';
+import { redactSecrets } from '../remote/redact-secrets.js';
 
 /** `message` gives the cause and the fix. The connector prefixes it with the host name. */
 export function unreachable(message: string): Unreachable {

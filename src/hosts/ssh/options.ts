@@ -1,4 +1,4 @@
-import type { Logger } from '../../log.js';
+import type { Logger } from '../../messages/logger.js';
 
 /** The SSH and Ansible settings of a user who runs the CLI outside a workflow. All paths are absolute. */
 export interface Workstation {

@@ -1,5 +1,5 @@
-import { UserError } from '../../errors.js';
-import { optionNamed } from '../../options.js';
+import { UserError } from '../../messages/errors.js';
+import { optionNamed } from '../../messages/option-names.js';
 
 const KEY = /-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\n([\s\S]*?)\n-----END \1-----/g;
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Process, ProcessResult } from './process.js';
-import { frameSession } from './shell.js';
+import { frameSession } from './script-frame.js';
 
 /** If the host does not notice that the client is gone, as after a power failure, the session ends after this long. */
 const LIFETIME_SECONDS = 600;

@@ -1,8 +1,8 @@
 // The commands that start `sh` on a host, as the user or through sudo, and the errors of sudo. The user's login shell
 // parses these commands, so their syntax works in bash, dash, zsh, fish and csh.
 
-import { bareOption, byFrontEnd, optionNamed } from '../../options.js';
-import type { Unreachable } from '../../state/host-observation.js';
+import { bareOption, byFrontEnd, optionNamed } from '../../messages/option-names.js';
+import type { Unreachable } from '../../state/observed/host.js';
 import { unreachable } from './failures.js';
 
 export const USER_SHELL = 'exec sh -s "$HOME"';

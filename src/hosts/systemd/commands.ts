@@ -1,6 +1,6 @@
-import type { ConfigProblem } from '../../state/config-problem.js';
-import type { Unreachable } from '../../state/host-observation.js';
-import { firstLine } from '../output.js';
+import type { Unreachable } from '../../state/observed/host.js';
+import type { ConfigProblem } from '../../state/role-change/config-problem.js';
+import { firstLine } from '../remote/output.js';
 import type { Connection } from '../ssh/connection.js';
 
 /** A problem on the host that prevents an observation or a step. The message is shown to the user. */

@@ -1,11 +1,11 @@
 // Reads and writes text files on a systemd host.
 
-import { remoteScript } from '../remote-script.js';
+import { remoteScript } from '../remote/script.js';
 import type { Connection } from '../ssh/connection.js';
 import { run } from './commands.js';
+import { asPrivate, holdsSecret } from './config/secrets.js';
+import type { TextFile } from './config/settings-files.js';
 import { type Machine, ROLE_DIRECTORY } from './machine.js';
-import { asPrivate, holdsSecret } from './secrets.js';
-import type { TextFile } from './settings.js';
 
 const PRINT_FUNCTIONS = remoteScript('hosts/systemd/print-files.sh');
 export const DIGEST_SCRIPT = remoteScript('hosts/systemd/digest-file.sh');

@@ -9,8 +9,8 @@ import { quoteWords } from '../../text/quoting.js';
 import { isReleased } from '../format-migration/released.js';
 import { needsUpgrade, upgrade } from '../format-migration/systemd.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { AGENT_BACKUP } from './agent-backup.js';
 import { HostError, run } from './commands.js';
+import type { TextFile } from './config/settings-files.js';
 import { ensureFiles } from './files.js';
 import { inspectMachine } from './inspect.js';
 import {
@@ -22,7 +22,7 @@ import {
   systemctl,
   type Unit,
 } from './machine.js';
-import type { TextFile } from './settings.js';
+import { AGENT_BACKUP } from './role-change/agent-backup.js';
 
 /** Holds the identity of the host's cluster, which is the UID of kube-system. */
 export const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;

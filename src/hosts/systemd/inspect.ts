@@ -5,20 +5,18 @@
 // one command, and the second is repeated if the guess was wrong.
 
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf } from '../../errors.js';
 import type { Host, Role } from '../../fleet/fleet.js';
-import { nodeFactsFunction } from '../node-facts.js';
-import { AGENT_PODS, DATASTORE_PATHS, DEMOTED_DATASTORE } from '../paths.js';
-import { K3S_CONTAINERD, podFunctions } from '../pod-processes.js';
+import { messageOf } from '../../messages/errors.js';
+import { AGENT_PODS, DATASTORE_PATHS, DEMOTED_DATASTORE } from '../data-directory/paths.js';
+import { K3S_CONTAINERD, podFunctions } from '../pods/pod-processes.js';
+import { nodeFactsFunction } from '../probes/node-facts.js';
 import { RESET_JOB } from '../recovery/datastore.js';
-import { maskTrailingText, rememberSecret } from '../redact.js';
-import { confirmingTimeouts } from '../remote-command.js';
-import { remoteScript } from '../remote-script.js';
+import { confirmingTimeouts } from '../remote/command.js';
+import { maskTrailingText, rememberSecret } from '../remote/redact-secrets.js';
+import { remoteScript } from '../remote/script.js';
 import type { Connection } from '../ssh/connection.js';
 import { HostError } from './commands.js';
-import { byPath, collectEntries, type ExistingFile } from './files.js';
-import { CONFIG_DIRECTORY, JOIN_FILE, type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
-import { DEFAULT_CONFIG, findContainerdSocket, settingsOf, valueOfFlag } from './service-settings.js';
+import { DEFAULT_CONFIG, findContainerdSocket, settingsOf, valueOfFlag } from './config/service-settings.js';
 import {
   type K3sService,
   parseConfig,
@@ -26,8 +24,10 @@ import {
   parseUnit,
   type SettingsFile,
   type TextFile,
-} from './settings.js';
-import { parseUnitVariables } from './unit-variables.js';
+} from './config/settings-files.js';
+import { parseUnitVariables } from './config/unit-variables.js';
+import { byPath, collectEntries, type ExistingFile } from './files.js';
+import { CONFIG_DIRECTORY, JOIN_FILE, type Machine, ROLE_DIRECTORY, type Unit } from './machine.js';
 
 const PROPERTIES =
   'MainPID,ActiveState,SubState,ExecMainStartTimestampMonotonic,UnitFileState,Result,NRestarts,InvocationID,ExecCondition,FragmentPath,DropInPaths,EnvironmentFiles';

@@ -3,8 +3,8 @@
 
 import { asset } from '../../assets.js';
 import type { DatastoreAction } from '../../operations/step.js';
-import type { Known } from '../../state/known.js';
-import { backupName, type SourceEvidence } from '../../state/recovery-request.js';
+import type { Known } from '../../state/observed/known.js';
+import { backupName, type SourceEvidence } from '../../state/recovery/request.js';
 import { quote } from '../../text/quoting.js';
 import {
   copyArguments,
@@ -16,18 +16,18 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
-import { remoteScript } from '../remote-script.js';
+import { remoteScript } from '../remote/script.js';
 import { HostError } from './commands.js';
+import { valueOfFlag } from './config/service-settings.js';
+import { type K3sService, quoteUnitWord } from './config/settings-files.js';
+import { unitVariables } from './config/unit-variables.js';
 import { ensureFiles } from './files.js';
 import { type Machine, persistentUnits } from './machine.js';
-import { valueOfFlag } from './service-settings.js';
-import { type K3sService, quoteUnitWord } from './settings.js';
-import { unitVariables } from './unit-variables.js';
 
 const UNIT_FILE = `/run/systemd/system/${RESET_JOB}.service`;
 const SCRIPT_FILE = `/run/${RESET_JOB}.sh`;
 
-const RESET_FUNCTIONS = remoteScript('hosts/systemd/reset.sh', { UNIT_FILE, SCRIPT_FILE, RESET_JOB });
+const RESET_FUNCTIONS = remoteScript('hosts/systemd/recovery-reset.sh', { UNIT_FILE, SCRIPT_FILE, RESET_JOB });
 
 function findServerService(machine: Machine): K3sService {
   const service = persistentUnits(machine).findLast(({ role }) => role === 'server');

@@ -2,17 +2,17 @@
 
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import type { ReachedHost } from '../../state/host-observation.js';
+import type { ReachedHost } from '../../state/observed/host.js';
+import { realSleep, waitFor } from '../../system/wait.js';
 import { quoteWords } from '../../text/quoting.js';
-import { realSleep, waitFor } from '../../wait.js';
-import { firstLine } from '../output.js';
-import { releaseVirtualAddressScript, stopPodsScript } from '../pod-processes.js';
-import { SET_DATASTORE_ASIDE } from '../set-aside.js';
+import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
+import { releaseVirtualAddressScript, stopPodsScript } from '../pods/pod-processes.js';
+import { firstLine } from '../remote/output.js';
 import { HostError, run } from './commands.js';
+import { findContainerdSocket } from './config/service-settings.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
 import { inspectMachine } from './inspect.js';
 import { type Machine, persistentUnits, systemctl, type Unit } from './machine.js';
-import { findContainerdSocket } from './service-settings.js';
 
 /** How long to watch a new process for an early exit. One that is still joining after that counts as started. */
 const START_SECONDS = 20;

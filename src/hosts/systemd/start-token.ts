@@ -3,17 +3,17 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Role } from '../../fleet/fleet.js';
-import { unknown } from '../../state/known.js';
-import type { StartEvidence } from '../../state/preflight-evidence.js';
-import { rememberSecret } from '../redact.js';
+import { unknown } from '../../state/observed/known.js';
+import type { StartEvidence } from '../../state/observed/preflight-evidence.js';
+import { digestOfToken } from '../probes/token-digest.js';
+import { rememberSecret } from '../remote/redact-secrets.js';
 import type { PrepareStep } from '../runtime.js';
-import { digestOfToken } from '../token-digest.js';
-import { isInRuntimeDirectory, isNamedBeforeStart } from './created-at-start.js';
+import { isInRuntimeDirectory, isNamedBeforeStart } from './config/created-at-start.js';
+import { settingsOf, valueOfFlag } from './config/service-settings.js';
 import { readFiles } from './files.js';
-import { parseJoinFile } from './join-settings.js';
+import { parseJoinFile } from './join-urls/settings.js';
 import { JOIN_FILE, type Machine, persistentUnits } from './machine.js';
-import { preparedToken } from './prepare.js';
-import { settingsOf, valueOfFlag } from './service-settings.js';
+import { preparedToken } from './role-change/prepare.js';
 
 type TokenEvidence = Pick<StartEvidence, 'token' | 'tokenSource'>;
 

@@ -1,16 +1,16 @@
+import { optionValue } from '../../messages/option-names.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { HostAction, Step } from '../../operations/step.js';
-import { optionValue } from '../../options.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
+import { datastoreAction, type RecoveryRequest } from '../../state/recovery/request.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { checkAccess, isWritable } from './access.js';
+import { refusePending } from './blockers.js';
 import { findMovedSurvivor } from './evidence.js';
 import { planMarkerRemoval } from './files.js';
 import { addFallback, appendText } from './refusals.js';
-import { refusePending } from './superseded.js';
 
 // Plans `fleet-role recover --abandon`, which returns the servers to their state before the recovery. Once the
 // recovered cluster may have started, its reset stands, and only the markers are removed.

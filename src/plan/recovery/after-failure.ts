@@ -1,8 +1,8 @@
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
-import type { RecoveryRequest } from '../../state/recovery-request.js';
-import { abandonRecoveryCommand } from './superseded.js';
+import type { RecoveryRequest } from '../../state/recovery/request.js';
+import { abandonRecoveryCommand } from './blockers.js';
 import { findOtherSurvivor } from './survivor-checks.js';
 
 /** What to do after a step has failed; null if that is simply to run the command again. `facts` precedes the run. */

@@ -1,10 +1,10 @@
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { RecoveryRequest } from '../../state/recovery-request.js';
-import { mayBeServer } from '../../state/voters.js';
+import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { checkFencing, checkMemberNames, checkUnlistedMembers } from './fencing-checks.js';
 import { checkNoQuorum, checkNotRepeated, checkNotRestorable, checkQuorumKnown } from './quorum-checks.js';
 import type { ResetCheck } from './refusals.js';

@@ -1,9 +1,9 @@
 import type { RecoveryMarker } from '../../operations/host-files.js';
+import { estimateMembership } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { unknown, valueOr } from '../../state/known.js';
-import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
-import { estimateMembership } from '../../state/voters.js';
+import { unknown, valueOr } from '../../state/observed/known.js';
+import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery/request.js';
 
 // Reads what a recovery found in the servers' datastores before its first step.
 

@@ -1,11 +1,11 @@
 import { findingToNotice } from '../../diagnosis/finding.js';
-import { explainRenamedHost } from '../../diagnosis/host/name-conflict.js';
+import { explainRenamedHost } from '../../diagnosis/node-names/conflicts.js';
+import { bareOption, optionNoun } from '../../messages/option-names.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { MANUAL, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
-import { bareOption, optionNoun } from '../../options.js';
+import { estimateMembership, hasSignOfServer, isForeign, isObserved, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { estimateMembership, hasSignOfServer, isForeign, isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';
 import { checkAccess } from './access.js';
 import { inspectionOf, listUnlistedMembers, nodeNameIn } from './evidence.js';

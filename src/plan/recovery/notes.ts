@@ -1,17 +1,17 @@
 import type { Note } from '../../operations/refusal.js';
 import { APPLY, remedyOf } from '../../operations/remedy.js';
+import { runningMajority } from '../../state/etcd/regaining-quorum.js';
+import { isCrashingInRecovery } from '../../state/etcd/server-faults.js';
+import { isObserved, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery-request.js';
-import { runningMajority } from '../../state/regaining-quorum.js';
-import { isCrashingInRecovery } from '../../state/server-faults.js';
-import { isObserved, mayBeServer } from '../../state/voters.js';
+import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import { checkAccess, isWritable } from './access.js';
+import { describeSuperseded } from './blockers.js';
 import { checkReset } from './checks.js';
 import { inspectionOf, listUnlistedMembers } from './evidence.js';
-import { describeSuperseded } from './superseded.js';
 
 /** Reports the servers that an earlier recovery left behind. */
 export function supersededNotes(facts: Facts): readonly Note[] {

@@ -1,22 +1,22 @@
 import { readLog, startServers, stopServer } from '../../diagnosis/advice/host-commands.js';
-import { addStaleIdentityAdvice } from '../../diagnosis/advice/leftover-identity.js';
+import { addStaleIdentityAdvice } from '../../diagnosis/advice/stale-identity.js';
 import { detectInCluster } from '../../diagnosis/conditions.js';
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { STATUS } from '../../operations/remedy.js';
+import { quorumOf } from '../../state/etcd/members.js';
+import { votersToStart } from '../../state/etcd/regaining-quorum.js';
+import { estimateMembership } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isNotRunning, valueOr } from '../../state/known.js';
-import { quorumOf } from '../../state/members.js';
-import type { RecoveryRequest } from '../../state/recovery-request.js';
-import { votersToStart } from '../../state/regaining-quorum.js';
-import { estimateMembership } from '../../state/voters.js';
+import { isNotRunning, valueOr } from '../../state/observed/known.js';
+import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
+import { abandonRecoveryCommand } from './blockers.js';
 import { listIntactVoters, NOT_INSPECTED } from './evidence.js';
 import { type ResetCheck, refuseReset } from './refusals.js';
-import { abandonRecoveryCommand } from './superseded.js';
 
 // A reset can lose the latest writes, so it is refused unless quorum is lost and no start of k3s can restore it.
 //

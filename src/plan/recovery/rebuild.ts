@@ -4,17 +4,17 @@ import { advise, inlineCommands } from '../../operations/advice.js';
 import { type Refusal, withNewMessage } from '../../operations/refusal.js';
 import { isWritingCommand, MANUAL, quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
+import { trustsForeignCa } from '../../state/certificates/foreign-ca.js';
+import { hasSignOfServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { trustsForeignCa } from '../../state/trust.js';
-import { hasSignOfServer } from '../../state/voters.js';
-import { planFileUpdates } from '../file-updates.js';
+import { planFileUpdates } from '../apply/file-updates.js';
+import { planHost } from '../apply/host-steps.js';
 import { type NextSteps, refuseHost, runSteps, step, stop } from '../host-plan.js';
-import { planHost } from '../host-steps.js';
 import { hostBlocker, identityBlocker, versionBlocker } from '../rules/host-blockers.js';
 import { checkAccess, isWritable } from './access.js';
+import { abandonRecoveryCommand } from './blockers.js';
 import { planSuperseded } from './old-servers.js';
-import { abandonRecoveryCommand } from './superseded.js';
 
 // The part of a recovery that follows the reset. Once the survivor responds, it points every host's join URL at a live
 // server, rejoins the other servers one at a time, and verifies every node. Role changes in the inventory are left to

@@ -3,9 +3,9 @@ import { type Refusal, type RefusalCode, withNewMessage } from '../../operations
 import { type FleetRoleCommand, MANUAL, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import type { RecoveryRequest } from '../../state/recovery-request.js';
+import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { namesOf } from '../../text/lists.js';
-import { abandonRecoveryCommand } from './superseded.js';
+import { abandonRecoveryCommand } from './blockers.js';
 
 // What the checks before a reset share: their type, and the functions that build their refusals.
 

@@ -3,20 +3,20 @@ import type { RecoveryRecord } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
+import { mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { datastoreAction, type RecoveryRequest } from '../../state/recovery-request.js';
-import { mayBeServer } from '../../state/voters.js';
+import { datastoreAction, type RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf } from '../../text/lists.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { planAbandonment } from './abandon.js';
 import { isWritable } from './access.js';
+import { abandonRecoveryCommand, checkRecoveryFiles, refusePending } from './blockers.js';
 import { checkReset, expectedIdentity } from './checks.js';
 import { inspectionOf } from './evidence.js';
 import { planMarker, planMarkerRemoval, planRecoveryFiles } from './files.js';
 import { planShutdown } from './old-servers.js';
 import { planRebuild } from './rebuild.js';
-import { abandonRecoveryCommand, checkRecoveryFiles, refusePending } from './superseded.js';
 import { checkSurvivorAccess } from './survivor-checks.js';
 
 // Plans `fleet-role recover HOST`, which rebuilds a cluster that has lost quorum from one server, the survivor. Each

@@ -1,21 +1,21 @@
-import { addDisruptionWarnings } from '../../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
-import { addStaleIdentityAdvice } from '../../diagnosis/advice/leftover-identity.js';
+import { addStaleIdentityAdvice } from '../../diagnosis/advice/stale-identity.js';
+import { optionValue } from '../../messages/option-names.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { STATUS } from '../../operations/remedy.js';
-import { optionValue } from '../../options.js';
+import { isCrashingInRecovery } from '../../state/etcd/server-faults.js';
+import { isForeign, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { valueOr } from '../../state/known.js';
-import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery-request.js';
-import { isCrashingInRecovery } from '../../state/server-faults.js';
-import { isForeign, mayBeServer } from '../../state/voters.js';
+import { valueOr } from '../../state/observed/known.js';
+import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery/request.js';
 import { listOf } from '../../text/lists.js';
 import { checkAccess } from './access.js';
+import { abandonRecoveryCommand, describeSuperseded } from './blockers.js';
 import { findMovedSurvivor, inspectionOf, listIntactVoters, NOT_INSPECTED } from './evidence.js';
 import { appendText, forcedRecovery, offerAbandonment, type ResetCheck, refuseReset } from './refusals.js';
-import { abandonRecoveryCommand, describeSuperseded } from './superseded.js';
 
 // The survivor is the server that the operator names to rebuild the cluster from. These checks ask whether it is a
 // server of this cluster, and whether the source is usable. The source is its own database, or a snapshot on it.

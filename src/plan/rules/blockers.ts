@@ -1,19 +1,19 @@
-import { listHostsWithOrphanedGuards } from '../../diagnosis/advice/orphaned-guards.js';
-import { adviseOutage } from '../../diagnosis/advice/outage.js';
 import { isUninstalled } from '../../diagnosis/host/installation.js';
+import { adviseOutage } from '../../diagnosis/outage/advice.js';
+import { listHostsWithOrphanedGuards } from '../../diagnosis/outage/orphaned-guards.js';
 import { type ClusterConcern, findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import { inlineCommands, withCause } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { estimateMembership, isObserved, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
-import { estimateMembership, isObserved, mayBeServer } from '../../state/voters.js';
 import { namesOf } from '../../text/lists.js';
 import { checkHeadscale, checkSwaps } from './collection.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './host-blockers.js';
+import { checkWithdrawal } from './lost-hosts-reverted.js';
 import { checkPolicies } from './policy.js';
-import { checkWithdrawal } from './withdrawal.js';
 
-// Why a run may change nothing in a cluster. The rules for a single change of etcd's membership are in membership.ts.
+// Why a run may change nothing in a cluster. etcd-membership.ts has the rules for a single change of members.
 //
 // Only the first check that refuses is reported, because each relies on what the earlier ones have established: which
 // host is which node, that the servers belong to one cluster, that its API responds, and then that the edit may be

@@ -2,10 +2,10 @@ import { type Role, withArticle } from '../../fleet/fleet.js';
 import { roleEdit } from '../../fleet/topology/role-edit.js';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rejoinTarget } from '../../state/run.js';
+import { isGivenUp } from '../../state/lost-hosts/absence.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 
 // Rules for sharing a cluster with the collection exadev.github_runner. Each one stops the whole cluster.
 //

@@ -1,4 +1,4 @@
-import { addDisruptionWarnings } from '../../diagnosis/advice/costs.js';
+import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
@@ -10,13 +10,13 @@ import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
-import { isGivenUp } from '../../state/absence.js';
 import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
+import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { rejoinTarget } from '../../state/run.js';
-import { isForeign } from '../../state/voters.js';
-import { datastoreHint } from '../assumed-datastore.js';
+import { isGivenUp } from '../../state/lost-hosts/absence.js';
+import { rejoinTarget } from '../../state/run-kind.js';
+import { datastoreHint } from '../etcd/assumed-datastore.js';
 
 // Why a run may not change a host: either the diagnosis finds a fault there, or the change itself is not allowed.
 

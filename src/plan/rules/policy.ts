@@ -1,8 +1,8 @@
+import { bareOption, optionNoun, optionValue } from '../../messages/option-names.js';
 import type { Refusal } from '../../operations/refusal.js';
-import { bareOption, optionNoun, optionValue } from '../../options.js';
-import { isGivenUp } from '../../state/absence.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isGivenUp } from '../../state/lost-hosts/absence.js';
 
 /** Refusals that the operator opted into with `require-reviewed-plan` or `install-guards: never`. */
 export function checkPolicies(facts: Facts): readonly Refusal[] {

@@ -1,5 +1,5 @@
-import { bareOption, optionValue } from '../../options.js';
-import { findBudgets } from '../../state/scheduling.js';
+import { bareOption, optionValue } from '../../messages/option-names.js';
+import { findBudgets } from '../../state/pods/scheduling.js';
 import {
   type DisruptionBudget,
   isReplica,
@@ -7,10 +7,10 @@ import {
   keyOf,
   listObjects,
   type Pod,
-} from '../../state/workloads.js';
+} from '../../state/pods/workloads.js';
 import { listNames } from '../../text/lists.js';
+import { type Disruption, haveSameController } from './disruption.js';
 import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
-import { type Disruption, haveSameController } from './subject.js';
 
 // Predicts whether PodDisruptionBudgets will let a drain finish. A budget that allows no disruption now may allow one
 // in a minute, so that is only a warning. The check fails only if no wait could help.

@@ -1,8 +1,8 @@
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
-import { isDnsPod, readyDnsPods, scaleDnsArguments } from '../../state/dns.js';
-import { keyOf } from '../../state/workloads.js';
+import { isDnsPod, readyDnsPods, scaleDnsArguments } from '../../state/pods/dns.js';
+import { keyOf } from '../../state/pods/workloads.js';
+import type { Disruption } from './disruption.js';
 import { type NodeResult, warnIfAny } from './results.js';
-import type { Disruption } from './subject.js';
 
 // k3s runs a single CoreDNS pod by default. A drain normally starts its replacement first, so that DNS stays available.
 // These checks warn where that cannot work.

@@ -1,9 +1,9 @@
-import { valueOr } from '../../state/known.js';
-import { applyChanges, type NodeChange } from '../../state/node-changes.js';
-import { asReadyAndUncordoned, Placement, tolerates, whyNotPlaceable } from '../../state/scheduling.js';
-import { describePlaceable, lastingPods, replaceablePods } from '../../state/stranded.js';
-import type { Placeable, Pod, SchedulingNode, Workloads } from '../../state/workloads.js';
-import { type Disruption, isEmptied } from './subject.js';
+import { valueOr } from '../../state/observed/known.js';
+import { applyChanges, type NodeChange } from '../../state/pods/node-changes.js';
+import { asReadyAndUncordoned, Placement, tolerates, whyNotPlaceable } from '../../state/pods/scheduling.js';
+import { describePlaceable, lastingPods, replaceablePods } from '../../state/pods/unschedulable.js';
+import type { Placeable, Pod, SchedulingNode, Workloads } from '../../state/pods/workloads.js';
+import { type Disruption, isEmptied } from './disruption.js';
 
 // Simulates where the pods go once the whole plan has run, to find those that are left without a node.
 //

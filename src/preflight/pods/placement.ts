@@ -1,13 +1,13 @@
-import { isDnsPod } from '../../state/dns.js';
-import { valueOr } from '../../state/known.js';
-import type { NodeChange } from '../../state/node-changes.js';
-import { asReadyAndUncordoned, matchesNode, whyNotPlaceable } from '../../state/scheduling.js';
-import { describePlaceable, UNSCHEDULABLE_FIX } from '../../state/stranded.js';
-import { parseTaint } from '../../state/taint.js';
-import { hasRunnerOwner, isTerminating, keyOf, type Placeable, type Pod } from '../../state/workloads.js';
+import { valueOr } from '../../state/observed/known.js';
+import { isDnsPod } from '../../state/pods/dns.js';
+import type { NodeChange } from '../../state/pods/node-changes.js';
+import { asReadyAndUncordoned, matchesNode, whyNotPlaceable } from '../../state/pods/scheduling.js';
+import { describePlaceable, UNSCHEDULABLE_FIX } from '../../state/pods/unschedulable.js';
+import { hasRunnerOwner, isTerminating, keyOf, type Placeable, type Pod } from '../../state/pods/workloads.js';
+import { parseTaint } from '../../state/role-change/taints.js';
+import { type Disruption, haveSameController, isEmptied } from './disruption.js';
 import type { Displaced } from './end-state.js';
 import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
-import { type Disruption, haveSameController, isEmptied } from './subject.js';
 
 // The check `pod-placement`. A pod that has no node while its own is cordoned only gets a warning. The check fails if
 // the plan would leave a pod Pending for good, for example because a promoted node gets a taint that the pod does not

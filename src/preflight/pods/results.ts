@@ -1,5 +1,5 @@
-import type { Unknown } from '../../state/known.js';
-import { listObjects } from '../../state/workloads.js';
+import type { Unknown } from '../../state/observed/known.js';
+import { listObjects } from '../../state/pods/workloads.js';
 import type { CheckResult } from '../check.js';
 
 /** What a check finds on one node. `checkWorkloads` adds the code of the check and the name of the host. */

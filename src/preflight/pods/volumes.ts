@@ -1,9 +1,9 @@
-import { optionValue } from '../../options.js';
-import { matchesNode } from '../../state/scheduling.js';
-import { keyOf, type Pod, type SchedulingNode, type Volume } from '../../state/workloads.js';
+import { optionValue } from '../../messages/option-names.js';
+import { matchesNode } from '../../state/pods/scheduling.js';
+import { keyOf, type Pod, type SchedulingNode, type Volume } from '../../state/pods/workloads.js';
+import type { Disruption } from './disruption.js';
 import type { Displaced } from './end-state.js';
 import { failIfAny, type NodeResult, reportUnread, warnIfAny } from './results.js';
-import type { Disruption } from './subject.js';
 
 /**
  * Checks the claimed volumes whose data exists only on this node. A drain makes them unavailable for a while, which is

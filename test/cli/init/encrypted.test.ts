@@ -1,8 +1,8 @@
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
-import { DEFAULT_NAMES } from '../../../src/cli/init/names.js';
 import { sopsSteps } from '../../../src/cli/init/sops-steps.js';
+import { DEFAULT_NAMES } from '../../../src/cli/init/workflow-names.js';
 import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
 import { readProject } from '../../../src/cli/inventory-editor/project.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';

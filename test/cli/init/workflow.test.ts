@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { matchesGlob } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { declaredInputs } from '../../../src/cli/action-inputs.js';
 import { readChoices, withEarlierChoices } from '../../../src/cli/init/choices.js';
 import { choicesIn } from '../../../src/cli/init/existing-workflow.js';
 import { NETWORKS, type Network, suggestNetwork } from '../../../src/cli/init/network.js';
 import { triggerPaths } from '../../../src/cli/init/trigger-paths.js';
 import { renderWorkflow, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
-import { declaredInputs } from '../../../src/cli/inputs.js';
 import { workflowProblems } from '../../helpers/workflow-schema.js';
 import { INI, projectOf } from './layouts.js';
 

@@ -1,6 +1,6 @@
 import type { Draft } from '../../../src/cli/inventory-editor/draft.js';
 import type { Project } from '../../../src/cli/inventory-editor/project.js';
-import { draftMove } from '../../../src/cli/move/edit.js';
+import { draftMove } from '../../../src/cli/move/draft-move.js';
 import { resolveMove } from '../../../src/cli/move/request.js';
 import type { Files } from '../../helpers/edits.js';
 import { VAULT_FILE } from '../init/layouts.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withContinuityProblems } from '../../../src/fleet/diff/continuity.js';
-import type { ProblemCode } from '../../../src/problem.js';
+import type { ProblemCode } from '../../../src/messages/problem.js';
 import { fleetOf, type Variables } from '../../helpers/inventory.js';
 
 type Hosts = Readonly<Record<string, Variables>>;

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
 import { observe } from '../../../src/hosts/compose/observe.js';
-import { recordHolderScript, writeHolderScript } from '../../../src/hosts/compose/storage-holder.js';
+import { recordHolderScript, writeHolderScript } from '../../../src/hosts/compose/volumes/owning-role.js';
 import { command, tryCommand } from '../../helpers/command.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { isAlive, temporaryFolder } from '../../helpers/temporary.js';

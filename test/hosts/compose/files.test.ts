@@ -3,7 +3,7 @@ import { chmodSync, chownSync, existsSync, readdirSync, readFileSync, rmSync, st
 import { join } from 'node:path';
 import { assert, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { OVERRIDE } from '../../../src/fleet/collection-override.js';
+import { OVERRIDE } from '../../../src/fleet/tools/collection-override.js';
 import {
   classifyManagedFiles,
   installOverrideScript,

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { asset } from '../../../src/assets.js';
-import { parseTokenDigest, TOKEN_DIGEST } from '../../../src/hosts/token-digest.js';
-import { known, unknown } from '../../../src/state/known.js';
+import { parseTokenDigest, TOKEN_DIGEST } from '../../../src/hosts/probes/token-digest.js';
+import { known, unknown } from '../../../src/state/observed/known.js';
 import { shells } from '../../node/shells.js';
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');

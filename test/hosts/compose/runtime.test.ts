@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { inspectProject } from '../../../src/hosts/compose/inspect-project.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { missingPeerAddress } from '../../../src/hosts/compose/server-settings.js';
-import { known } from '../../../src/state/known.js';
+import { known } from '../../../src/state/observed/known.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 

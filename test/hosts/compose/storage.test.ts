@@ -1,11 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { mountChange, storagePlaces, survives } from '../../../src/hosts/compose/mounts.js';
 import { CONTAINER_DATA_DIR } from '../../../src/hosts/compose/project.js';
-import { NO_SPACE, STORAGE_SCRIPT } from '../../../src/hosts/compose/storage-container.js';
-import { observeStorage } from '../../../src/hosts/compose/storage-holder.js';
-import { STORAGE } from '../../../src/state/node-storage.js';
+import { NO_SPACE, STORAGE_SCRIPT } from '../../../src/hosts/compose/volumes/helper-container.js';
+import { mountChange, storagePlaces, survives } from '../../../src/hosts/compose/volumes/mounts.js';
+import { observeStorage } from '../../../src/hosts/compose/volumes/owning-role.js';
+import { STORAGE } from '../../../src/state/volumes.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 async function directories(setUp: string) {

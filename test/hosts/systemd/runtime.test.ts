@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
+import { digestOfToken } from '../../../src/hosts/probes/token-digest.js';
 import type { StartRequest } from '../../../src/hosts/runtime.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
-import { digestOfToken } from '../../../src/hosts/token-digest.js';
 import { CONFIG, machineOf, stepTo } from './machine.js';
 
 test.each([`--config ${CONFIG}`, '--token-file /token'])(

@@ -1,4 +1,4 @@
-import type { Warning } from '../../../problem.js';
+import type { Warning } from '../../../messages/problem.js';
 import { PREFIX } from '../../variables.js';
 import { type CheckedHost, type HostFix, rejectHosts, textOf } from './rejection.js';
 

@@ -1,4 +1,4 @@
-import type { Warning } from '../../../problem.js';
+import type { Warning } from '../../../messages/problem.js';
 import { PREFIX } from '../../variables.js';
 import { type CheckedHost, rejectHosts } from './rejection.js';
 

@@ -2,7 +2,7 @@
 // depend on roles. A demoted host with `regrade: true`, for example, works until the next playbook run fails on it.
 // The files in this directory find such settings, and each warning gives the line to change.
 
-import type { SourceLocation, Warning } from '../../../problem.js';
+import type { SourceLocation, Warning } from '../../../messages/problem.js';
 import { listNames } from '../../../text/lists.js';
 import type { Host } from '../../fleet.js';
 import type { VariableReader } from '../../variable-reader.js';

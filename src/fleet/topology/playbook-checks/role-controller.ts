@@ -1,4 +1,4 @@
-import type { SourceLocation, Warning } from '../../../problem.js';
+import type { SourceLocation, Warning } from '../../../messages/problem.js';
 import type { ClusterSettings } from '../../fleet.js';
 import { ENABLED, PREFIX } from '../../variables.js';
 import { type CheckedHost, formatAssignment, rejectHosts, rejection, textOf } from './rejection.js';

@@ -1,6 +1,6 @@
-import type { Warning } from '../../../problem.js';
+import type { Warning } from '../../../messages/problem.js';
 import { listNames } from '../../../text/lists.js';
-import { TLS_SANS } from '../../collection-settings.js';
+import { TLS_SANS } from '../../tools/collection-settings.js';
 import { type CheckedHost, formatAssignment, lineOf, rejectHosts, rejection, textOf } from './rejection.js';
 
 /** The collection's tasks/main.yml looks for a Docker server's node name anywhere in the text of its SAN list. */

@@ -1,0 +1,64 @@
+import { oldVersionWarnings } from '../../fleet/diff/version-edits.js';
+import type { Cluster } from '../../fleet/fleet.js';
+import { DATASTORE, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
+import type { Warning } from '../../messages/problem.js';
+import type { Block } from '../../report/block.js';
+import { groupFindings } from '../../report/group-findings.js';
+import { describeDatastore, describeJoinUrls, listAgentNames } from '../../report/sections/topology.js';
+import type { Project } from '../inventory-editor/project.js';
+
+/**
+ * What discovery found. Lists are never shortened, because the user is about to pin them.
+ * @param offersEndpoint whether init will offer to declare the shared API address, so that no warning about it is due.
+ */
+export function discoveryBlocks(project: Project, offersEndpoint = false): readonly Block[] {
+  const paragraphs = [
+    describeInventory(project),
+    ...project.fleet.clusters.map((cluster) => describeCluster(cluster, offersEndpoint)),
+  ];
+  return paragraphs.map((lines) => ({ kind: 'text', lines }));
+}
+
+type Lines = Extract<Block, { readonly kind: 'text' }>['lines'];
+
+function describeInventory({ fleet, inventory, source, ignored }: Project): Lines {
+  const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
+  const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
+  if (ignored.length > 0) {
+    lines.push(
+      `Warning: git ignores ${listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,
+    );
+  }
+  return lines;
+}
+
+function describeCluster(cluster: Cluster, offersEndpoint: boolean): Lines {
+  const lines = [
+    `Cluster: ${cluster.name}`,
+    `Servers: ${listAll(cluster.servers)}`,
+    `Agents: ${listAll(listAgentNames(cluster))}`,
+    `Join address: ${listAll(describeJoinUrls(cluster))}`,
+    `Datastore: ${describeDatastore(cluster)}`,
+  ];
+  if (isSqliteAssumed(cluster)) lines.push(`If the server runs etcd, as with --cluster-init, set ${DATASTORE}: etcd.`);
+  const versions = new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []));
+  for (const version of versions) lines.push(`k3s version: ${version}`);
+  lines.push(cluster.discoverySummary);
+
+  const unhandled = cluster.warnings.filter((warning) => !isHandledByInit(warning, offersEndpoint));
+  const warnings = groupFindings([...oldVersionWarnings(cluster.hosts), ...unhandled], cluster);
+  return [...lines, ...warnings.map((item) => ({ ...item, text: `Warning: ${item.text}` }))];
+}
+
+function isHandledByInit({ code }: Warning, offersEndpoint: boolean): boolean {
+  // init adds the setting that keeps the guards, or lists that edit among its next steps.
+  if (code === 'playbook-drops-guards') return true;
+  // init has already decided whether such a host is an agent, by asking if it can.
+  if (code === 'assumed-agent') return true;
+  return offersEndpoint && code === 'undeclared-endpoint';
+}
+
+function listAll(names: readonly string[]): string {
+  return names.join(', ') || 'none';
+}

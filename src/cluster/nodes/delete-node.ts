@@ -1,0 +1,41 @@
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { ETCD_LABEL } from '../../state/pods/node-changes.js';
+import type { Servers } from '../kubectl/failover.js';
+import { poll } from '../kubectl/poll.js';
+import { list } from '../kubectl/table.js';
+import type { ClusterOptions } from '../options.js';
+import { deleteNodeMetadata } from './patch-node.js';
+
+const FINALIZERS = '.metadata.finalizers';
+
+/**
+ * Deletes a Node, and waits until it is gone.
+ *
+ * When a Node with the etcd label is deleted, k3s removes whichever member its annotations name. That can be the member
+ * of a healthy server which once started under this Node's name, so the label is removed first.
+ */
+export async function deleteNode(servers: Servers, node: string, options: ClusterOptions): Promise<StepResult> {
+  const unlabelled = await deleteNodeMetadata(servers, node, { labels: [ETCD_LABEL], annotations: [] });
+  if (!unlabelled.ok && !unlabelled.reason.includes('(NotFound)')) return unlabelled;
+  const deleted = await servers.execute(['delete', 'node', node, '--wait=false', '--ignore-not-found']);
+  if (!deleted.ok) return deleted;
+
+  let finalizers: readonly string[] = [];
+  const gone = await poll(options.stepTimeoutSeconds, options, async () => {
+    const rows = await list(
+      servers,
+      ['nodes', `--field-selector=metadata.name=${node}`],
+      ['.metadata.name', FINALIZERS],
+    );
+    if (rows.kind === 'unknown') return failed(rows.why);
+    if (rows.value.length === 0) return OK;
+    finalizers = JSON.parse(rows.value[0]?.get(FINALIZERS) || '[]');
+    return failed(`The Node ${node} still exists`);
+  });
+  if (gone.ok || !gone.hasTimedOut) return gone;
+  // After a timeout, the executor looks for the cause on the host. This host is gone, so a plain failure is returned.
+  if (finalizers.length === 0) return failed(gone.reason);
+  return failed(
+    `${gone.reason} Its finalizers hold it: ${finalizers.join(', ')}. Repair the controller that owns each, or remove them with "kubectl edit node ${node}".`,
+  );
+}

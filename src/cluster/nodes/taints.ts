@@ -1,0 +1,44 @@
+import { failed, type StepResult } from '../../operations/step-result.js';
+import { formatTaint, includesTaint, parseTaint, type Taint } from '../../state/role-change/taints.js';
+import type { Servers } from '../kubectl/failover.js';
+import { list } from '../kubectl/table.js';
+
+export const TAINTS = '.spec.taints';
+const VERSION = '.metadata.resourceVersion';
+const PATCH_ATTEMPTS = 5;
+
+/** Parses the `TAINTS` field, which kubectl prints as JSON. Returns null if it is malformed. */
+export function parseTaints(text: string | undefined): readonly Taint[] | null {
+  try {
+    const taints: unknown = JSON.parse(text || '[]');
+    return Array.isArray(taints) ? taints : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Adds and removes taints. A patch replaces the whole list, which controllers edit too, so it is conditional on the
+ * version that was read, and is repeated after a conflict.
+ */
+export async function syncTaints(
+  servers: Servers,
+  node: string,
+  { add, remove }: { readonly add: readonly string[]; readonly remove: readonly string[] },
+): Promise<StepResult> {
+  for (let attempt = 1; ; attempt += 1) {
+    const rows = await list(servers, ['nodes', `--field-selector=metadata.name=${node}`], [VERSION, TAINTS]);
+    if (rows.kind === 'unknown') return failed(`The taints of ${node} could not be read: ${rows.why}.`);
+    const [row] = rows.value;
+    const current = parseTaints(row?.get(TAINTS));
+    if (row === undefined || current === null)
+      return failed(`The API did not return the Node ${node}. Run this again.`);
+    const kept = current.filter((taint) => !includesTaint([...add, ...remove], formatTaint(taint)));
+    const patch = {
+      metadata: { resourceVersion: row.get(VERSION) },
+      spec: { taints: [...kept, ...add.map(parseTaint)] },
+    };
+    const result = await servers.execute(['patch', 'node', node, '--type=merge', `--patch=${JSON.stringify(patch)}`]);
+    if (result.ok || attempt === PATCH_ATTEMPTS || !result.reason.includes('(Conflict)')) return result;
+  }
+}

@@ -1,0 +1,135 @@
+import { type ClusterApi, createClusterApi } from '../../cluster/cluster.js';
+import { kubectlOn } from '../../cluster/kubectl/kubectl.js';
+import { runUrl } from '../../github/urls.js';
+import { createHosts, type Hosts } from '../../hosts/hosts.js';
+import { createConnector } from '../../hosts/ssh/connection.js';
+import { readPrivateKeys } from '../../hosts/ssh/private-key.js';
+import { openReleases } from '../../hosts/upgrade/releases.js';
+import { UserError } from '../../messages/errors.js';
+import { optionNamed } from '../../messages/option-names.js';
+import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
+import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
+import { type Assessment, assess } from '../../reconcile/assess/assess.js';
+import type { Clients } from '../../reconcile/clients.js';
+import { findReplacements } from '../../reconcile/lost-hosts/replacements.js';
+import { hostsToContact } from '../../state/desired.js';
+import { realSleep, type WaitOptions } from '../../system/wait.js';
+import { count } from '../../text/sentences.js';
+import type { CommandContext } from './context.js';
+
+/** Access to the fleet's hosts and clusters. All clients share one set of connections. */
+export interface FleetAccess {
+  /** `onWait` receives a description whenever the cluster client is waiting. It defaults to the debug log. */
+  clients(onWait?: OnWait): Clients;
+  /** Observes one cluster through these clients. */
+  assess(input: PlanInput, clients: Clients): Promise<Assessment>;
+  /** Observes every cluster of the command, and finds replacements for its dead servers. */
+  assessAll(): Promise<readonly Assessment[]>;
+}
+
+type OnWait = (text: string, limitSeconds?: number) => void;
+
+/** A workflow's runner may have joined a tailnet a moment ago. With the last attempt's timeout, this makes a minute. */
+const PROPAGATION_SECONDS = 45;
+
+/** Runs `work` with access to the fleet, then closes every connection. */
+export async function withClients<T>(context: CommandContext, work: (access: FleetAccess) => Promise<T>): Promise<T> {
+  checkConnections(context);
+  const hosts = openHosts(context);
+  try {
+    return await work(createAccess(context, hosts));
+  } finally {
+    await hosts.close();
+  }
+}
+
+function openHosts({ settings, event, io }: CommandContext): Hosts {
+  const connector = createConnector({
+    temp: io.temp,
+    privateKeys: readPrivateKeys(settings.sshPrivateKey ?? ''),
+    knownHosts: settings.sshKnownHosts,
+    sshUser: settings.sshUser,
+    becomePassword: settings.becomePassword,
+    workstation: io.workstation,
+    propagationSeconds: io.workstation === undefined ? PROPAGATION_SECONDS : 0,
+    mask: io.mask,
+    useInventoryKeyFiles: event.trustsInventory,
+    logger: io.logger,
+    onSecretFiles: io.onSecretFiles,
+  });
+  return createHosts(connector, {
+    replaceEntrypoint: settings.installGuards === 'always',
+    isStatus: COMMANDS[event.mode].report === 'status',
+    releases: openReleases(settings.k3sMirror ?? undefined, io.signal),
+    findsOwnMachine: settings.command !== null,
+  });
+}
+
+function createAccess(context: CommandContext, hosts: Hosts): FleetAccess {
+  const { settings, event, io, intent, repository, fleets } = context;
+  const waiting: WaitOptions = { clock: Date.now, sleep: realSleep(io.signal), signal: io.signal };
+  const usesLastAppliedBase = event.base.kind === 'record' || COMMANDS[event.mode].inventory === 'present';
+  const access: FleetAccess = {
+    clients: (onWait = io.logger.debug) => ({
+      hosts,
+      cluster: openClusterApi(context, hosts, waiting, onWait),
+      onWait,
+      debug: (text) => io.logger.debug(text),
+      ...waiting,
+      parallelism: settings.parallelism,
+    }),
+    assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
+    assessAll: () => assessAll(context, access),
+  };
+  return access;
+}
+
+/** The API is reached with kubectl on a server, over that host's connection. */
+function openClusterApi(
+  { settings, io, intent }: CommandContext,
+  hosts: Hosts,
+  waiting: WaitOptions,
+  onWait: OnWait,
+): ClusterApi {
+  return createClusterApi((host) => kubectlOn(host.name, hosts.connection(host), hosts.commands(host)), {
+    ...waiting,
+    progress: onWait,
+    lockTimeoutSeconds: settings.lockTimeout,
+    run: runUrl(io.env) ?? 'a run outside GitHub',
+    record: { commit: intent.head, repository: intent.repository },
+    runner: [io.env.RUNNER_NAME, io.env.HOSTNAME].flatMap((each) => each?.toLowerCase() ?? []),
+    runnerSelector: settings.runnerSelector,
+    drainTimeoutSeconds: settings.drainTimeout,
+    stepTimeoutSeconds: settings.stepTimeout,
+  });
+}
+
+async function assessAll({ inputs, event, io }: CommandContext, access: FleetAccess): Promise<readonly Assessment[]> {
+  const clients = access.clients();
+  const assessments: Assessment[] = [];
+  // Clusters are observed in sequence so that `parallelism` limits the whole run.
+  for (const input of inputs) {
+    const hostCount = count(hostsToContact(input.desired).length, 'host');
+    const doneText = changesHosts(event.mode) ? `Observed ${hostCount}` : undefined;
+    const observe = async (): Promise<Assessment> => findReplacements(await access.assess(input, clients), clients);
+    assessments.push(await io.during(`Observing ${hostCount}`, observe, doneText));
+  }
+  return assessments;
+}
+
+/** @throws UserError if this run may not connect to some host in the way that the inventory asks for. */
+function checkConnections({ inputs, settings, event, io }: CommandContext): void {
+  const hosts = inputs.flatMap(({ desired }) => hostsToContact(desired).map(({ host }) => host));
+  const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
+  if (ssh !== undefined && settings.sshKnownHosts === null && io.workstation === undefined) {
+    throw new UserError(
+      `The ${optionNamed('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Set it to the hosts' public keys: run ssh-keyscan and verify the fingerprints on the hosts.`,
+    );
+  }
+  const local = hosts.find(({ connection }) => connection.type === 'local');
+  if (local !== undefined && !event.trustsInventory) {
+    throw new UserError(
+      `${local.name} has ansible_connection: local, which is not allowed in a pull request. Run the plan without observe.`,
+    );
+  }
+}

@@ -1,0 +1,112 @@
+import type { Repository } from '../../git/repository.js';
+import type { RunContext } from '../../github/events.js';
+import { repositoryUrl } from '../../github/urls.js';
+import { type Fleets, readFleets } from '../../loading/read-fleets.js';
+import { createSops } from '../../loading/secrets/sops.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import { type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
+import type { ClusterPlan, Plan } from '../../plan/plan.js';
+import type { RunReport } from '../../report/run-report.js';
+import type { Settings } from '../../settings/settings.js';
+import type { Intent } from '../../state/cluster-state.js';
+import { audienceOf, type Io } from './io.js';
+
+/** The input of every command: the request, and the fleet as declared at the base and head commits. */
+export interface CommandContext {
+  readonly settings: Settings;
+  /** The command, and the commits that the GitHub event or the command line selects. */
+  readonly event: RunContext;
+  readonly io: Io;
+  readonly repository: Repository;
+  readonly fleets: Fleets;
+  /** The planner's input for each cluster that the command covers. */
+  readonly inputs: readonly PlanInput[];
+  /** The options that the planner reads. */
+  readonly intent: Intent;
+}
+
+export async function createContext(
+  settings: Settings,
+  event: RunContext,
+  io: Io,
+  repository: Repository,
+): Promise<CommandContext> {
+  const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
+  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
+  const inputs = createInputs(settings, event, io, fleets);
+  const intent = createIntent(settings, event, fleets, repository);
+  return { settings, event, io, repository, fleets, inputs, intent };
+}
+
+/** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
+function createInputs(settings: Settings, event: RunContext, io: Io, { head, base }: Fleets): readonly PlanInput[] {
+  const command = COMMANDS[event.mode];
+  // A status covers disabled clusters too. It starts without an edit, and gets its base from the cluster's record.
+  if (command.inventory === 'present')
+    return planInputs(head, { commit: head.commit, fleet: head, unreadable: null }, { preview: true });
+  // An observed plan also previews a disabled cluster, so that its hosts can be checked before opting in.
+  const canConnect = event.trustsInventory && (io.workstation !== undefined || settings.sshKnownHosts !== null);
+  const preview = !event.contactsHosts || (command.access === 'optional' && canConnect);
+  return planInputs(head, base, { preview });
+}
+
+function createIntent(settings: Settings, event: RunContext, fleets: Fleets, repository: Repository): Intent {
+  const skipGuards = settings.installGuards === 'never';
+  // A run that may not install the guards rolls out nothing.
+  const rollout = skipGuards ? 'none' : settings.rollout;
+  return {
+    skipGuards,
+    rollout: rollout === 'servers' || rollout === 'all',
+    rolloutAgents: rollout === 'all',
+    skipsRollout: rollout === 'none',
+    mode: event.mode,
+    host: settings.host,
+    drain: settings.drain,
+    ignorePreflight: settings.ignorePreflight,
+    forceUnreachable: settings.forceUnreachable,
+    allowRollback: settings.allowRollback,
+    head: fleets.head.commit,
+    repository: repository.name,
+    // `assess` fills in these two for each cluster.
+    relation: 'none',
+    runsOn: [],
+  };
+}
+
+/** Builds the report of a run in progress. Commands add their results to it. */
+export function createReport(
+  { event, fleets, settings, io, repository }: CommandContext,
+  clusters: readonly ClusterPlan[],
+): RunReport {
+  const { commit: head, inventory, clusters: declared } = fleets.head;
+  const clusterHosts = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+  const base = findCommonBase(clusters);
+  const plan: Plan = { mode: event.mode, base, head, inventory, observed: event.contactsHosts, clusters };
+  return {
+    plan,
+    dryRun: settings.dryRun,
+    isFinished: false,
+    waitsFor: null,
+    failures: [],
+    cancelled: false,
+    isWorkTree: event.head === null,
+    outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
+    isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+    repositoryUrl: repositoryUrl(io.env, repository.name),
+    sameInventory: fleets.sameInventory,
+    movedBase: fleets.movedBase,
+    explanation: null,
+    fitness: new Map(),
+  };
+}
+
+/** A report that presents the plans as a dry run does, for example above a confirmation prompt. */
+export function createPreview(context: CommandContext, clusters: readonly ClusterPlan[]): RunReport {
+  return { ...createReport(context, clusters), dryRun: true, isFinished: true };
+}
+
+/** Each cluster has its own last applied commit. Null unless they all have the same base. */
+function findCommonBase(clusters: readonly ClusterPlan[]): string | null {
+  const base = clusters[0]?.base ?? null;
+  return clusters.every((cluster) => cluster.base === base) ? base : null;
+}

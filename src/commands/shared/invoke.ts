@@ -1,0 +1,127 @@
+import { tmpdir } from 'node:os';
+import { context } from '@actions/github';
+import type { OpenCheckRun } from '../../github/check-run.js';
+import { type Payload, readEvent } from '../../github/events.js';
+import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../../github/logger.js';
+import {
+  checkRunOutput,
+  type Destinations,
+  publishFailure,
+  publishReport,
+  publishSkipped,
+} from '../../github/publish.js';
+import { docsUrl } from '../../github/urls.js';
+import { connectWorkflow, type Workflow } from '../../github/workflow.js';
+import { messageOf, UserError } from '../../messages/errors.js';
+import type { Logger } from '../../messages/logger.js';
+import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
+import type { Block } from '../../report/block.js';
+import type { Failure, RunReport } from '../../report/run-report.js';
+import type { Verdict } from '../../report/verdict.js';
+import { deprecationNotices } from '../../settings/deprecated-inputs.js';
+import { listSecretInputs, readSettings } from '../../settings/settings.js';
+import { run } from './dispatch.js';
+import { INTERRUPTS } from './interrupts.js';
+import type { Operator } from './io.js';
+import { Progress, type ProgressView } from './progress.js';
+import { createStepLog } from './progress-log.js';
+
+/** The interface that the Action and the CLI implement. */
+export interface FrontEnd {
+  /** Returns an empty string for an unset input. */
+  readonly readInput: (name: string) => string;
+  /** Receives paths that need removal if the process is killed. */
+  readonly onSecretFiles?: (paths: readonly string[]) => void;
+  /** Receives the check run when it opens, and null when it closes. */
+  readonly onCheckRun?: (open: OpenCheckRun | null) => void;
+  /** Set by the CLI, for the prompts and the operator's own SSH setup. */
+  readonly operator?: Operator;
+  /** Set by the CLI for its brief output, which replaces the log of every step and the whole report. */
+  readonly terminal?: { readonly progress: ProgressView; blocksOf(report: RunReport): readonly Block[] } | undefined;
+  /** Called after the report is published. Returns the exit code. */
+  readonly finish?: (report: RunReport, verdict: Verdict) => number;
+}
+
+/** Validates the inputs, runs the command and publishes its report. Returns the exit code. */
+export async function invoke(frontEnd: FrontEnd): Promise<number> {
+  const { readInput, onSecretFiles = () => {}, onCheckRun, operator, finish, terminal } = frontEnd;
+  for (const secret of listSecretInputs(readInput)) maskSecret(secret);
+  const logger = processLogger();
+  const signal = handleInterrupts(logger);
+  let workflow: Workflow | null = null;
+  const pullRequest = context.payload.pull_request?.number;
+  const destinations = (): Destinations => ({
+    checkRun: workflow?.checkRun ?? null,
+    loggedBlocks: terminal?.blocksOf,
+    pullRequest,
+    logger,
+    terminal: terminalOptions(),
+    docs: docsUrl(),
+  });
+  try {
+    const settings = readSettings(readInput);
+    for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
+    const event = readEvent(process.env, context.payload as object as Payload, settings);
+    if (event.kind === 'nothing') {
+      await publishSkipped(event.reason, destinations());
+      return 0;
+    }
+    workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
+    const checkRun = workflow?.checkRun ?? null;
+    // Only commands that change hosts run long enough to need a check run in progress.
+    if (changesHosts(event.mode) && !settings.dryRun) {
+      await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
+    }
+    const progress = new Progress(terminal?.progress ?? createStepLog(logger, process.stderr.columns), settings);
+    const report = await run(settings, event, {
+      ...operator,
+      env: process.env,
+      logger,
+      signal,
+      temp: process.env.RUNNER_TEMP || tmpdir(),
+      mask: maskSecret,
+      ...(workflow !== null && event.isOwnRepository && { findReview: workflow.findReview }),
+      onSecretFiles,
+      during: (...args) => progress.during(...args),
+      wait: (...args) => progress.wait(...args),
+      progress(current) {
+        progress.update(current);
+        checkRun?.progress(() => checkRunOutput(current, docsUrl()));
+      },
+    });
+    logger.group(null);
+    const verdict = await publishReport(report, event.isOwnRepository, destinations());
+    if (!signal.aborted) await workflow?.commentPlan(report);
+    if (settings.driftIssue && COMMANDS[event.mode].report === 'drift')
+      await workflow?.updateDriftIssue(report, verdict);
+    return finish?.(report, verdict) ?? verdict.exitCode;
+  } catch (error) {
+    logger.group(null);
+    const failure = describeError(error, logger);
+    await publishFailure(failure, destinations());
+    // A newer run may have cancelled this one, and its comment must stay.
+    if (!signal.aborted) await workflow?.commentFailure(failure);
+    return 1;
+  }
+}
+
+function handleInterrupts(logger: Logger): AbortSignal {
+  const cancel = new AbortController();
+  for (const signal of INTERRUPTS) {
+    process.on(signal, () => {
+      logger.warning(`Received ${signal}. No further steps will start.`);
+      cancel.abort();
+    });
+  }
+  return cancel.signal;
+}
+
+function describeError(error: unknown, logger: Logger): Failure {
+  if (error instanceof UserError) return { step: null, reason: error.message, advice: null };
+  if (error instanceof Error && error.stack !== undefined) logger.debug(error.stack);
+  return {
+    step: null,
+    reason: `Internal error: ${messageOf(error)}`,
+    advice: 'This is a bug in fleet-role. Run again with debug logging (RUNNER_DEBUG=1) and report the output.',
+  };
+}

@@ -1,0 +1,47 @@
+import type { Workstation } from '../../hosts/ssh/options.js';
+import type { Audience } from '../../loading/secrets/confidential.js';
+import type { Logger } from '../../messages/logger.js';
+import type { RunReport } from '../../report/run-report.js';
+import type { Review } from '../../state/cluster-state.js';
+
+/** What a user at a command line adds to a run. */
+export interface Operator {
+  /** The operator's own SSH setup. Absent in the Action, so other code also tests it to tell the two apart. */
+  readonly workstation?: Workstation;
+  /** The absolute path from which the Vault password was read. The operator's command gets it too. */
+  readonly vaultPasswordFile?: string | undefined;
+  /** The command was started from a terminal. */
+  readonly isInteractive?: boolean;
+  /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
+  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
+}
+
+/** The process environment and callbacks available to a command. */
+export interface Io extends Operator {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly logger: Logger;
+  /** Aborted by SIGINT, SIGTERM and SIGHUP. */
+  readonly signal: AbortSignal;
+  /** The directory for temporary files. */
+  readonly temp: string;
+  /** Keeps a secret out of the log of a run on GitHub. */
+  readonly mask: (secret: string) => void;
+  /** Called with secret files before they are created, and with temporary directories, for cleanup in the post step. */
+  readonly onSecretFiles: (paths: readonly string[]) => void;
+  /** Finds the plan that was reviewed for a commit. Absent outside a workflow of the fleet repository. */
+  readonly findReview?: (commit: string, inventory: string | null) => Promise<Review>;
+  /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
+  readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
+  /** Shows what the work of `during` is waiting for, in a command that has no report yet. */
+  readonly wait?: (text: string, limitSeconds?: number) => void;
+  /** Called whenever an apply makes progress. */
+  readonly progress: (report: RunReport) => void;
+}
+
+/**
+ * Who may read the output. Only an operator at a terminal is its sole reader. A CI service keeps the output even if it
+ * gives its job a terminal, and so may any program that runs fleet-role without one.
+ */
+export function audienceOf({ isInteractive, env }: Io): Audience {
+  return isInteractive && !env.CI && !env.GITHUB_ACTIONS ? 'operator' : 'others';
+}

@@ -1,0 +1,30 @@
+import type { Fitness } from '../../fitness/fitness.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { Assessment } from '../../reconcile/assess/assess.js';
+import type { Clients } from '../../reconcile/clients.js';
+import { measureFitness } from '../../reconcile/fitness.js';
+import type { RunReport } from '../../report/run-report.js';
+import { withFitnessWarnings } from '../../report/sections/fitness.js';
+import type { FleetAccess } from './clients.js';
+import { type CommandContext, createReport } from './context.js';
+
+/**
+ * The report of an observed plan and of a drift check. For each observed cluster, it rates the hosts' fitness for the
+ * server role, and has `planCluster` make the plan.
+ */
+export async function measureAndPlan(
+  context: CommandContext,
+  access: FleetAccess,
+  assessments: readonly Assessment[],
+  planCluster: (assessment: Assessment, clients: Clients) => Promise<ClusterPlan>,
+): Promise<RunReport> {
+  const plans: ClusterPlan[] = [];
+  const fitness = new Map<string, readonly Fitness[]>();
+  for (const assessment of assessments) {
+    const ratings = await measureFitness(assessment, access.clients(), context.settings.measure);
+    const plan = await planCluster(assessment, access.clients());
+    plans.push(withFitnessWarnings(plan, ratings));
+    fitness.set(assessment.input.desired.cluster.name, ratings);
+  }
+  return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
+}

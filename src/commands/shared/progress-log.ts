@@ -1,0 +1,53 @@
+import type { Logger } from '../../messages/logger.js';
+import { wrap } from '../../report/formats/paragraph.js';
+import { describeStep } from '../../report/step-descriptions.js';
+import type { ProgressView } from './progress.js';
+
+/** The longest that a log stays silent while something is in progress. */
+const SILENCE_MILLISECONDS = 25_000;
+const WAIT_INDENT = '      ';
+
+/** The part of a view that shows waits as plain lines. */
+interface WaitLog extends Required<Pick<ProgressView, 'wait' | 'tick'>> {
+  /** The view writes its other lines through this, so that they count as the end of a silence. */
+  print(write: () => void): void;
+}
+
+/** Logs what is awaited, and repeats the current activity during a long silence. Lines are wrapped to `columns`. */
+export function createWaitLog(logger: Logger, columns?: number): WaitLog {
+  /** Null while nothing is in progress. */
+  let silentSince: number | null = null;
+  const print = (write: () => void): void => {
+    silentSince = Date.now();
+    write();
+  };
+  const printIndented = (text: string): void => {
+    const lines = columns ? wrap(text, columns - WAIT_INDENT.length, '') : [text];
+    for (const line of lines) print(() => logger.info(WAIT_INDENT + line));
+  };
+  return {
+    print,
+    wait: printIndented,
+    tick(activity) {
+      if (activity === null) {
+        silentSince = null;
+        return;
+      }
+      silentSince ??= Date.now();
+      if (Date.now() - silentSince >= SILENCE_MILLISECONDS) printIndented(`[${activity.time}] ${activity.text}`);
+    },
+  };
+}
+
+/** The view that logs every step, for the Action and for --verbose. */
+export function createStepLog(logger: Logger, columns?: number): ProgressView {
+  const { print, wait, tick } = createWaitLog(logger, columns);
+  return {
+    wait,
+    tick,
+    step(step, total) {
+      const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
+      print(() => logger.group(`${prefix} ${describeStep(step)}`));
+    },
+  };
+}

@@ -1,0 +1,166 @@
+// Takes the observed clusters through planning, confirmation and execution, for apply, rejoin, restart, upgrade, drain
+// and uncordon. Clusters are changed one after the other, so that a bad edit becomes visible before it reaches them
+// all.
+//
+// For example, a commit changes the clusters "staging" and "production". If a step fails in staging, production is held
+// back: it is not changed, and its plan gets a refusal that says why.
+
+import { COMMANDS } from '../../operations/command-properties.js';
+import { APPLY, MANUAL, remedyOf } from '../../operations/remedy.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { type Assessment, factsOf, planAssessed } from '../../reconcile/assess/assess.js';
+import type { Clients } from '../../reconcile/clients.js';
+import type { ApplyResult } from '../../reconcile/executor/apply-options.js';
+import type { RunFailure } from '../../reconcile/executor/ending.js';
+import { applyCluster } from '../../reconcile/executor/execute.js';
+import { isFullyBlocked, planWithPreflight } from '../../reconcile/preflight/run-checks.js';
+import type { RunReport } from '../../report/run-report.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
+import type { FleetAccess } from './clients.js';
+import { confirmPlans, limitToConfirmed } from './confirmation.js';
+import { type CommandContext, createReport } from './context.js';
+import { toFailure } from './failures.js';
+
+/** How the commands differ in going through the clusters. */
+export interface FleetOptions extends Pick<Clients, 'runCommand'> {
+  /** What to do after a failure. */
+  readonly advice: string;
+  /** Set if the advice is to run the command with other options. The report then does not offer the same command. */
+  readonly needsOtherOptions?: boolean;
+  /** Set by restart and upgrade: a refusal in any cluster holds back all of them. */
+  readonly isAllOrNothing?: boolean;
+  /** Set by upgrade: a cluster whose refusals only defer some hosts does not hold back the next one. */
+  readonly continuesAfterDeferral?: boolean;
+}
+
+/** One command's pass through the fleet. */
+interface FleetRun {
+  readonly context: CommandContext;
+  readonly access: FleetAccess;
+  readonly options: FleetOptions;
+  readonly assessments: readonly Assessment[];
+  /** The current plan of each cluster, in the order of `assessments`. Each phase may replace a plan. */
+  readonly plans: ClusterPlan[];
+  readonly failures: RunFailure[];
+}
+
+/** Plans every observed cluster, and then executes the plans unless this is a dry run. */
+export async function reconcileFleet(
+  context: CommandContext,
+  access: FleetAccess,
+  assessments: readonly Assessment[],
+  options: FleetOptions,
+): Promise<RunReport> {
+  const plans = assessments.map(planAssessed);
+  const run: FleetRun = { context, access, options, assessments, plans, failures: [] };
+
+  if (needsEarlyPreflight(run)) await addPreflightResults(run);
+
+  const refusedPlan = findPlanThatStopsAll(run);
+  if (refusedPlan !== undefined) holdBackOthers(run, refusedPlan);
+
+  const mayExecute = !context.settings.dryRun && refusedPlan === undefined && !plans.every(isFullyBlocked);
+  if (mayExecute && (await confirmPlans(context, assessments, plans))) await executeInSequence(run);
+
+  return { ...buildReport(run), isFinished: true, cancelled: context.io.signal.aborted };
+}
+
+/** There are several clusters, and they must all be changed or none. */
+function isAllOrNothing({ options, plans }: FleetRun): boolean {
+  return options.isAllOrNothing === true && plans.length > 1;
+}
+
+/** The executor runs the checks under the lock. They are needed earlier if the plans are shown or compared first. */
+function needsEarlyPreflight(run: FleetRun): boolean {
+  const { settings, io } = run.context;
+  return isAllOrNothing(run) || settings.dryRun || io.confirm !== undefined;
+}
+
+async function addPreflightResults({ context, access, assessments, plans }: FleetRun): Promise<void> {
+  for (const [index, assessment] of assessments.entries()) {
+    plans[index] = await context.io.during('Running the preflight checks', () =>
+      planWithPreflight(assessment, access.clients()),
+    );
+  }
+}
+
+/** In a run that is all or nothing, the first plan that is invalid or refused. */
+function findPlanThatStopsAll(run: FleetRun): ClusterPlan | undefined {
+  if (!isAllOrNothing(run)) return undefined;
+  // An unfinished restart or upgrade may have left a node down, which must not wait for another cluster.
+  const isResuming = run.assessments.some((assessment) => currentMaintenance(factsOf(assessment)) !== null);
+  if (isResuming) return undefined;
+  return run.plans.find(({ cluster, refusals }) => !cluster.valid || refusals.some(({ defers }) => !defers));
+}
+
+async function executeInSequence(run: FleetRun): Promise<void> {
+  for (const [index, assessment] of run.assessments.entries()) {
+    const result = await executeCluster(run, assessment, index);
+    run.plans[index] = result.plan;
+    run.failures.push(...result.failures);
+    if (stopsLaterClusters(run, assessment, result)) {
+      holdBackOthers(run, result.plan, index + 1);
+      return;
+    }
+  }
+}
+
+/** Runs the executor on the cluster whose plan is at `index`, and reports its progress. */
+function executeCluster(run: FleetRun, assessment: Assessment, index: number): Promise<ApplyResult> {
+  const { access, plans } = run;
+  const { settings, io } = run.context;
+  const clients = access.clients((waitsFor, waitLimit) => io.progress({ ...buildReport(run), waitsFor, waitLimit }));
+  const wasConfirmed = io.confirm !== undefined;
+  return io.during('Checking the cluster', () =>
+    applyCluster(assessment, {
+      ...clients,
+      runCommand: run.options.runCommand,
+      checkSteps: wasConfirmed ? limitToConfirmed(plans[index]?.steps ?? []) : undefined,
+      signal: io.signal,
+      retryTimeoutSeconds: settings.stepTimeout,
+      assess: (input) => access.assess(input, clients),
+      progress(plan) {
+        plans[index] = plan;
+        io.progress(buildReport(run));
+      },
+    }),
+  );
+}
+
+function stopsLaterClusters(run: FleetRun, assessment: Assessment, { plan, failures }: ApplyResult): boolean {
+  if (failures.length > 0) return true;
+  if (plan.refusals.length === 0) return false;
+  if (run.options.continuesAfterDeferral && plan.refusals.every(({ defers }) => defers)) return false;
+  // Otherwise, a refusal that precedes every change to its cluster says nothing about the other clusters.
+  return isAllOrNothing(run) || hasBegunChanges(assessment, plan);
+}
+
+/** This run has started a step in the cluster, or an earlier run of the same commit has. */
+function hasBegunChanges(assessment: Assessment, { steps }: ClusterPlan): boolean {
+  if (steps.some(({ state }) => state !== 'to-come')) return true;
+  const { record } = factsOf(assessment).members;
+  return record?.pending?.commits.includes(assessment.intent.head) === true;
+}
+
+/** Refuses the other plans that have steps, from `firstIndex` on, because the plan `cause` cannot finish. */
+function holdBackOthers({ context, plans }: FleetRun, cause: ClusterPlan, firstIndex = 0): void {
+  const { mode } = context.intent;
+  const isApply = COMMANDS[mode].run === 'apply';
+  const { name } = cause.cluster;
+  const reason = isApply ? `the apply to ${name} did not finish` : `the ${mode} of ${name} could not finish`;
+  for (const [index, plan] of plans.entries()) {
+    if (index < firstIndex || plan === cause || plan.steps.length === 0) continue;
+    const message = `${plan.cluster.name} was not changed, because ${reason}. Resolve that, then run this again.`;
+    const hosts = [...new Set([...plan.steps, ...plan.changes].map(({ host }) => host))];
+    const remedy = isApply ? remedyOf(APPLY) : MANUAL;
+    plans[index] = { ...plan, refusals: [{ code: 'earlier-cluster', message, hosts, remedy }, ...plan.refusals] };
+  }
+}
+
+function buildReport({ context, options, plans, failures }: FleetRun): RunReport {
+  const reported = failures.map((each) => {
+    const failure = toFailure(each, options.advice);
+    return options.needsOtherOptions ? { ...failure, isFinal: true } : failure;
+  });
+  return { ...createReport(context, plans), failures: reported };
+}

@@ -1,0 +1,50 @@
+// What restart and upgrade share. Both restart k3s on one node after the other, either by themselves or through a
+// command of the operator, such as a playbook.
+
+import { type AnsibleRun, readAnsibleRun } from '../../fleet/tools/ansible-run.js';
+import { FILE_LIMIT } from '../../git/repository.js';
+import type { MaintenanceMode } from '../../operations/restart-record.js';
+import type { Clients } from '../../reconcile/clients.js';
+import type { MaintenanceRequest } from '../../state/cluster-state.js';
+import type { CommandContext } from './context.js';
+import { runOperatorCommand } from './restart-operator-command.js';
+
+/** Adds the options of the restart or upgrade to the intent, where the planner reads them. */
+export async function withMaintenanceRequest(mode: MaintenanceMode, context: CommandContext): Promise<CommandContext> {
+  const { settings, inputs, intent } = context;
+  const { command } = settings;
+  const maintenance: MaintenanceRequest = {
+    mode,
+    host: settings.host,
+    clusters: inputs.map(({ desired }) => desired.cluster.name),
+    usesCommand: command !== null,
+    allowsUnchanged: settings.allowUnchanged,
+    abandons: settings.abandon,
+    timeoutSeconds: settings.stepTimeout,
+    ansibleRun: command === null ? null : await inspectCommand(command, context),
+  };
+  return { ...context, intent: { ...intent, maintenance } };
+}
+
+/** Reads the command's playbooks from the commit that it will run in, for the preflight checks. */
+async function inspectCommand(command: string, { repository, intent }: CommandContext): Promise<AnsibleRun> {
+  const files = await repository.files(intent.head);
+  return readAnsibleRun(command, async (path) => {
+    const size = files.entries.get(path)?.size;
+    if (size === undefined || size > FILE_LIMIT) return null;
+    const bytes = (await files.read([path])).get(path);
+    return bytes === undefined ? null : new TextDecoder().decode(bytes);
+  });
+}
+
+/**
+ * Checks out the commit, and returns a function that runs the operator's command there for one host. Undefined if there
+ * is no command, or if this run will not execute it.
+ */
+export async function prepareOperatorCommand(context: CommandContext): Promise<Clients['runCommand']> {
+  const { settings, repository, intent, io } = context;
+  const { command } = settings;
+  if (command === null || settings.dryRun || settings.abandon) return undefined;
+  const directory = await repository.checkOut(intent.head);
+  return (request) => runOperatorCommand(command, directory, request, io);
+}

@@ -1,0 +1,48 @@
+import { type Advice, advise, hasCommands, inlineCommands, withFallback } from '../../operations/advice.js';
+import { STATUS } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
+import { powerOff } from '../advice/manual-actions.js';
+import type { HostDetector } from '../finding.js';
+import { type GiveUpAdvice, giveUpByReplacement, giveUpLeavingHost, listSafeToPrint } from './advice.js';
+
+// A dead voter can still answer SSH, for example with a read-only disk or a Docker engine that does not start. The fix
+// for such a fault is a repair, which may be impossible. The fix therefore also says how to replace the server.
+
+/** Wraps a detector, so that its fix for a dead voter that answers SSH also says how to give that server up. */
+export function withReplacementAdvice(detector: HostDetector): HostDetector {
+  return (facts, host) => {
+    const found = detector(facts, host);
+    if (found === null || !host.answersSsh || !isDeadVoter(facts, host) || host.isDeclaredLost) return found;
+    return { ...found, fix: extendRepair(facts, host, found.fix) };
+  };
+}
+
+function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
+  if (!facts.isAdopted) return addPowerOff(facts, host, repair);
+  if (host.desiredRole !== 'server') return addFallback(repair, giveUpLeavingHost(facts, host));
+  // No replacement was looked for if the server is taken out, and so expected to be down, or if it was not checked.
+  if (!facts.state.observed.replacements?.has(host.name)) return repair;
+  return addFallback(repair, giveUpByReplacement(facts, host));
+}
+
+/** Before adoption, no guard is known to keep the server from starting, so it can be given up only once it is off. */
+function addPowerOff({ nodeMapping }: Facts, host: HostFacts, repair: Advice): Advice {
+  const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
+  if (mayBeOtherMachine) return repair;
+  const text = `If ${host.name} is beyond repair, power it off and run this again. ${repair.text}`;
+  return withFallback({ ...repair, text }, powerOff(host), STATUS);
+}
+
+function addFallback(repair: Advice, giveUp: GiveUpAdvice): Advice {
+  const fallback = giveUp.actions.filter(({ kind }) => kind !== 'power-off');
+  const remedy = fallback.length > 0 ? { ...repair.remedy, fallback } : repair.remedy;
+  const shown = listSafeToPrint(giveUp);
+  if (!hasCommands(repair)) return { ...repair, text: `${repair.text} ${giveUp.text}`, shown, remedy };
+
+  // Only one set of commands can follow the text. The repair is the likelier one, so the other is quoted in a sentence.
+  const giveUpInWords = inlineCommands({ ...advise(giveUp.text), shown }).message;
+  const repairClause = repair.text.charAt(0).toLowerCase() + repair.text.slice(1);
+  return { ...repair, text: `${giveUpInWords} Otherwise, ${repairClause}`, remedy };
+}

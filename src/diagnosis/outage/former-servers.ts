@@ -1,0 +1,52 @@
+import { type Advice, advise } from '../../operations/advice.js';
+import { type RemedyAction, STATUS } from '../../operations/remedy.js';
+import { isDisplacedServer } from '../../state/etcd/conflicting-datastores.js';
+import { estimateMembership, findSqliteServers } from '../../state/etcd/voters.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { listOf } from '../../text/lists.js';
+import { readLog, startServers, stopService } from '../advice/host-commands.js';
+import { declareRole } from '../advice/manual-actions.js';
+
+/**
+ * The hosts that hold the only datastores, although they are not among the cluster's known servers. That happens if the
+ * inventory is edited before adoption, and a playbook then makes the old servers agents. Empty while the API responds.
+ */
+export function listFormerServers(facts: Facts): readonly HostFacts[] {
+  const { members, hosts } = facts;
+  const knownServers = members.isSqlite ? findSqliteServers(facts) : estimateMembership(facts).certain;
+  if (members.identity !== null || knownServers.length > 0) return [];
+  const displaced = hosts.filter(({ current }) => current !== null && isDisplacedServer(current));
+  // k3s never migrates from etcd back to SQLite, so if the cluster has used etcd, no SQLite datastore is its own.
+  const onEtcd = displaced.filter((host) => host.hasEtcdDatastore);
+  if (onEtcd.length > 0 || members.datastore === 'etcd') return onEtcd;
+  return hosts.filter((host) => host.isOnSqlite || displaced.includes(host));
+}
+
+/**
+ * Advises making the former servers the cluster's servers again; null if there are none. Their datastores may also be
+ * left over from another cluster. Only the operator can tell, so the advice is conditional.
+ */
+export function adviseFormerServers(facts: Facts): Advice | null {
+  const former = listFormerServers(facts);
+  if (former.length === 0) return null;
+  const lead = `No server is known to have a datastore, but one is on ${listOf(former)}. If it is this cluster's,`;
+  const newServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !former.includes(host));
+  const runningAsAgent = former.filter((host) => host.isUp('agent'));
+  const runningAsServer = former.filter((host) => host.isUp('server'));
+
+  const isInventoryRestored = newServers.length === 0 && former.every((host) => host.desiredRole === 'server');
+  if (isInventoryRestored && runningAsAgent.length === 0 && runningAsServer.length > 0)
+    return advise(`${lead} fix the error in the k3s log:`, ...runningAsServer.map(readLog));
+
+  const actions: RemedyAction[] = [
+    { kind: 'manual' },
+    ...former.map((host) => declareRole(host, 'server')),
+    ...newServers.map((host) => declareRole(host, 'agent')),
+    ...runningAsAgent.map((host) => stopService(host, 'agent')),
+  ];
+  // If the inventory declares no other server, a former server that it already declares only has to be started.
+  if (newServers.length === 0)
+    actions.push(...startServers(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null)));
+  return advise(`${lead} declare the servers as they were when it last ran, and run:`, ...actions, STATUS);
+}

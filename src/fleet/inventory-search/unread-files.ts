@@ -1,0 +1,107 @@
+import { findDumps } from '../../inventory/dumps.js';
+import type { Inventory } from '../../inventory/inventory.js';
+import {
+  type CommitFiles,
+  type Entries,
+  folderOf,
+  type InventorySource,
+  iniFilesIn,
+  joinPath,
+} from '../../inventory/paths.js';
+import {
+  filesToRead,
+  hasUpperCaseExtension,
+  linkedVariables,
+  nearestPlaybookFolder,
+  otherVariablesFolders,
+  variablesFiles,
+} from '../../inventory/variables-files.js';
+import { option, optionValue } from '../../messages/option-names.js';
+import type { Warning } from '../../messages/problem.js';
+import type { Cluster } from '../fleet.js';
+import { isKnownVariable, VERSION_VARIABLES } from '../variables.js';
+import { exportWarnings } from './export-warnings.js';
+
+/** Warnings about files that look like part of an inventory, but are not read. */
+export async function unreadFiles(
+  files: CommitFiles,
+  source: InventorySource,
+  playbookDir: string | null,
+  inventory: Inventory,
+  clusters: readonly Cluster[],
+): Promise<readonly Warning[]> {
+  const { entries } = files;
+  const links = linkedVariables(entries, source.files, playbookDir).map((file) =>
+    warnAbout(
+      file,
+      'not-followed',
+      `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
+    ),
+  );
+  const upperCase = filesToRead(entries, [source], playbookDir)
+    .filter(hasUpperCaseExtension)
+    .map((file) =>
+      warnAbout(
+        file,
+        'unread-variables',
+        `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
+      ),
+    );
+  const ini = iniFilesIn(entries, source).map((file) =>
+    warnAbout(
+      file,
+      'unread-inventory',
+      `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
+    ),
+  );
+  const dumps = await findDumps(files, source);
+  const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
+  // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
+  const elsewhere = unreadFolders
+    .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder))
+    .map(({ folder, file }) => unreadFolderWarning(entries, source, folder, file));
+  const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
+  const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
+  return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
+}
+
+function warnAbout(file: string, code: string, message: string): Warning {
+  return { code, message, namesFile: true, file, line: null, hosts: [] };
+}
+
+function unreadFolderWarning(entries: Entries, source: InventorySource, folder: string, file: string): Warning {
+  const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
+  const message =
+    playbooks === folder
+      ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
+      : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
+  return { code: 'unread-variables', message, file, line: null, hosts: [] };
+}
+
+/** For each directory that is not read, one file that would apply to a node and sets a variable that matters. */
+async function variablesElsewhere(
+  files: CommitFiles,
+  source: InventorySource,
+  { groups }: Inventory,
+  clusters: readonly Cluster[],
+): Promise<readonly { readonly folder: string; readonly file: string }[]> {
+  const folders = otherVariablesFolders(files.entries, source);
+  if (folders.length === 0) return [];
+  const hosts = clusters.flatMap((cluster) => cluster.hosts.map(({ name }) => name));
+  const names = new Set(['all', ...hosts.flatMap((host) => groups.chainOf(host).map(({ name }) => name))]);
+  const targets = [...[...names].map((name) => `group_vars/${name}`), ...hosts.map((name) => `host_vars/${name}`)];
+  const byTarget = variablesFiles(files.entries.keys());
+  const filesIn = (folder: string): readonly string[] =>
+    targets.flatMap((target) => byTarget.get(joinPath(folder, target)) ?? []);
+  const contents = await files.read(folders.flatMap(filesIn));
+  const matters = (file: string): boolean =>
+    [...new TextDecoder().decode(contents.get(file)).matchAll(/^[ {]*["']?(\w+)["']?\s*:/gm)].some(
+      ([, name = '']) => isKnownVariable(name) || VERSION_VARIABLES.includes(name),
+    );
+  // The playbooks next to an inventory are almost certainly its own, and their variables may be encrypted.
+  const sibling = joinPath(folderOf(source.path), 'playbooks');
+  return folders.flatMap((folder) => {
+    const file = filesIn(folder).find((each) => folder === sibling || matters(each));
+    return file === undefined ? [] : [{ folder, file }];
+  });
+}

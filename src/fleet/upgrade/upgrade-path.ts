@@ -1,0 +1,116 @@
+// Checks whether k3s can go from one version to another in a single step.
+//
+// Besides Kubernetes' rule against skipping a minor release, etcd has its own: a new minor release of etcd may only
+// follow a late patch of the previous one. A k3s release with that patch is a stepping stone. For example, servers on
+// v1.33.4 must run v1.33.7+k3s3 before v1.33.11, which brings etcd 3.6.
+
+import type { Host, Role } from '../fleet.js';
+import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from '../k3s-version.js';
+import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from './known-issues.js';
+
+export interface UpgradeFault {
+  readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
+  /** The cause and the fix, in whole sentences. */
+  readonly message: string;
+}
+
+/** An etcd minor release that may only follow a late patch of the previous one. */
+interface EtcdBoundary {
+  /** The first k3s release with the new etcd. */
+  readonly since: string;
+  readonly etcd: string;
+  /** The oldest etcd from which that release may be reached. */
+  readonly requires: string;
+  /** The first release of each k3s minor that has the required etcd, oldest first. */
+  readonly steppingStones: readonly string[];
+  readonly risk: string;
+}
+
+const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
+  {
+    since: 'v1.33.11-rc1',
+    etcd: '3.6',
+    requires: '3.5.26',
+    steppingStones: ['v1.32.11+k3s3', 'v1.33.7+k3s3'],
+    risk: 'removed members may reappear',
+  },
+  {
+    since: 'v1.37.0-rc1',
+    etcd: '3.7',
+    requires: '3.6.11',
+    steppingStones: ['v1.33.13+k3s1', 'v1.34.9+k3s1', 'v1.35.6+k3s1', 'v1.36.2+k3s1'],
+    risk: 'the rolling upgrade of etcd may fail',
+  },
+];
+
+/** The known issues that can affect the cluster's servers and its agents. */
+export type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
+
+/** `vpnOf` tells how a host was observed to use `vpn-auth`. By default, only the inventory is used. */
+export function exposuresByRole(hosts: readonly Host[], vpnOf: (host: Host) => Vpn = () => undefined): Exposures {
+  const of = (role: Role): readonly Exposure[] => {
+    const all = hosts.filter((host) => host.role === role).flatMap((host) => listExposures(host, vpnOf(host)));
+    return [...new Map(all.map((each) => [each.issue, each])).values()];
+  };
+  return { server: of('server'), agent: of('agent') };
+}
+
+/**
+ * Why a node cannot go from one k3s version to another in a single step. A channel such as `v1.33` is compared by its
+ * minor release only, and one such as `stable` not at all.
+ */
+export function checkUpgradePath(
+  from: string,
+  to: string,
+  hasEtcd: boolean,
+  exposures: Exposures = { server: [], agent: [] },
+): readonly UpgradeFault[] {
+  const [fromMinor, toMinor] = [minorReleaseOf(from), minorReleaseOf(to)];
+  if (fromMinor === null || toMinor === null) return [];
+  if (toMinor < fromMinor || isOlderThan(to, from)) {
+    const fix =
+      toMinor < fromMinor
+        ? `Keep ${from}, or restore a datastore backup from v1.${toMinor} together with the old release`
+        : `Keep ${from}, or back up the datastore first`;
+    return [
+      {
+        kind: 'downgrade',
+        message: `${from} to ${to} is a downgrade, and the older release may not read the datastore. ${fix}.`,
+      },
+    ];
+  }
+  const faults: UpgradeFault[] = [];
+  if (toMinor > fromMinor + 1) {
+    const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
+    faults.push({ kind: 'skipped-minor', message });
+  }
+  const [start, end] = [parseK3sVersion(from), parseK3sVersion(to) ?? parseK3sVersion(`${to}.0`)];
+  if (!hasEtcd || start === null || end === null) return faults;
+  for (const boundary of ETCD_BOUNDARIES) {
+    const crossesBoundary = isOlderThan(from, boundary.since) && !isOlderThan(end.text, boundary.since);
+    if (!crossesBoundary) continue;
+    const stone = findMissedSteppingStone(start, boundary);
+    if (stone === null) continue;
+    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, exposures)}`;
+    faults.push({ kind: 'etcd-stepping-stone', message });
+  }
+  return faults;
+}
+
+/** Only the servers need a stepping stone. Its later patch releases have the same known issues. */
+function adviseSteppingStone(stone: string, exposures: Exposures): string {
+  const isAffected = (role: Role): boolean => issuesIn(stone, exposures[role]).length > 0;
+  const preparation = isAffected('server') ? nodeIpAdvice(exposures.server) : '';
+  if (preparation === null)
+    return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${KNOWN_ISSUES_GUIDE} first.`;
+  const upgrade = isAffected('agent')
+    ? `Upgrade only the servers to ${stone} on the way: declare it and run "fleet-role upgrade HOST". The agents must skip it: see ${KNOWN_ISSUES_GUIDE}.`
+    : `Upgrade to ${stone} on the way.`;
+  return `${preparation} ${upgrade}`.trim();
+}
+
+function findMissedSteppingStone(from: K3sVersion, { steppingStones }: EtcdBoundary): K3sVersion | null {
+  const stone = steppingStones.flatMap((text) => parseK3sVersion(text) ?? []).find(({ minor }) => minor >= from.minor);
+  // Without a revision, the version may be the first one.
+  return stone !== undefined && compareK3sVersions({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
+}

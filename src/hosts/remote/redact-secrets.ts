@@ -1,0 +1,171 @@
+// Masks secrets in the output of a host, before that output becomes part of a message.
+//
+// All such text passes through `redactSecrets` before it is split or shortened, because a secret that has been cut in
+// two no longer matches. Data that is parsed or written back to a host is not redacted. For example:
+//
+//   failed to join https://admin:hunter2@n1:6443 with --token abc
+//   failed to join https://***@n1:6443 with --token ***
+//
+// A host chooses the text, so every pattern must take linear time. See `firstOnLine`.
+
+import { isSecretName } from '../../text/secret-names.js';
+
+const MASK = '***';
+/** Masking a shorter value, such as the token "k3s", would garble messages and give it away. */
+const MIN_SECRET_LENGTH = 6;
+
+/** A token that the user chose matches no pattern, so the values that this process has read are masked as well. */
+const knownSecrets = new Set<string>();
+
+const SURROUNDING_QUOTES = /^["']|["']$/g;
+/**
+ * A log may quote only the confidential part of a value. Replacing this pattern with `$1` leaves that part: the
+ * password of the k3s token `K10HASH::USER:PASSWORD`, or the key of the vpn-auth setting `name=tailscale,joinKey=KEY`.
+ */
+const AROUND_CONFIDENTIAL_PART = /^K10\w*::\w+:|^.*joinKey=([^,]*).*/;
+
+/** Masks the value of a flag or variable from now on, if its name is that of a secret. */
+export function rememberSecret(name: string, value: string): void {
+  if (!isSecretName(name)) return;
+  const whole = value.trim().replace(SURROUNDING_QUOTES, '');
+  const confidentialPart = whole.replace(AROUND_CONFIDENTIAL_PART, '$1');
+  for (const secret of [whole, confidentialPart]) {
+    if (secret.length >= MIN_SECRET_LENGTH) knownSecrets.add(secret);
+  }
+}
+
+/**
+ * Masks everything that may be a secret in a host's output. Set `isK3sLog` for the log of a unit or a container, whose
+ * other lines are still useful if one of them looks like a syntax error in `.env`.
+ */
+export function redactSecrets(text: string, { isK3sLog = false } = {}): string {
+  const isEnvFileError = !isK3sLog && ENV_SYNTAX_ERROR.test(text);
+  const withoutQuotedSource = isEnvFileError ? describeEnvSyntaxError(text) : maskQuotedSource(text);
+  return maskKnownSecrets(withoutQuotedSource)
+    .replace(ANY_TOKEN, MASK)
+    .replace(URL_CREDENTIALS, MASK)
+    .replace(LABELLED_SECRET, `$1${MASK}`);
+}
+
+/**
+ * Makes a setting that should be one word, such as a URL or a name, safe to print. If its file has lost a line break or
+ * a quote, the value also contains the next setting, which may be the token. Everything after the first space or "=" is
+ * therefore masked, as are the credentials of a URL: `n1 token: abc` becomes `n1 ***`.
+ */
+export function maskTrailingText(value: string): string {
+  const fromFirstSeparator = /([\s=]).*/s;
+  const credentials = /(?<=:\/\/)[^/]+(?=@)/;
+  return value.replace(fromFirstSeparator, `$1${MASK}`).replace(credentials, MASK);
+}
+
+/** One secret can contain another, so the longest is masked first. */
+function maskKnownSecrets(text: string): string {
+  const longestFirst = [...knownSecrets].toSorted((a, b) => b.length - a.length);
+  return longestFirst.reduce((masked, secret) => masked.replaceAll(secret, MASK), text);
+}
+
+/**
+ * A pattern for `phrase` that skips its repetitions within one stretch of `between` characters, by default one line.
+ *
+ * On a line that repeats A and has no B, the pattern `A.*B` scans to the end from every A, which takes quadratic time.
+ * If the first A has no B after it, neither has a later one, so only the first needs to be tried.
+ */
+function firstOnLine(phrase: string, between = '.'): string {
+  return `${phrase}(?<!${phrase}${between}*?${phrase})`;
+}
+
+function anyOf(...patterns: readonly string[]): string {
+  return patterns.join('|');
+}
+
+// --- Parser errors. Compose and YAML parsers quote the text that they could not read, which may hold the token.
+
+/** The errors that Compose reports for a malformed `.env`. */
+const ENV_SYNTAX_ERROR = new RegExp(
+  anyOf(
+    /unterminated quoted value/.source,
+    `${firstOnLine('unexpected character ')}.* in variable name`,
+    'key cannot contain',
+    'invalid template',
+    `${firstOnLine('(?:read|load) ')}.*: required variable`,
+  ),
+  'i',
+);
+/** Captures the path in `failed to read /srv/.env: …`. */
+const UNREADABLE_FILE = new RegExp(`${firstOnLine('failed to (?:read|load) ', '[^:\\n]')}([^:\\n]+):`, 'i');
+
+/** The quoted text can span any number of lines, so the whole output is replaced. Only the file and line are kept. */
+function describeEnvSyntaxError(text: string): string {
+  const file = UNREADABLE_FILE.exec(text)?.[1] ?? '.env';
+  const beforeError = text.slice(0, text.search(ENV_SYNTAX_ERROR));
+  const line = /line (\d+): $/.exec(beforeError)?.[1];
+  return `${file} has a syntax error${line ? ` at or before line ${line}` : ''}. Check its quotes and "$" signs`;
+}
+
+/** Captures the error, and matches the rest of its line. */
+const ENV_ERROR_WITH_SOURCE = new RegExp(`(${ENV_SYNTAX_ERROR.source})[: ].*`, 'gi');
+/** Captures the error up to the name of the setting, and matches all later lines, in which Compose quotes the value. */
+const INTERPOLATION_ERROR = /(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s;
+/** Compose takes the text after a "$" in a token for a variable, and names it in this warning. Matches the line. */
+const UNSET_VARIABLE_WARNING = new RegExp(
+  `^.*${firstOnLine('level=warning msg="The ')}.* variable is not set.*\\n?`,
+  'gm',
+);
+/** The errors of the YAML parser and of Compose's schema that are followed by a key or a value of the file. */
+const YAML_ERROR = anyOf(
+  /yaml: (?:unknown anchor|cannot decode|invalid map key)/.source,
+  /cannot unmarshal !!\w+/.source,
+  /mapping key/.source,
+  /non-string key/.source,
+  /additional propert(?:y|ies)/.source,
+  /invalid (?:spec|containerPort|hostPort):/.source,
+);
+const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
+
+/** Removes what each parser error quotes, and keeps the error itself. In a replacement, `$$` stands for one "$". */
+function maskQuotedSource(text: string): string {
+  return text
+    .replace(ENV_ERROR_WITH_SOURCE, `$1 ${MASK}`)
+    .replace(INTERPOLATION_ERROR, '$1. Write "$$" as "$$$$"')
+    .replace(UNSET_VARIABLE_WARNING, '')
+    .replace(YAML_ERROR_WITH_SOURCE, `$1 ${MASK}`);
+}
+
+// --- Secrets that are recognised by their format
+
+/** `K10HASH::USER:PASSWORD` */
+const K3S_TOKEN = `${firstOnLine('K10', '\\w')}\\w+::\\S+`;
+/** `tskey-…` for Tailscale, and `hskey-…` for Headscale. */
+const MESH_KEY = /\b[th]skey-[\w-]+/.source;
+/** A Kubernetes bootstrap token, such as `abcdef.0123456789abcdef`. */
+const BOOTSTRAP_TOKEN = /\b[a-z0-9]{6}\.[a-z0-9]{16}\b/.source;
+const ANY_TOKEN = new RegExp(anyOf(K3S_TOKEN, MESH_KEY, BOOTSTRAP_TOKEN), 'g');
+
+/** The `user:password` in `https://user:password@host`. */
+const URL_CREDENTIALS = /(?<=:\/\/)[^\s/]+(?=@)/g;
+
+// --- Secrets that are recognised by the label in front of them
+
+const SECRET_WORD = '(?:token|password|secret|key)';
+/** A log line may itself be a quoted string, in which each double quote has a backslash before it. */
+const SECRET_LABEL = anyOf(
+  // `K3S_TOKEN=`, `token: ` or `"token":`
+  `${SECRET_WORD}${/\\?"?(?:=|: ?)/.source}`,
+  // `--agent-token `. Without the dashes, the word is part of a sentence.
+  `${SECRET_WORD} ${/(?<=--[\w-]* )/.source}`,
+  // The scheme of an HTTP Authorization header.
+  /\b(?:Bearer|Basic) /.source,
+);
+/** In `cat: /srv/token: No such file or directory`, the label is followed by an error and not by a secret. */
+const FILE_ERROR = /no such file|permission denied/.source;
+const SECRET_VALUE = anyOf(
+  // A value in double or single quotes.
+  /\\?"[^"\n]*"/.source,
+  /'[^'\n]*'/.source,
+  // A quote that is never closed hides the rest of the line.
+  /\\?["'].*/.source,
+  // One unquoted word.
+  /\S+/.source,
+);
+/** Captures the label, and matches the value after it. */
+const LABELLED_SECRET = new RegExp(`(${SECRET_LABEL})(?!${FILE_ERROR})(?:${SECRET_VALUE})`, 'gi');

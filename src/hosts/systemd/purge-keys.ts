@@ -1,0 +1,46 @@
+// Lists and deletes the cluster keys that a former server has left on a systemd agent. ../purge-keys.sh does both.
+
+import { type Known, unknown } from '../../state/observed/known.js';
+import type { LeftoverKeys } from '../../state/purge-keys.js';
+import { quote } from '../../text/quoting.js';
+import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../purge-keys.js';
+import type { ConnectedHost } from '../runtime.js';
+import { HostError, run } from './commands.js';
+import { valueOfFlag } from './config/service-settings.js';
+import { inspectMachine } from './inspect.js';
+import { CONFIG_DIRECTORY, type Machine } from './machine.js';
+
+export async function listKeys({ connection, host }: ConnectedHost): Promise<Known<LeftoverKeys>> {
+  const list = async (script: string): Promise<Known<LeftoverKeys>> =>
+    parseKeys(await connection.run(script, '', LIST_SECONDS));
+  // Most agents have never been servers, and one command shows that.
+  const found = await list(`sh ${keysArguments(host.dataDir, null)}`);
+  if (found.kind === 'unknown' || found.value.paths.length === 0) return found;
+  try {
+    return await list(scriptFor(await inspectMachine(connection, host), null));
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+    return unknown(error.message.replace(/\.$/, ''));
+  }
+}
+
+export async function purgeKeys(machine: Machine, confirmed: readonly string[]): Promise<void> {
+  const server = machine.units.find(({ runs }) => runs === 'server');
+  if (server !== undefined) throw new HostError(`${server.unit} runs a k3s server, so nothing was deleted.`);
+  await run(machine.connection, scriptFor(machine, confirmed), [], PURGE_SECONDS);
+}
+
+/**
+ * Lists the keys, or deletes the `confirmed` paths. Each argument has a prefix that purge-keys.sh explains. In the
+ * script, `$1` is the home directory of the SSH user, to which playbooks copy the admin kubeconfig.
+ */
+function scriptFor({ units, files, dataDir }: Machine, confirmed: readonly string[] | null): string {
+  const paths = [
+    `admin:${ADMIN_KUBECONFIG}`,
+    `copy:${CONFIG_DIRECTORY}/k3s-copy.yaml`,
+    'copy:/root/.kube/config',
+    ...units.flatMap((unit) => valueOfFlag(unit, 'token-file') ?? []).map((path) => `token:${path}`),
+    ...[...files.keys()].filter((path) => path.startsWith('/etc/')).map((path) => `config:${path}`),
+  ];
+  return `sh ${keysArguments(dataDir, confirmed)} ${paths.map(quote).join(' ')} "copy:$1/.kube/config"`;
+}

@@ -1,0 +1,93 @@
+// Keeps the values of encrypted variables out of the output.
+//
+// A valid value from an encrypted file is used like any other, so it can reach any message: a directory appears in
+// advice, and a user name in an error from ssh. A runner masks its log, but not check runs or comments. Therefore every
+// report and log line passes through `Confidential.hide`, which turns `ssh deploy@mini-1` into `ssh
+// HIDDEN_ANSIBLE_USER@mini-1`. The placeholder is a plain word, so that a pasted command fails harmlessly.
+//
+// There are two exceptions. An operator who has entered the password needs commands that work, so that terminal hides
+// only credentials. And text that is public anyway, such as our own words and the committed paths, stays as it is.
+
+import type { ConfidentialValue, Inventory } from '../../inventory/inventory.js';
+import type { Legend } from '../../report/formats/legend.js';
+import { mapStrings, type Replace } from './map-strings.js';
+import { createReplacer, describePlaceholder, placeholderOf } from './placeholders.js';
+import { isOrdinary, type Reading } from './public-text.js';
+
+/** Who can read the output: only the operator who typed the command, or everyone with access to a log or to GitHub. */
+export type Audience = 'operator' | 'others';
+
+/** The confidential values of every commit that a run has read. */
+export class Confidential {
+  readonly #audience: Audience;
+  readonly #readings: Reading[] = [];
+  #hiddenValues: readonly ConfidentialValue[] = [];
+  /** Null while there is nothing to hide. */
+  #replace: Replace | null = null;
+  /** The result of `countEntries` when the two fields above were computed. */
+  #entryCount = 0;
+
+  constructor(audience: Audience) {
+    this.#audience = audience;
+  }
+
+  add(reading: Reading): this {
+    this.#readings.push(reading);
+    return this;
+  }
+
+  /** A copy of a text, or of data such as a report, with placeholders for the confidential values. */
+  hide<T>(data: T): T {
+    this.#refresh();
+    return this.#replace === null ? data : mapStrings(data, this.#replace);
+  }
+
+  /** A sentence about each placeholder that `hide` may write. */
+  get legend(): Legend {
+    this.#refresh();
+    return new Map(this.#hiddenValues.map((value) => [placeholderOf(value), describePlaceholder(value)]));
+  }
+
+  /** Variables are resolved on demand, so an inventory can gain confidential values after it was added. */
+  #refresh(): void {
+    const inventories = this.#readings.flatMap(({ inventory }) => inventory ?? []);
+    const entryCount = countEntries(inventories);
+    if (entryCount === this.#entryCount) return;
+    const values = selectValuesToHide(inventories, this.#audience);
+    this.#replace = values.length === 0 ? null : createReplacer(values, this.#readings);
+    this.#hiddenValues = values;
+    this.#entryCount = entryCount;
+  }
+}
+
+/** Counts the inventories and their values. Neither is ever removed, so an equal count means that nothing is new. */
+function countEntries(inventories: readonly Inventory[]): number {
+  let count = inventories.length;
+  for (const { confidential, secrets, credentials } of inventories)
+    count += confidential.size + secrets.size + credentials.size;
+  return count;
+}
+
+function selectValuesToHide(inventories: readonly Inventory[], audience: Audience): readonly ConfidentialValue[] {
+  // If a text is in both lists, the later entry chooses its placeholder. That must be the one that names the variable.
+  const values = [
+    ...inventories.flatMap(listTokenLikeSecrets),
+    ...inventories.flatMap(({ confidential }) => [...confidential.values()]),
+  ].filter(({ text }) => !isOrdinary(text));
+  if (audience === 'others') return values;
+  return values.filter(
+    ({ text, isCredential }) => isCredential || inventories.some(({ credentials }) => credentials.has(text)),
+  );
+}
+
+/**
+ * A host or the operator's command can print a decrypted value that fleet-role never uses. Such a value is hidden if it
+ * looks like a token. Words and phrases are left alone.
+ */
+function listTokenLikeSecrets({ secrets }: Inventory): readonly ConfidentialValue[] {
+  const looksLikeToken = (text: string): boolean => /^\S{8,}$/.test(text) && /[A-Z\d]|[a-z]{16}/.test(text);
+  return [...secrets]
+    .map((secret) => secret.trim())
+    .filter(looksLikeToken)
+    .map((text) => ({ text, variable: 'value', isCredential: false }));
+}

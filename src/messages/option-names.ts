@@ -1,0 +1,149 @@
+/**
+ * Names an option in a message, in the words of the front end that is running.
+ *
+ * | Call                            | Action           | CLI                |
+ * | ------------------------------- | ---------------- | ------------------ |
+ * | `option('inventory')`           | inventory input  | -i option          |
+ * | `optionNamed('ref')`            | input ref        | option --ref       |
+ * | `bareOption('step-timeout')`    | step-timeout     | --step-timeout     |
+ * | `optionValue('drain', 'none')`  | drain: none      | --drain none       |
+ * | `optionValue('rollout', true)`  | rollout: true    | --rollout          |
+ *
+ * Like a locale, the front end is a constant of the process, and is chosen before any message is written. A message is
+ * therefore final from the start: no output has to translate it, and the user's text in it is never searched. Modules
+ * are loaded before the choice, so a message with an option must be built in a function, and not in a constant.
+ */
+
+import { quoteWords } from '../text/quoting.js';
+
+/** The inputs in action.yml that default to true or false. Their flags need no value. */
+export const SWITCH_NAMES = [
+  'abandon',
+  'allow-rollback',
+  'allow-unchanged',
+  'check-run',
+  'comment',
+  'drift-issue',
+  'dry-run',
+  'force-unreachable',
+  'measure',
+  'observe',
+  'require-reviewed-plan',
+  'rollout',
+] as const;
+
+/** All inputs in action.yml. */
+export const OPTION_NAMES = [
+  ...SWITCH_NAMES,
+  'agent-group',
+  'agent-groups',
+  'base-ref',
+  'become-password',
+  'branch',
+  'check-name',
+  'cluster-groups',
+  'command',
+  'confirm',
+  'drain',
+  'drain-timeout',
+  'host',
+  'ignore-preflight',
+  'install-guards',
+  'inventory',
+  'k3s-mirror',
+  'layout',
+  'lock-timeout',
+  'mode',
+  'parallelism',
+  'playbook-dir',
+  'ref',
+  'repository',
+  'runner-selector',
+  'server-group',
+  'server-groups',
+  'snapshot',
+  'ssh-known-hosts',
+  'ssh-private-key',
+  'ssh-user',
+  'step-timeout',
+  'token',
+  'vault-password',
+] as const;
+
+export type OptionName = (typeof OPTION_NAMES)[number];
+type SwitchName = (typeof SWITCH_NAMES)[number];
+type ValueOf<N extends OptionName> = N extends 'rollout' ? boolean | string : N extends SwitchName ? boolean : string;
+
+/** Inputs whose usual flag has another name. */
+const FLAGS: { readonly [N in OptionName]?: string } = {
+  inventory: '-i',
+  'vault-password': '--vault-password-file',
+  'become-password': '--become-password-file',
+};
+
+type FrontEndName = 'action' | 'cli';
+
+let frontEnd: FrontEndName = 'action';
+let givenOptions: ((command: string) => string) | undefined;
+
+/** Only the entry point calls this. `optionsFor` returns the operator's options that a printed command repeats. */
+export function setFrontEnd(name: FrontEndName, optionsFor?: (command: string) => string): void {
+  frontEnd = name;
+  givenOptions = optionsFor;
+}
+
+/** Completes a `fleet-role` command for this terminal. JSON and Markdown are read elsewhere, and keep the bare one. */
+export function withGivenOptions(command: string): string {
+  const [program, name = ''] = command.split(' ');
+  const options = program === 'fleet-role' && givenOptions?.(name);
+  return options ? `${command} ${options}` : command;
+}
+
+/** Chooses between texts that differ in more than the name of an option. */
+export function byFrontEnd(texts: Readonly<Record<FrontEndName, string>>): string {
+  return texts[frontEnd];
+}
+
+export function optionNoun(): string {
+  return byFrontEnd({ action: 'input', cli: 'option' });
+}
+
+/** The flag in both front ends, for advice on what to add to a printed `fleet-role` command. */
+export function flagOf(name: OptionName): string {
+  return FLAGS[name] ?? `--${name}`;
+}
+
+export function bareOption(name: OptionName): string {
+  return byFrontEnd({ action: name, cli: flagOf(name) });
+}
+
+export function optionNamed(name: OptionName): string {
+  return `${optionNoun()} ${bareOption(name)}`;
+}
+
+/** Several names are joined, as in `inventory, server-groups and agent-groups inputs`. */
+export function option(...names: readonly [OptionName, ...OptionName[]]): string {
+  const words = names.map(bareOption);
+  const last = words.pop();
+  return words.length === 0 ? `${last} ${optionNoun()}` : `${words.join(', ')} and ${last} ${optionNoun()}s`;
+}
+
+/** What the user types to give an option this value. */
+export function optionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
+  const flag = flagOf(name);
+  const cli = typeof value === 'string' ? `${flag} ${value}` : value ? flag : `--no-${name}`;
+  return byFrontEnd({ action: `${name}: ${value}`, cli });
+}
+
+/** Follows a printed `fleet-role` command, and tells the user of a workflow which input replaces its flag. */
+export function inputHint<N extends OptionName>(name: N, value: ValueOf<N>): string {
+  return byFrontEnd({ action: ` (the input ${optionValue(name, value)})`, cli: '' });
+}
+
+/** How the user runs a command: with the inputs `mode` and `host`, or with the CLI's arguments. */
+export function commandFor(mode: string, host?: string): string {
+  return byFrontEnd({
+    action: host === undefined ? `mode: ${mode}` : `mode: ${mode} and host: ${host}`,
+    cli: quoteWords('fleet-role', mode, ...(host === undefined ? [] : [host])),
+  });
+}

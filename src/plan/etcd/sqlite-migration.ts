@@ -1,0 +1,33 @@
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { type HostPlan, proceed, refuseHost, step } from '../host-plan.js';
+
+/** A SQLite server must migrate to etcd before other servers can join. */
+export function needsEtcdMigration({ hosts }: Facts, host: HostFacts): boolean {
+  return (
+    host.isOnSqlite &&
+    host.desiredRole === 'server' &&
+    hosts.some((other) => other !== host && other.desiredRole === 'server')
+  );
+}
+
+/** Drains and restarts the only server. k3s migrates the data itself when it starts with `--cluster-init`. */
+export function planEtcdMigration(host: HostFacts): HostPlan {
+  const why =
+    'The datastore must migrate from SQLite to etcd before other servers can join. The API is unavailable meanwhile.';
+  const hasAttemptFailed = host.did('prepare-service') && host.did('start-service');
+  if (hasAttemptFailed) {
+    // The server works as before, so it returns to service before the run is refused.
+    if (host.isCordonedByUs) return proceed([step(host, { action: 'uncordon' })]);
+    const message = `${host.name} is still on SQLite after a restart to migrate it to etcd. Remove the setting that prevents the migration, such as cluster-init: false or K3S_DATASTORE, then run this again.`;
+    return refuseHost({ code: 'obstacle', message, hosts: [host.name] });
+  }
+  if (!host.isDrained) return proceed([step(host, host.drainAction, why)]);
+  const { tlsSans } = host.host;
+  return proceed([
+    step(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
+    step(host, { action: 'stop-service', role: 'server' }, why),
+    step(host, { action: 'start-service', role: 'server' }, why),
+    step(host, { action: 'await-ready', role: 'server' }, why),
+  ]);
+}

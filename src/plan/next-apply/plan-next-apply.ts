@@ -1,0 +1,148 @@
+import type { Situation } from '../../diagnosis/situation.js';
+import { withLocation } from '../../messages/problem.js';
+import { advise, inlineCommands, withCause } from '../../operations/advice.js';
+import { findCausingRefusal, noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
+import type { Action, Step } from '../../operations/step.js';
+import { checkMembership } from '../../preflight/cluster.js';
+import { Scope } from '../../preflight/scope.js';
+import type { ClusterState } from '../../state/cluster-state.js';
+import { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { isNodeOperation } from '../../state/run-kind.js';
+import { namesOf } from '../../text/lists.js';
+import type { PlanInput } from '../inputs/plan-inputs.js';
+import { planSteps } from '../plan.js';
+import { checkRecoveries } from '../recovery/blockers.js';
+import { clusterBlockers } from '../rules/blockers.js';
+import {
+  explainInProgress,
+  explainInterrupted,
+  explainNotApplied,
+  explainRefused,
+  explainUncommitted,
+  findUnappliedChange,
+} from './situation.js';
+
+// A status and a drift check change nothing, but most of their fixes end in an apply. They therefore ask the planner
+// what a plain apply of this commit would do, and repeat its answer instead of forming an opinion of their own.
+//
+// For example, an edit promotes n4, which has no join token. A status does not advise an apply, which would be refused.
+// It reports that the change cannot be applied yet, and gives the fix of that refusal.
+
+export interface NextApply {
+  /** The one circumstance that explains the problems of several hosts; null if each host's problems stand alone. */
+  readonly situation: Situation | null;
+  readonly steps: readonly Step[];
+  /** The refusals whose fix can be followed now, before any of the steps has run. */
+  readonly refusals: readonly Refusal[];
+  /** The refusals concern the whole cluster, and would stop a rejoin or an uncordon too. */
+  readonly isClusterBlocked: boolean;
+  /** The predicted state after the steps. */
+  readonly end: Facts;
+}
+
+/**
+ * The same state as a plain apply sees it: without this run's options and steps, and on a runner outside the cluster.
+ */
+export function asPlainApply({ desired, observed, intent }: ClusterState): ClusterState {
+  const { maintenance: _, ...withoutMaintenance } = intent;
+  const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
+  const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined } as const;
+  return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
+}
+
+/** These steps precede most refusals, and have no bearing on them. */
+const SETTING_UPDATES: readonly Action[] = ['write-join-url', 'write-tls-sans', 'write-identity'];
+
+/** `input` compares the head with the last applied commit. `isLocked` says that another run holds the cluster lock. */
+export function planNextApply(input: PlanInput, state: ClusterState, isLocked = false): NextApply {
+  const { scope, end } = forecast(state);
+  const { facts, steps, refusals } = scope;
+  const situation =
+    findBlockingSituation(scope) ?? findInvalidEdit(input, facts) ?? findChangeSituation(input, scope, isLocked);
+  const isRefusedAtOnce = steps.length === 0 && refusals.length > 0;
+  const isClusterBlocked = isRefusedAtOnce && (checkRecoveries(facts).length > 0 || clusterBlockers(facts).length > 0);
+  return { situation, steps, refusals, isClusterBlocked, end: new Facts(end) };
+}
+
+/** The steps that an apply would take, and the refusals whose fix can be followed now. */
+function forecast(state: ClusterState): { readonly scope: Scope; readonly end: ClusterState } {
+  const { steps, refused, end } = planSteps(state);
+  const whole = new Scope(state, { steps, refusals: refused });
+  // If a membership change cannot be completed, an apply does not begin it, and makes only its repairs.
+  const isBlocked = checkMembership(whole).some(({ status }) => status === 'failure');
+  const repaired = whole.repairedHosts;
+  const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
+  // The fix of a refusal that follows steps on its host is safe only after them. For example, k3s may be installed on a
+  // server only once the apply has fenced it.
+  const changedHosts = new Set(taken.filter(({ action }) => !SETTING_UPDATES.includes(action)).map(({ host }) => host));
+  const refusals = refused.filter(({ causedBy, hosts }) => !changedHosts.has(causedBy ?? hosts[0] ?? ''));
+  return { scope: new Scope(state, { steps: taken, refusals }), end };
+}
+
+/**
+ * A restart, an upgrade, a drain or an uncordon may be refused with the advice to run an apply first. If that apply
+ * would be refused too, the advice is replaced with the fix of the apply's refusal.
+ */
+export function withFixesOfRefusedApply(state: ClusterState, refusals: readonly Refusal[]): readonly Refusal[] {
+  const advisesApply = ({ code, remedy }: Refusal): boolean =>
+    (code === 'pending-change' || code === 'adoption') && remedy?.actions[0]?.kind === 'apply';
+  if (!isNodeOperation(state.intent) || !state.observed.isLive || !refusals.some(advisesApply)) return refusals;
+  const { scope } = forecast(asPlainApply(state));
+  return refusals.map((refusal) => {
+    const refusalOfApply = advisesApply(refusal) ? findRootRefusal(scope, refusal.hosts) : undefined;
+    if (refusalOfApply === undefined) return refusal;
+    const cause = refusal.advice?.cause ?? refusal.message;
+    return { ...refusal, ...inlineCommands(withCause(cause, noticeAsAdvice(refusalOfApply))) };
+  });
+}
+
+/** The refusal that keeps an apply from changing these hosts: their own, or that of a host which they wait for. */
+export function findRootRefusal(
+  { steps, refusals }: Pick<NextApply, 'steps' | 'refusals'>,
+  hosts: readonly string[],
+): Refusal | undefined {
+  const own = refusals.filter((refusal) => refusal.hosts.some((name) => hosts.includes(name)));
+  // Servers change one at a time, so the hosts that are queued behind a refused one have neither a step nor a refusal.
+  const isQueued = own.length === 0 && !steps.some(({ host }) => hosts.includes(host));
+  const candidates = isQueued ? refusals : own;
+  const first = candidates.find(({ causedBy }) => causedBy === undefined) ?? candidates[0];
+  if (first === undefined) return undefined;
+  return findCausingRefusal(first, refusals) ?? first;
+}
+
+/** A refusal can name the situation itself, as that for a slow API does. */
+function findBlockingSituation({ facts, refusals }: Scope): Situation | null {
+  const blocker = refusals.find(({ situation }) => situation !== undefined);
+  if (blocker?.situation === undefined) return null;
+  const advice = noticeAsAdvice(blocker);
+  const hosts = blocker.situation === 'slow-api' ? blocker.hosts : hostsUnlikeInventory(facts);
+  return { kind: blocker.situation, summary: advice.cause ?? advice.text, advice, hosts };
+}
+
+function hostsUnlikeInventory({ hosts }: Facts): readonly string[] {
+  const differs = (host: HostFacts): boolean => {
+    if (host.node === null) return true;
+    if (host.desiredRole === 'server') return !host.isMember && !host.isOnSqlite;
+    return host.isMember || host.node.hasServerMetadata || host.isUp('server');
+  };
+  return namesOf(hosts.filter(differs));
+}
+
+function findInvalidEdit({ editProblem }: PlanInput, facts: Facts): Situation | null {
+  if (editProblem === undefined) return null;
+  const summary = 'The edit since the last applied commit cannot be applied.';
+  const advice = withCause(summary, advise(withLocation(editProblem)));
+  return { kind: 'invalid-edit', problemCode: editProblem.code, summary, advice, hosts: hostsUnlikeInventory(facts) };
+}
+
+function findChangeSituation(input: PlanInput, scope: Scope, isLocked: boolean): Situation | null {
+  const change = findUnappliedChange(input, scope);
+  if (change === null) return null;
+  if (input.isUncommitted) return explainUncommitted(change);
+  const hasBegun = scope.facts.members.hasUnfinishedApply;
+  if (hasBegun && isLocked) return explainInProgress(change);
+  const refusal = findRootRefusal(scope, change.involved);
+  if (refusal !== undefined) return explainRefused(change, scope, refusal);
+  return hasBegun ? explainInterrupted(change, scope) : explainNotApplied(change, scope);
+}

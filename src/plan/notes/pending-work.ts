@@ -1,0 +1,111 @@
+import { describeUnreachable } from '../../diagnosis/host/access.js';
+import { findUnmetEndState, isTolerated, refuseUnmet } from '../../diagnosis/views/end-state.js';
+import { changesHosts } from '../../operations/command-properties.js';
+import type { Note } from '../../operations/refusal.js';
+import { APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { findAbsence } from '../../state/lost-hosts/absence.js';
+import { hasDeferredWork, wasServer } from '../../state/lost-hosts/deferred-work.js';
+import type { Unreachable } from '../../state/observed/host.js';
+import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
+
+/** What a run leaves as it is without failing. `facts` is the state at its end. */
+export function pendingNotes(facts: Facts): readonly Note[] {
+  const { desired, observed, intent } = facts.state;
+  const isEnabled = desired.cluster.isEnabled === true && intent.recovery === undefined;
+  if (!observed.isLive || !isEnabled || facts.members.nodes === null) return [];
+  return [
+    ...facts.hosts.flatMap((host) => hostNote(facts, host) ?? []),
+    ...outdatedGuards(facts),
+    ...protectedSecrets(facts),
+  ];
+}
+
+function hostNote(facts: Facts, host: HostFacts): Note | null {
+  const absence = findAbsence(facts, host);
+  // A host that is taken out, and a server that is left down, have notes of their own.
+  if (absence?.reason === 'taken-out' || absence?.treatment === 'left-down') return null;
+  const { name, observation } = host;
+  const { intent } = facts.state;
+  const isSkipped = absence?.treatment === 'deferred';
+  // The result of a node operation describes the host that the operator has named. The exception is a server that was
+  // lost and demoted while its restart was unfinished.
+  const isDescribedByResult = isNodeOperation(intent) && intent.host === name && !(isSkipped && wasServer(host));
+  if (isDescribedByResult) return null;
+
+  if (observation?.kind === 'unreachable' && isSkipped) {
+    const message = wasServer(host)
+      ? describeSkippedFormerServer(host, observation)
+      : describeSkippedAgent(facts, host, observation);
+    return { code: 'unreachable', message, hosts: [name] };
+  }
+  const unmet = findUnmetEndState(facts, host);
+  if (unmet === null) return unreachedRemovalNote(facts, host);
+  if (isTolerated(facts, host, unmet)) {
+    if (unmet.row.code !== 'not-ready') return null;
+    return { code: 'not-ready', message: refuseUnmet(facts, host, unmet).message, hosts: [name] };
+  }
+  return rejoinTarget(intent) === null ? pendingChangeNote(facts, host) : outsideRejoinNote(facts, host, unmet.cause);
+}
+
+function describeSkippedFormerServer({ name, answersSsh }: HostFacts, observation: Unreachable): string {
+  const state = answersSsh
+    ? `${describeUnreachable(name, observation)} ${name} stays set up as a server.`
+    : `${name} stays set up as a server while it is away.`;
+  const fix = `When it returns, run ${quoteCommands(APPLY)} before your playbook. If it never will, delete it from the inventory, which releases its pods.`;
+  return `${state} ${fix}`;
+}
+
+function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreachable): string {
+  const work = hasDeferredWork(facts, host)
+    ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
+    : 'The inventory asks for no change there.';
+  const rollout = facts.state.intent.rollout ? ' Repeat the rollout when it is back.' : '';
+  return `${describeUnreachable(host.name, observation)} The agent is skipped. ${work}${rollout}`;
+}
+
+/** An unreachable host can meet its end state only by having left the cluster. k3s has yet to be stopped there. */
+function unreachedRemovalNote({ state }: Facts, host: HostFacts): Note | null {
+  const isForgotten = state.intent.forceUnreachable || host.entry.addressTakenBy;
+  if (host.observation?.kind !== 'unreachable' || isForgotten) return null;
+  // The note advises a forced apply, which would be refused while a member that matches no host may be this one's.
+  if (!host.cannotBeMember) return null;
+  const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
+  const message = `The first apply that reaches ${host.name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`;
+  return { code: 'pending-change', message, hosts: [host.name] };
+}
+
+/** For a host that the run should have changed, but could not reach. */
+function pendingChangeNote({ state }: Facts, host: HostFacts): Note | null {
+  const isPending = host.observation?.kind === 'unreachable' && host.isAffected && !host.isMember;
+  if (!changesHosts(state.intent.mode) || !isPending) return null;
+  const message = `The change to ${host.name} is pending. Run ${quoteCommands(APPLY)} when it is back.`;
+  return { code: 'pending-change', message, hosts: [host.name], causedBy: host.name };
+}
+
+/** A rejoin repairs only its own host, so it merely mentions the problem of another. */
+function outsideRejoinNote({ state }: Facts, { name }: HostFacts, cause: string): Note | null {
+  const target = state.intent.host;
+  if (target === name) return null;
+  const message = `${cause} The rejoin of ${target} does not change that. Run ${quoteCommands(STATUS)} afterwards.`;
+  return { code: 'pending-change', message, hosts: [name] };
+}
+
+function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
+  const names = hosts.filter(({ current }) => current?.hasEarlierGuards).map(({ name }) => name);
+  if (names.length === 0 || state.intent.skipGuards) return [];
+  const message = `The guards on ${names.join(', ')} are intact, but from an earlier release of fleet-role. The next apply updates them without a restart.`;
+  return [{ code: 'guards-outdated', message, hosts: names }];
+}
+
+/**
+ * The run has corrected the mode of a secret file. That cannot undo the exposure, so the operator must decide on a
+ * rotation.
+ */
+function protectedSecrets({ hosts }: Facts): readonly Note[] {
+  const names = hosts.filter((host) => host.did('protect-secrets')).map(({ name }) => name);
+  if (names.length === 0) return [];
+  const message = `The token or another secret was readable by other users of ${names.join(', ')}. Unless you trust them and the jobs that ran there, replace it. For the token, run "k3s token rotate --new-token NEW" on a server, and put the new token into your inventory and onto every node. Restart k3s on that server, then run "fleet-role restart".`;
+  return [{ code: 'readable-secret', message, hosts: names }];
+}

@@ -1,0 +1,66 @@
+import type { Cluster, VersionChange } from '../../fleet/fleet.js';
+import { parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import type { Warning } from '../../messages/problem.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { findUpgradeFaults } from '../../state/upgrade.js';
+
+/**
+ * Corrects the cluster's `versionChanges` and version warnings. An edit compares two declared versions, of which the
+ * first may never have run and the second may already be running. Where the Nodes were observed, their versions decide
+ * instead.
+ */
+export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
+  const { observed, intent } = facts.state;
+  const otherWarnings = cluster.warnings.filter(({ code }) => code !== 'version-change' && code !== 'upgrade-path');
+  // An upgrade makes the version change, and has a preflight check for the path, so it needs neither warning.
+  if (COMMANDS[intent.mode].upgrades) return { ...cluster, warnings: otherWarnings };
+  if (!observed.isLive || facts.members.nodes === null) return cluster;
+
+  const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
+  const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);
+  const outdated = new Set(pending.flatMap(({ hosts }) => hosts));
+  const editedAndOutdated = facts.hosts.filter(({ name }) => outdated.has(name) && edits.has(name));
+  const changeWarnings = cluster.warnings.filter(
+    ({ code, hosts }) => code === 'version-change' && hosts.some((name) => outdated.has(name)),
+  );
+  return {
+    ...cluster,
+    versionChanges: mergeChanges(pending),
+    warnings: [...otherWarnings, ...upgradePathWarnings(facts, editedAndOutdated), ...changeWarnings],
+  };
+}
+
+/** Combines the changes between the same two versions. */
+function mergeChanges(changes: readonly VersionChange[]): readonly VersionChange[] {
+  const groups = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
+  return [...groups.values()].map((group) => ({
+    ...(group[0] as VersionChange),
+    hosts: group.flatMap(({ hosts }) => hosts),
+  }));
+}
+
+/** One warning for each distinct fault, located at the version of the first host that has it. */
+function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonly Warning[] {
+  const faults = hosts.flatMap((host) =>
+    findUpgradeFaults(facts, host).map(({ message }) => ({ host: host.host, message })),
+  );
+  return [...Map.groupBy(faults, ({ message }) => message)].map(([message, group]): Warning => {
+    const { file = null, line = null } = group[0]?.host.k3sVersion ?? {};
+    return { code: 'upgrade-path', message, file, line, hosts: group.map(({ host }) => host.name) };
+  });
+}
+
+/** The version change that the host still needs. `edit` is the one that the edit declares for it, if any. */
+function pendingChange(facts: Facts, host: HostFacts, edit: VersionChange | undefined): VersionChange | undefined {
+  // An agent that the run skips cannot be upgraded, and may never return.
+  if (edit === undefined && isDeferred(facts, host)) return undefined;
+  const from = host.node?.version ?? '';
+  const to = host.host.k3sVersion?.text ?? '';
+  const hosts = [host.name];
+  // If the inventory declares a channel, or the host has no Node, there is only the edit to go by.
+  if (parseK3sVersion(from) === null || parseK3sVersion(to) === null) return edit && { ...edit, hosts };
+  return versionsDiffer(to, from) ? { from, to, hosts } : undefined;
+}

@@ -1,0 +1,99 @@
+import { type Cluster, ROLES } from '../../../fleet/fleet.js';
+import { parseK3sVersion } from '../../../fleet/k3s-version.js';
+import { COMMANDS } from '../../../operations/command-properties.js';
+import type { MaintenanceRecord } from '../../../operations/restart-record.js';
+import type { MaintenanceRequest } from '../../../state/cluster-state.js';
+import type { Facts } from '../../../state/facts.js';
+import type { HostFacts } from '../../../state/host-facts.js';
+import { isDeferred } from '../../../state/lost-hosts/absence.js';
+import { wasServer } from '../../../state/lost-hosts/deferred-work.js';
+import { memoize } from '../../../state/memoize.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { namesOf } from '../../../text/lists.js';
+import { runsVersion } from '../node-restart-checks.js';
+
+// Which hosts a restart or an upgrade covers, and in which order.
+
+/** Null unless the inventory declares an exact release. */
+export function targetVersionOf({ host }: HostFacts): string | null {
+  return parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? null;
+}
+
+export function needsUpgrade(host: HostFacts, { mode }: MaintenanceRequest): boolean {
+  return COMMANDS[mode].upgrades && !runsVersion(host, targetVersionOf(host));
+}
+
+/** A restart covers every selected host, and an upgrade only those on another version. */
+export function needsMaintenance(host: HostFacts, request: MaintenanceRequest): boolean {
+  return !COMMANDS[request.mode].upgrades || needsUpgrade(host, request);
+}
+
+/** The hosts that the command covers, servers first. `named` is the host that the operator has named, if any. */
+function listCoveredHosts(hosts: readonly HostFacts[], named: string | null): readonly HostFacts[] {
+  const covered = named === null ? hosts : hosts.filter(({ name }) => name === named);
+  return ROLES.flatMap((role) => covered.filter(({ desiredRole }) => desiredRole === role));
+}
+
+/** The hosts to restart, in order. */
+export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
+  // Each restart of the etcd leader costs an election, so it is the last server.
+  const leaderRank = ({ name }: HostFacts): number => Number(name === facts.state.observed.leader);
+  const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
+  return listCoveredHosts(leaderLast, request.host)
+    .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host))
+    .filter((host) => needsMaintenance(host, request));
+}
+
+/** A lost server, which may never return, or an agent that still awaits its installation. */
+function isLeftOutUnlessNamed(facts: Facts, host: HostFacts): boolean {
+  if (host.current === null) return wasServer(host) && isDeferred(facts, host);
+  return host.node === null && !host.isProvisioned;
+}
+
+const declaredRoles = memoize(({ hosts }: Cluster) => new Map(hosts.map(({ name, role }) => [name, role])));
+
+/**
+ * Those of a record's `pending` hosts that the inventory still lists, servers first. This reads the inventory and not
+ * `facts.hosts`, which lacks some hosts when a subset of the cluster is planned.
+ */
+export function stillListed({ state }: Facts, pending: readonly string[]): readonly string[] {
+  const roles = declaredRoles(state.desired.cluster);
+  return ROLES.flatMap((role) => pending.filter((name) => roles.get(name) === role));
+}
+
+/** The unfinished hosts, in the order of their restarts. The node in progress may be down, so it goes first. */
+export function listUnfinishedHosts(facts: Facts, { pending, active }: MaintenanceRecord): readonly HostFacts[] {
+  const present = new Set(namesOf(facts.hosts));
+  const names = pending.filter((name) => present.has(name));
+  return stillListed(facts, names)
+    .flatMap((name) => facts.host(name) ?? [])
+    .toSorted((a, b) => Number(b.name === active?.host) - Number(a.name === active?.host));
+}
+
+/**
+ * An agent that does not answer or is taken out is left for a later run. The node in progress is not, because its
+ * restart may be why it does not answer.
+ */
+export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
+  const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
+  return isAway && currentMaintenance(facts)?.active?.host !== host.name;
+}
+
+/** The fields of the record that identify an invocation. */
+export function buildInvocation(
+  facts: Facts,
+  { mode, host, usesCommand }: MaintenanceRequest,
+): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
+  const versions = new Set(listCoveredHosts(facts.hosts, host).map((each) => each.host.k3sVersion?.text));
+  return { mode, host, usesCommand, target: COMMANDS[mode].upgrades ? [...versions].sort().join(', ') : null };
+}
+
+/**
+ * Whether the request is the one that wrote the record. An upgrade may continue with or without a command, because the
+ * version of each node shows the result. A restart may not, because a restart of k3s cannot stand in for a reboot.
+ */
+export function continuesRecord(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): boolean {
+  const { mode, host, target, usesCommand } = buildInvocation(facts, request);
+  const isSameWork = COMMANDS[mode].upgrades ? target === record.target : usesCommand === record.usesCommand;
+  return mode === record.mode && host === record.host && isSameWork;
+}

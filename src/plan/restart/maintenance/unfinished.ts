@@ -1,0 +1,108 @@
+import { flagOf } from '../../../messages/option-names.js';
+import type { Note, Refusal } from '../../../operations/refusal.js';
+import {
+  MANUAL,
+  type MaintenanceCommand,
+  quoteCommands,
+  type Remedy,
+  remedyOf,
+  uncordon,
+} from '../../../operations/remedy.js';
+import type { MaintenanceRecord } from '../../../operations/restart-record.js';
+import type { Facts } from '../../../state/facts.js';
+import type { HostFacts } from '../../../state/host-facts.js';
+import { listObjects } from '../../../state/pods/workloads.js';
+import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
+import { namesOf } from '../../../text/lists.js';
+import { sentence } from '../../../text/sentences.js';
+
+// What every command says about a restart or an upgrade that has not finished.
+
+/** The command that continues the record. */
+function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
+  return { kind: 'maintenance', mode, ...(host !== null && { host }) };
+}
+
+/** The options that the operator has to add to `resume`, because the record does not store their command. */
+function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
+  return `your ${flagOf('command')}${allowsUnchanged ? ` and ${flagOf('allow-unchanged')}` : ''}`;
+}
+
+/** The command that gives the record up. */
+export function abandon(record: MaintenanceRecord): MaintenanceCommand {
+  return { ...resume(record), abandon: true };
+}
+
+export function describeUnfinished(
+  facts: Facts,
+  record: MaintenanceRecord,
+): Note & Refusal & { readonly remedy: Remedy } {
+  const { target, pending, active, snapshot, usesCommand } = record;
+  const work = target === null ? 'A restart' : `An upgrade to ${target}`;
+  const progress =
+    pending.length === 0 ? 'awaits its final health check' : `has not finished on ${listObjects(pending)}`;
+  const sentences = [`${work} ${progress}.`];
+  if (active !== null && facts.host(active.host)?.isCordonedByUs) sentences.push(`${active.host} is cordoned.`);
+  if (snapshot !== null) sentences.push(`The etcd snapshot from before it is ${snapshot}.`);
+  const options = usesCommand ? ` and ${ownOptions(record)}` : '';
+  sentences.push(
+    `If its run has ended, continue with ${quoteCommands(resume(record))}${options}, or give it up with ${quoteCommands(abandon(record))}.`,
+  );
+  const message = sentences.join(' ');
+  const remedy = { ...(usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
+  return { code: 'maintenance-pending', message, hosts: pending, remedy };
+}
+
+/** For a run that has finished every node except `hosts`, which are taken out or could not be reached. */
+export function describeDeferred(record: MaintenanceRecord, hosts: readonly HostFacts[]): Refusal {
+  const names = namesOf(hosts);
+  const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => uncordon(name));
+  const unreachable = hosts.filter((host) => !host.isTakenOut);
+  const fixes: string[] = [];
+  if (uncordons.length > 0) {
+    fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${quoteCommands(...uncordons)}`);
+  }
+  if (unreachable.length > 0) fixes.push(describeUnreachableHosts(record, unreachable));
+  const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
+  const message = `${fixes.join('. ')}, then run ${quoteCommands(resume(record))}${options}. It skips the finished nodes.`;
+  const reconnect = names.map((host) => ({ kind: 'reconnect', host }) as const);
+  const actions = [...reconnect, ...uncordons, record.usesCommand ? ({ kind: 'manual' } as const) : resume(record)];
+  return {
+    code: 'maintenance-pending',
+    message,
+    hosts: names,
+    remedy: { actions, fallback: [abandon(record)] },
+    defers: true,
+  };
+}
+
+/** Ends without a full stop, because the caller continues the sentence. */
+function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly HostFacts[]): string {
+  const names = namesOf(hosts);
+  const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
+  const errors = hosts.flatMap(({ observation }) =>
+    observation?.kind === 'unreachable' ? sentence(observation.message) : [],
+  );
+  return hosts.some(({ answersSsh }) => answersSsh)
+    ? `The ${record.mode} is pending on ${listObjects(names)}. ${errors.join(' ')} Fix that`
+    : `${listObjects(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}`;
+}
+
+export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
+  const record = currentMaintenance(facts);
+  return record === null ? [] : [describeUnfinished(facts, record)];
+}
+
+/**
+ * The operator's command can outlive its run and the lock. Until its time limit has passed, other commands are refused,
+ * because starting k3s on that host could catch an installation half way.
+ */
+export function checkCommandDeadline(facts: Facts): readonly Refusal[] {
+  const record = currentMaintenance(facts);
+  const deadline = openDeadline(facts);
+  if (!record?.active || deadline === null) return [];
+  const { host } = record.active;
+  const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${quoteCommands(abandon(record))}.`;
+  const remedy = { ...remedyOf({ kind: 'wait' }), fallback: [abandon(record)] };
+  return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
+}

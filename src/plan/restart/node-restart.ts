@@ -1,0 +1,102 @@
+import type { NodeBeforeRestart } from '../../operations/restart-record.js';
+import type { ClusterAction, StepAction } from '../../operations/step.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { nodeBeforeRestart } from '../../state/restart/maintenance-progress.js';
+import { ignoresCheck } from '../../state/restart/overridable-checks.js';
+import { batch, type NextSteps, SETTLE_AFTER_START, stop } from '../host-plan.js';
+import { checkAfterRestart, checkBeforeRestart, checkQuorumKept } from './node-restart-checks.js';
+
+// A node restart restarts k3s in the role that the node has. `restart`, `upgrade`, a rollout and the repair of an agent
+// all use the same three parts:
+//
+//   beginRestart    check, drain, check again, restart
+//   verifyRestart   wait for the node, compare it with what it was
+//   finishRestart   uncordon, wait for its workloads
+//
+// Each call returns the steps up to the next observation. The caller selects the node, and knows whether it has
+// restarted. `fleet-role drain` and `fleet-role uncordon` are the two halves of a restart that the operator carries
+// out.
+
+/** How k3s is restarted: by fleet-role, by the operator's command, or by the operator while the node is taken out. */
+export type RestartAction = StepAction & {
+  readonly action: 'restart-service' | 'run-command' | 'take-out';
+  /** The k3s version that the node must come back with. Without it, the node must keep the one that it has. */
+  readonly version?: string;
+};
+
+export interface NodeRestart {
+  readonly host: HostFacts;
+  /** The reason that each of the steps gives. */
+  readonly why: string;
+  readonly action: RestartAction;
+  /** Set if the node is broken. It then does not wait for the other nodes to be healthy. */
+  readonly isRepair?: boolean;
+  /** What has yet to happen between the drain and the restart. */
+  readonly preparation?: readonly StepAction[];
+  /**
+   * Set in an apply. The wait for the node then follows the restart without an observation between them, because an
+   * apply would mistake the restart of the only server for an outage.
+   */
+  readonly awaitsAtOnce?: boolean;
+}
+
+export function beginRestart(facts: Facts, restart: NodeRestart): NextSteps {
+  const { host, why, action } = restart;
+  const refused = restart.isRepair ? checkQuorumKept(facts, host) : checkBeforeRestart(facts, host);
+  if (refused.length > 0) return stop(refused);
+
+  const beforeRestart: StepAction[] = [];
+  // The node is drained only if k3s works there. Without a kubelet, evicted pods would never terminate.
+  if (host.isSteady && !host.isDrained) beforeRestart.push(buildDrain(facts, restart));
+  beforeRestart.push(...(restart.preparation ?? []));
+  // These steps are a round of their own, so the checks run again before the restart.
+  if (beforeRestart.length > 0) return batch(host.name, why, ...beforeRestart);
+
+  const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
+  return batch(host.name, why, action, ...waits);
+}
+
+function buildDrain({ members, hosts }: Facts, { host, action }: NodeRestart): ClusterAction {
+  // Pods outlive the restart of a systemd unit. They do not outlive a container, or a reboot of the host by a command
+  // or by the operator.
+  const podsOutliveRestart = action.action === 'restart-service' && host.runsUnderSystemd;
+  if (!podsOutliveRestart) return host.drainAction;
+  // On the only node, an eviction would stop the pods for nothing.
+  if (members.nodes?.size === 1) return { ...host.drainAction, keepsPods: true };
+  // The only server keeps its DNS pod. While the API is down, a new DNS pod that failed could not start again, and a
+  // node that had missed the pod's move could not learn of it.
+  const isOnlyServer = hosts.every((each) => each.isUp('server') === (each === host));
+  return isOnlyServer ? { ...host.drainAction, keepsDns: true } : host.drainAction;
+}
+
+/**
+ * Stores the node's state in an annotation, for `verifyRestart` to compare with. `restart` and `upgrade` use their
+ * record in the ConfigMap instead. A repeated attempt keeps what the first one stored.
+ */
+export function recordNode(host: HostFacts): readonly StepAction[] {
+  return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: nodeBeforeRestart(host) }] : [];
+}
+
+/** Null once the node is back as expected. */
+export function verifyRestart(facts: Facts, restart: NodeRestart, before: NodeBeforeRestart): NextSteps | null {
+  const { host, why, action } = restart;
+  const wasAwaitedSinceRestart = host.did('await-ready', action.action);
+  if (!wasAwaitedSinceRestart) return batch(host.name, why, ...awaitReturn(facts, restart, before));
+  const refused = checkAfterRestart(facts, host, before, action.version);
+  return refused.length > 0 ? stop(refused) : null;
+}
+
+function awaitReturn(facts: Facts, restart: NodeRestart, before: NodeBeforeRestart): readonly StepAction[] {
+  const { role } = restart.host.host;
+  const { version } = restart.action;
+  // If the API server reached the kubelet before the restart, it has to reach it afterwards too.
+  const reachesKubelet = before.reachesKubelet === true && !ignoresCheck(facts.state.intent, 'node-address');
+  const awaitReady: StepAction = {
+    action: 'await-ready',
+    role,
+    ...(version !== undefined && { version }),
+    ...(reachesKubelet && { reachesKubelet }),
+  };
+  return role === 'server' ? [awaitReady, SETTLE_AFTER_START] : [awaitReady];
+}

@@ -1,0 +1,43 @@
+import type { Role } from '../../fleet/fleet.js';
+import type { Refusal } from '../../operations/refusal.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { rankAsTemplates } from '../../state/role-change/agent-commands.js';
+
+// A host that changes role has no configuration for its new role. fleet-role derives one from a peer: another host
+// that the provisioning tool has configured for that role.
+
+/** The peers, best first. A peer runs the host's desired role, or did until this run changed it. */
+export function listConfigPeers(facts: Facts, host: HostFacts): readonly HostFacts[] {
+  const role = host.desiredRole as Role;
+  const runsRole = (other: HostFacts): boolean => other.service(role)?.state === 'running';
+  const ranRole = (other: HostFacts): boolean => other.entry.before?.role === role && other.did('prepare-service');
+  // Provisioning tools configure the bootstrap server differently from the other servers. The best peer therefore has
+  // this host's bootstrap status both before and after the edit.
+  const similarity = (other: HostFacts): number =>
+    Number(wasBootstrap(other) === host.host.bootstrap) + Number(other.host.bootstrap === host.host.bootstrap);
+  const sameRuntime = facts.hosts.filter((other) => other !== host && other.runsUnderSystemd === host.runsUnderSystemd);
+  const running = sameRuntime.filter(runsRole).toSorted((a, b) => similarity(b) - similarity(a));
+  const preferred = role === 'agent' ? rankAsTemplates(running) : running;
+  return [...preferred, ...sameRuntime.filter(ranRole)];
+}
+
+/** Whether the provisioning tool configured the host as the bootstrap server. */
+export function wasBootstrap({ host, entry }: HostFacts): boolean {
+  return (entry.before ?? host).bootstrap;
+}
+
+/** Refuses the promotion of a systemd host that has neither a server configuration nor a peer to derive one from. */
+export function checkServerPeer(facts: Facts, host: HostFacts): Refusal | null {
+  if (host.current?.needsServerPeer !== true || listConfigPeers(facts, host).length > 0) return null;
+  const message = `${host.name} cannot be promoted: it has no server configuration, and no other server runs under systemd to derive one from. ${adviseEligibility(host)}, run your playbook for that host only, and then promote it in a separate commit. Or promote another host.`;
+  return { code: 'no-peer', message, hosts: [host.name] };
+}
+
+/** The collection installs a server configuration in advance on an agent that is declared eligible. */
+function adviseEligibility({ host, entry }: HostFacts): string {
+  const variable = 'github_runner_cluster_voter_eligible: true';
+  if (host.eligible !== true) return `Set ${variable} for it while it is still an agent`;
+  if (entry.before?.eligible === true) return 'Declare it an agent again';
+  return `Merge ${variable} first, while it is still an agent`;
+}

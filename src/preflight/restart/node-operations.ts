@@ -1,0 +1,66 @@
+import { parseK3sVersion } from '../../fleet/k3s-version.js';
+import { checkUpgradePath } from '../../fleet/upgrade/upgrade-path.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { listObjects } from '../../state/pods/workloads.js';
+import { findUpgradeFaults, observedExposures } from '../../state/upgrade.js';
+import { type CheckResult, createResultBuilder } from '../check.js';
+import { mergeByEvidence } from '../merge-results.js';
+import type { Scope } from '../scope.js';
+import { checkKnownIssues } from '../upgrade/known-issues.js';
+import { checkCommand } from './operator-command.js';
+
+/** The checks of a restart, an upgrade or a drain. They need no probe. */
+export function checkNodeOperation(scope: Scope): readonly CheckResult[] {
+  const [takenOut] = scope.changing.filter((host) => scope.has(host, 'take-out'));
+  if (takenOut !== undefined) return [...checkApiOutage(scope, 'downtime'), ...checkHeadscale(takenOut)];
+  const request = scope.facts.state.intent.maintenance;
+  if (request === undefined || scope.changing.length === 0) return [];
+  const upgradeResults = COMMANDS[request.mode].upgrades ? checkUpgrade(scope) : [];
+  return [...upgradeResults, ...checkApiOutage(scope, 'restart'), ...checkCommand(scope, request)];
+}
+
+function checkUpgrade(scope: Scope): readonly CheckResult[] {
+  const paths = mergeByEvidence(scope.changing.flatMap((host) => checkPath(scope, host)));
+  return [...paths, ...checkKnownIssues(scope)];
+}
+
+function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
+  const { name, host, node, isMember } = upgraded;
+  const result = createResultBuilder('upgrade-path');
+  const from = node?.version ?? '';
+  const to = host.k3sVersion?.text ?? '';
+  if (parseK3sVersion(from) === null)
+    return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
+  // A server that is upgraded by itself must not get two steps ahead of the others.
+  const peerFaults = (isMember ? servers : []).flatMap((peer) =>
+    checkUpgradePath(peer.node?.version ?? '', to, true, observedExposures(facts)),
+  );
+  const faults = [...findUpgradeFaults(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
+  if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
+  const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
+  return faults.map(({ message }) => result('failure', [name], message, fix));
+}
+
+function checkApiOutage(
+  { facts: { members }, changing }: Scope,
+  event: 'restart' | 'downtime',
+): readonly CheckResult[] {
+  const result = createResultBuilder('api-outage');
+  const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
+  if (names.length === 0) return [];
+  if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum without one server.')];
+  const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${listObjects(names)}.`;
+  const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
+  return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
+}
+
+/** Headscale coordinates the mesh network. Unless the inventory names its host, it runs on the bootstrap server. */
+function checkHeadscale({ name, host, current }: HostFacts): readonly CheckResult[] {
+  const { headscale, bootstrap } = host;
+  const isDeclared = headscale?.host === null ? bootstrap : headscale?.host === name;
+  if (!isDeclared && !current?.hostsHeadscale) return [];
+  const effect = "no machine can join the mesh, including a workflow's runner";
+  const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
+  return [createResultBuilder('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
+}

@@ -1,0 +1,134 @@
+// An assessment is what every command that contacts hosts begins with: an observation, plus the commits to compare it
+// with. The two depend on each other. The cluster's record names the base commit, and that commit may list hosts that
+// the head does not, which then have to be observed too.
+//
+// For example, one commit deleted n5, and its apply was skipped. The next commit's apply observes n1 to n4, reads that
+// the last applied commit is older than its own base, finds n5 in that commit, and observes n5 in order to remove it.
+
+import type { Host } from '../../fleet/fleet.js';
+import { withoutUnrelatedFormerHosts } from '../../plan/inputs/former-hosts.js';
+import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
+import { makePlan } from '../../plan/make-plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { Intent } from '../../state/cluster-state.js';
+import { type Desired, hostsToContact } from '../../state/desired.js';
+import { Facts } from '../../state/facts.js';
+import { isDeclaredLost } from '../../state/lost-hosts/declared-lost.js';
+import { known, valueOr } from '../../state/observed/known.js';
+import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
+import type { Observation } from '../../state/observed/observation.js';
+import type { Clients } from '../clients.js';
+import { observeEndpoints } from '../join-urls/endpoints.js';
+import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
+import { observe, readLastApplied } from '../observe/observe-cluster.js';
+import { type Ancestry, findAncestry } from './ancestry.js';
+import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
+
+/** An observed cluster, with the base commit adjusted to its last-applied record. */
+export interface Assessment {
+  readonly input: PlanInput;
+  readonly intent: Intent;
+  readonly observed: Observation;
+}
+
+export interface AssessOptions extends Clients, HistoryOptions {}
+
+export function factsOf({ input, intent, observed }: Assessment): Facts {
+  return new Facts({ desired: input.desired, intent, observed });
+}
+
+export function planAssessed({ input, intent, observed }: Assessment): ClusterPlan {
+  return makePlan(input, intent, observed);
+}
+
+/**
+ * Observes a cluster and compares the head with the last applied commit, which picks up the changes of skipped or
+ * interrupted runs. Drift mode compares the hosts with that commit, or with a later one that has changed a role.
+ * The hosts in `knownHosts` are not observed again.
+ */
+export async function assess(
+  declared: PlanInput,
+  options: AssessOptions,
+  knownHosts?: Observation['hosts'],
+): Promise<Assessment> {
+  const { intent } = options;
+
+  // 1. Observe the hosts that the request lists, and read the cluster's record.
+  const first = await observe(declared.desired, options, { done: [] }, knownHosts);
+  let { record } = factsOf({ input: declared, intent, observed: first }).members;
+  // No host is contacted if both commits disable fleet-role, but the apply that disabled it may not have finished.
+  if (record === null && first.hosts.size === 0 && options.usesLastAppliedBase)
+    record = await readLastApplied(declared.desired, options);
+
+  // 2. Add the hosts of the commits that the record names, and observe them.
+  const extended = record === null ? declared : await applyRecordedHistory(declared, record, options);
+  const second = await updateObservation(first, declared, extended, options);
+
+  // 3. Drop those former hosts that turn out not to be part of this cluster.
+  const input = withoutUnrelatedFormerHosts(extended, factsOf({ input: extended, intent, observed: second }));
+  const observed = await updateObservation(second, extended, input, options);
+
+  // 4. Look up where this run stands: in git history, and on the cluster's nodes.
+  const { apiServers } = factsOf({ input, intent, observed }).members;
+  const isRecordUnreadable =
+    record === null && apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
+  const ancestry: Ancestry = isRecordUnreadable
+    ? { relation: 'unknown' }
+    : await findAncestry(record, intent.head, options.repository);
+  const [ownNodes, leader] = await Promise.all([
+    // Without the API, a run only restores it, and is assessed again afterwards.
+    apiServers.length === 0 ? known([]) : options.cluster.ownNodes(apiServers),
+    needsLeader(intent, record, apiServers) ? findLeader(apiServers, options) : undefined,
+  ]);
+  const runsOn = valueOr(ownNodes, []);
+  const runnerUnknown = ownNodes.kind === 'unknown' ? ownNodes.why : undefined;
+  const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
+  return {
+    input,
+    observed: { ...observed, leader },
+    intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal },
+  };
+}
+
+/**
+ * Makes an observation for the input `from` fit the input `to`. Another base commit usually lists the same hosts, which
+ * have only just been observed, so nothing is asked again unless the difference matters.
+ */
+async function updateObservation(
+  observed: Observation,
+  from: PlanInput,
+  to: PlanInput,
+  clients: Clients,
+): Promise<Observation> {
+  if (to === from) return observed;
+  if (describeHosts(to.desired) !== describeHosts(from.desired))
+    return observe(to.desired, clients, { done: [] }, observed.hosts);
+  // A host's former address decides only whether a join URL names that host, and so which URLs are probed.
+  if (describeFormerAddresses(to.desired) === describeFormerAddresses(from.desired)) return observed;
+  return { ...observed, endpoints: await observeEndpoints(to.desired, observed, clients.hosts, clients.sleep) };
+}
+
+/** A key for comparison, with all that decides which hosts and servers are asked. */
+function describeHosts(desired: Desired): string {
+  const hosts = hostsToContact(desired);
+  return JSON.stringify(
+    hosts.map((entry) => [entry.host.name, entry.host.role, entry.listedAt, isDeclaredLost(desired, entry)]),
+  );
+}
+
+function describeFormerAddresses(desired: Desired): string {
+  return JSON.stringify(hostsToContact(desired).map(({ before }) => before?.address));
+}
+
+/** A restart or an upgrade of the whole cluster orders the servers by the etcd leader, once, when it begins. */
+function needsLeader(intent: Intent, record: LastAppliedRecord | null, servers: readonly Host[]): boolean {
+  const coversAllHosts = intent.maintenance?.host === null;
+  const hasBegun = record?.maintenance !== undefined;
+  return coversAllHosts && !hasBegun && servers.length > 1;
+}
+
+async function findLeader(servers: readonly Host[], { hosts }: Clients): Promise<string | undefined> {
+  const probes = await Promise.all(servers.map((host) => hosts.probeDatastore(host)));
+  const index = probes.findIndex(({ metrics }) => valueOr(metrics, null)?.isLeader);
+  return servers[index]?.name;
+}

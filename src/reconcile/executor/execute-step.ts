@@ -1,0 +1,141 @@
+// Executes one step, for any command. A step runs in one of three places: on the runner, which is the machine that runs
+// fleet-role, on a host over SSH, or through the cluster's API.
+
+import type { ClusterStep } from '../../cluster/options.js';
+import { explainTimeout } from '../../diagnosis/views/waits.js';
+import type { Host } from '../../fleet/fleet.js';
+import type { Note } from '../../operations/refusal.js';
+import type { HostAction, Step } from '../../operations/step.js';
+import { isHostStep, isRunnerStep, restartsService } from '../../operations/step-properties.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { apiServersFor, hostsToDiagnoseAfterTimeout, watchedServers } from '../../plan/etcd/watched-servers.js';
+import { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { recoveryFilesOf } from '../../state/observed/host.js';
+import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
+import { isNodeOperation } from '../../state/run-kind.js';
+import { RETIRED_STORAGE } from '../../state/volumes.js';
+import { reachBeforeWriting } from '../join-urls/reachability.js';
+import { observe } from '../observe/observe-cluster.js';
+import { withCheckpoints } from '../restart/checkpoints.js';
+import { executeRunnerStep } from '../restart/runner-steps.js';
+import type { StepContext } from './step-context.js';
+
+/** The caller verifies the lock and authorizes the step beforehand. */
+export async function executeStep(step: Step, context: StepContext): Promise<StepResult> {
+  const host = context.facts.hosts.find(({ name }) => name === step.host);
+  if (host === undefined) throw new Error(`A step targets ${step.host}, which is not in this cluster.`);
+  const recorded = await recordBaselineIfNotDrained(step, host, context);
+  if (!recorded.ok) return recorded;
+
+  // A drain can take hours, so the checks before the node's restart need a new observation of every host.
+  const isNodeRestart = isNodeOperation(context.facts.state.intent) || host.pendingActivation !== null;
+  if (step.action === 'drain' && isNodeRestart) context.observations.clear();
+
+  return withCheckpoints(step, host, context, async () => {
+    const { clock, debug } = context.clients;
+    const startedAt = clock();
+    const result = await dispatch(step, host, context);
+    debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
+    return result;
+  });
+}
+
+/** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */
+async function recordBaselineIfNotDrained(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { nodeName } = host.host;
+  if (!restartsService(step) || host.did('drain') || !host.isInService || nodeName === null) return OK;
+  return context.clients.cluster.recordBaseline(apiServersFor(context.facts, host.name), nodeName);
+}
+
+function dispatch(step: Step, host: HostFacts, context: StepContext): Promise<StepResult> {
+  if (isRunnerStep(step)) return executeRunnerStep(step, host, context);
+  if (isHostStep(step)) return executeOnHost(step, host, context);
+  if (step.action === 'snapshot') return saveSnapshot(host.host, context);
+  return executeThroughApi(step, host, context);
+}
+
+async function executeOnHost(step: Step & HostAction, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations, holdsLock } = context;
+  // In an outage there is no lock, and only a recovery's marker shows that another run has begun. So the host is asked.
+  const reusable = holdsLock ? observations.get(step.host) : undefined;
+  const current = reusable ?? (await clients.hosts.observe(host.host));
+  if (current.kind !== 'reached') return failed(current.message);
+  if (current.services.kind === 'known' && recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run)
+    return failed(`Another run has begun, taken over or ended a recovery on ${step.host}.`);
+  if (current.services.kind === 'unknown' && !holdsLock) return failed(current.services.why);
+
+  const reached = await reachBeforeWriting(facts, step, clients);
+  if (!reached.ok) return reached;
+
+  // `like` names the host whose configuration the step takes as its template.
+  const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
+  observations.delete(step.host);
+  const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+  if (!result.ok) return result;
+
+  if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
+  if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));
+  return result;
+}
+
+async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {
+  const keys = await clients.hosts.listKeys(host);
+  if (keys.kind === 'unknown') return failed(`The result could not be checked: ${keys.why}.`);
+  const { paths } = keys.value;
+  return paths.length === 0 ? OK : failed(`These remain: ${paths.join(', ')}.`);
+}
+
+function describeCopiedVolumes({ host, role }: Step & { readonly action: 'carry-volumes' }): Note {
+  const former = role === 'server' ? 'agent' : 'server';
+  const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${RETIRED_STORAGE} in the ${former}'s data directory until you delete them: see docs/role-change.md#volumes.`;
+  return { code: 'leftover-volumes', message, hosts: [host] };
+}
+
+async function executeThroughApi(step: ClusterStep, host: HostFacts, context: StepContext): Promise<StepResult> {
+  const { facts, clients, observations } = context;
+  // The wait runs kubectl on the new server itself. The client learns how to do that only by observing its service.
+  const isServerObserved = observations.has(step.host) && host.isUp('server');
+  if (step.action === 'await-ready' && step.role === 'server' && !isServerObserved)
+    await clients.hosts.observe(host.host);
+
+  const through = apiServersFor(facts, step.host);
+  const watched = watchedServers(facts, step).map((server) => server.host);
+  const result = await clients.cluster.executeStep(through, step, host.host.nodeName, watched);
+  if (result.ok || !result.hasTimedOut) return result;
+
+  if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);
+  const cause = await findCauseOfTimeout(hostsToDiagnoseAfterTimeout(facts, step), context);
+  return failed(`${result.reason} ${cause}`);
+}
+
+/** The step says whether workloads that are not ready in time fail the run, or only get a note. */
+function reportUnreadyWorkloads(
+  step: Step & { readonly action: 'await-workloads' },
+  reason: string,
+  { notes }: StepContext,
+): StepResult {
+  const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
+  if (step.ifUnready === 'fails')
+    return failed(`${message} To continue regardless, add ${formatIgnoreOption('workloads')}.`);
+  notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
+  return OK;
+}
+
+/** The API shows only that a node is missing. So the hosts that the step waited for are observed again to learn why. */
+async function findCauseOfTimeout(names: readonly string[], { facts, clients }: StepContext): Promise<string> {
+  const { desired, intent, observed } = facts.state;
+  const otherHosts = new Map([...observed.hosts].filter(([name]) => !names.includes(name)));
+  const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, otherHosts) });
+  return explainTimeout(now, facts, names);
+}
+
+async function saveSnapshot(server: Host, { clients, notes, snapshots }: StepContext): Promise<StepResult> {
+  const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name);
+  if (result.kind === 'failed') return failed(result.reason);
+  const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
+  const message = `An etcd snapshot was saved on ${server.name}: ${result.location}.${pruning}`;
+  snapshots.push(`${server.name}:${result.location}`);
+  notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
+  return OK;
+}

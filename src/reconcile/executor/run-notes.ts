@@ -1,0 +1,66 @@
+// The notes that the executor adds to the report when a run ends.
+
+import type { Note } from '../../operations/refusal.js';
+import { expectsRunningService } from '../../operations/step-properties.js';
+import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
+import { demotionNotes } from '../../plan/notes/state-notes.js';
+import { predict } from '../../plan/prediction/predict-step.js';
+import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
+import { Facts } from '../../state/facts.js';
+import { checkForUnschedulablePods } from '../unschedulable-pods.js';
+import type { ClusterRun } from './cluster-run.js';
+
+/** Quotes the log of each k3s service that failed to start or to join. */
+export async function noteFailureLogs({ view, steps, notes, options }: ClusterRun): Promise<void> {
+  const facts = view.facts();
+  const failedStarts = steps.started.filter((step) => step.state === 'failed' && expectsRunningService(step));
+  for (const step of failedStarts) {
+    const host = facts.hosts.find(({ name }) => name === step.host);
+    const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
+    const service = host?.service(role)?.name;
+    if (host === undefined || !service) continue;
+    // If the operator's command fails while its node is in service, the cause is in the command's own output.
+    if (step.action === 'run-command' && host.isInService) continue;
+    for (const line of await options.hosts.log(host.host, service)) {
+      notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name] });
+    }
+  }
+}
+
+/** After a run that did not finish, says in which state it leaves each node that it has touched. */
+export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun): void {
+  const hasStarted = steps.started.length > 0;
+  if (!hasStarted && outcome.failures.length === 0) return;
+
+  // The run never got the lock. The run that holds it has gone on since the observation, so its progress is unknown.
+  if (!hasStarted && !lock.isHeld) {
+    steps.replaceRemainingNotes(steps.remaining.notes.filter((note) => !isMaintenanceProgress(note)));
+    return;
+  }
+
+  // A cancelled run has no time to observe what its last steps have done, so their effect is predicted.
+  const facts = new Facts(steps.doneSinceObservation.reduce((state, step) => predict(step, state), view.state));
+  const { failedHosts } = outcome;
+  const touched = facts.hosts.filter(
+    (host) => failedHosts.includes(host.name) || host.isCordonedByUs || host.did('drain'),
+  );
+  notes.unshift(...touched.map((host) => nodeStateNote(facts, host)), ...memberCountNotes(facts));
+
+  // The remaining plan predates those steps too, and may say that a node is still cordoned.
+  steps.replaceRemainingNotes(
+    steps.remaining.notes.flatMap((note) => (isMaintenanceProgress(note) ? maintenanceNotes(facts) : note)),
+  );
+}
+
+/** Such a note says how far an unfinished restart or upgrade has come. */
+function isMaintenanceProgress({ code }: Note): boolean {
+  return code === 'maintenance-pending';
+}
+
+/**
+ * After a run that finished, names what is left to the operator: the keys on demoted hosts, and pods without a node.
+ */
+export async function noteRemainingWork({ view, steps, preflight, notes, options }: ClusterRun): Promise<void> {
+  notes.push(...demotionNotes(view.start.facts, steps.started));
+  notes.push(...(await checkForUnschedulablePods(view.facts(), preflight.latest, options)));
+}

@@ -1,0 +1,97 @@
+import type { Run } from '../../state/run-kind.js';
+
+/** How the executor treats one kind of run. */
+export interface RunPolicy {
+  /** The preflight checks hold its steps back. They never delay a repair. */
+  readonly runsPreflight: boolean;
+  /** Its steps are limited to those that the operator confirmed. */
+  readonly needsConfirmation: boolean;
+  /** It stores what it has begun, so that older commits are refused and no host is forgotten. */
+  readonly recordsPendingWork: boolean;
+  /** It records or clears the applied commit. */
+  readonly recordsOutcome: boolean;
+  /**
+   * An observation between its steps may keep earlier answers of the servers. A restart or an upgrade writes the record
+   * in most steps, and those two and a recovery judge each step's outcome by the servers' health.
+   */
+  readonly reusesAnswers: boolean;
+  /** If it does not finish, it reports the state of the nodes that it touched. */
+  readonly describesNodes: boolean;
+  /**
+   * After a failed step, and once the other hosts have no step left: whether it still `waits` for refusals to clear,
+   * `ends`, or `rolls-back` unfinished role changes. A failed host may be out of service, so a rollback must not wait.
+   * A run that `halts` takes no further step on any host.
+   */
+  readonly afterFailure: 'waits' | 'ends' | 'rolls-back' | 'halts';
+}
+
+/** For restart, upgrade, drain and uncordon. */
+const NODE_OPERATION: RunPolicy = {
+  runsPreflight: true,
+  needsConfirmation: true,
+  recordsPendingWork: false,
+  reusesAnswers: false,
+  recordsOutcome: false,
+  describesNodes: true,
+  afterFailure: 'halts',
+};
+
+export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
+  apply: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: true,
+    reusesAnswers: true,
+    recordsOutcome: true,
+    describesNodes: true,
+    afterFailure: 'rolls-back',
+  },
+  rejoin: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: true,
+    reusesAnswers: true,
+    recordsOutcome: true,
+    describesNodes: true,
+    afterFailure: 'ends',
+  },
+  disable: {
+    runsPreflight: true,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    reusesAnswers: false,
+    recordsOutcome: true,
+    describesNodes: true,
+    afterFailure: 'ends',
+  },
+  rollback: {
+    runsPreflight: false,
+    needsConfirmation: false,
+    recordsPendingWork: false,
+    reusesAnswers: false,
+    recordsOutcome: false,
+    describesNodes: false,
+    afterFailure: 'ends',
+  },
+  recovery: {
+    runsPreflight: false,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    reusesAnswers: false,
+    recordsOutcome: false,
+    describesNodes: false,
+    afterFailure: 'waits',
+  },
+  maintenance: NODE_OPERATION,
+  drain: NODE_OPERATION,
+  uncordon: NODE_OPERATION,
+  drift: {
+    runsPreflight: false,
+    needsConfirmation: true,
+    recordsPendingWork: false,
+    reusesAnswers: false,
+    recordsOutcome: false,
+    describesNodes: false,
+    afterFailure: 'ends',
+  },
+};

@@ -1,0 +1,85 @@
+// A run's writes to the last-applied record, which the cluster stores for the next run. The record has two parts: the
+// last commit that was applied completely, and the pending work that later runs have begun or left undone.
+//
+// For example, before a run stops k3s on n3, it adds its commit and n3 to the pending work. If it is killed, the next
+// run knows that it has to verify n3. If it finishes, it records its commit and clears that work.
+
+import { storedWork, workAfterPartialRun, workAfterSuccess } from '../../plan/apply/pending-work.js';
+import { isConverged } from '../../plan/next-steps.js';
+import { unguardedServers } from '../../plan/plan.js';
+import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
+import { DIVERGENCE_ADVICE, verifyReplication } from '../recovery/verify-replication.js';
+import { acquireLock, type ClusterRun } from './cluster-run.js';
+
+/** At the end of a run, records the commit if the cluster matches it, or else the work that is still pending. */
+export async function recordOutcome(run: ClusterRun): Promise<void> {
+  const { outcome, view } = run;
+  if (outcome.ending === 'finished') await checkReplicationAfterReset(run);
+  // That check may have failed the run, so the ending is read again.
+  if (outcome.ending === 'finished' && isConverged(view.state)) {
+    await recordCommit(run);
+    // If recording had to wait for the lock, the cluster was observed again, and may be refused by now.
+    outcome.refusals = run.steps.remaining.refusals;
+  } else if (outcome.allowed.continues) {
+    await recordPendingWork(run, workAfterPartialRun(view.facts(), outcome.failedHosts));
+  }
+}
+
+/** A server can diverge whenever it joins after a recovery has reset the cluster, so every later run checks. */
+async function checkReplicationAfterReset({ view, outcome, options }: ClusterRun): Promise<void> {
+  const { recoveries, apiServers } = view.facts().members;
+  if (recoveries.lastReset === null) return;
+  const verified = await verifyReplication(apiServers, options);
+  if (!verified.ok) outcome.fail({ kind: 'diverged', reason: `${verified.reason} ${DIVERGENCE_ADVICE}` });
+}
+
+/** Stores the pending work if it has changed. Returns false after a failure, which ends the run. */
+export async function recordPendingWork(run: ClusterRun, pending: PendingWork): Promise<boolean> {
+  const { view, lock, observer, outcome, options } = run;
+  const facts = view.facts();
+  // A cluster without a record needs no pending work, because it cannot change roles, except by a recovery.
+  const keepsPendingWork = facts.isAdopted && view.policy.recordsPendingWork;
+  if (!lock.isHeld || !keepsPendingWork || isSameWork(pending, storedWork(facts))) return true;
+
+  const held = await lock.verifyOrAbort(undefined, { trustsRenewal: true });
+  if (!held.ok) return false;
+  observer.noteRecordWrite();
+  const result = await options.cluster.recordPending(view.facts().members.apiServers, pending);
+  if (!result.ok)
+    outcome.fail({ kind: 'not-recorded', reason: `Could not record the change in progress: ${result.reason}` });
+  return result.ok;
+}
+
+/**
+ * Records the commit of a converged cluster, so that the next run can use it as its base. If the commit disables
+ * fleet-role, the record is deleted instead.
+ */
+async function recordCommit(run: ClusterRun): Promise<void> {
+  const { view, lock, outcome, options } = run;
+  const facts = view.facts();
+  const { members, state } = facts;
+  if (members.apiServers.length === 0 || !isConverged(view.state)) return;
+
+  // The record vouches for the guards of every server, so the commit is not recorded until they are all active.
+  const isEnabled = state.desired.cluster.isEnabled === true;
+  if (isEnabled && unguardedServers(state).length > 0) {
+    await recordPendingWork(run, workAfterPartialRun(facts, []));
+    return;
+  }
+
+  const pending = workAfterSuccess(facts, view.assessment.input.baseCommit);
+  const hasThisCommit = members.record?.commit === state.intent.head && isSameWork(pending, storedWork(facts));
+  const isUpToDate = isEnabled ? hasThisCommit : members.record === null;
+  if (isUpToDate) return;
+
+  // A run without steps has no lock yet. Another run may apply a newer commit while this one waits, so start over.
+  if (!lock.isHeld) {
+    if (await acquireLock(run)) await recordCommit(run);
+    return;
+  }
+  const held = await lock.verifyOrAbort();
+  if (!held.ok) return;
+  const result = await options.cluster.record(view.facts().members.apiServers, isEnabled, pending);
+  if (!result.ok)
+    outcome.fail({ kind: 'not-recorded', reason: `Could not record the applied commit: ${result.reason}` });
+}

@@ -1,0 +1,39 @@
+import type { Host } from '../../fleet/fleet.js';
+import type { Hosts } from '../../hosts/hosts.js';
+import type { HostObservation } from '../../state/observed/host.js';
+import { valueOr } from '../../state/observed/known.js';
+import { type WaitOptions, waitFor } from '../../system/wait.js';
+
+interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {
+  readonly hosts: Pick<Hosts, 'observe'>;
+  readonly onWait?: (text: string) => void;
+}
+
+/** In all, this is longer than a service has to run to count as stable. */
+const PROBATION = { attempts: 16, pauseSeconds: 5 };
+
+/**
+ * Observes a host. One look cannot tell a slow crash loop from a recent repair, so a service that has crashed lately is
+ * watched until it exits again or has proved stable.
+ */
+export async function observeUntilStable(
+  host: Host,
+  { hosts, sleep, signal, onWait }: Watcher,
+): Promise<HostObservation> {
+  let observed: HostObservation | undefined;
+  const look = async (attempt: number): Promise<HostObservation> => {
+    // A cancellation cuts the pause short. The last observation then stands.
+    if (observed !== undefined && signal.aborted) return observed;
+    observed = await hosts.observe(host);
+    if (isOnProbation(observed) && attempt < PROBATION.attempts)
+      onWait?.(`k3s has crashed lately on ${host.name}. Checking that it keeps running.`);
+    return observed;
+  };
+  return waitFor(look, { ...PROBATION, sleep, signal, until: (last) => !isOnProbation(last) });
+}
+
+/** k3s runs after repeated crashes, but not yet for long enough to rule out a crash loop. */
+function isOnProbation(observed: HostObservation): boolean {
+  const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
+  return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
+}

@@ -1,0 +1,118 @@
+// Runs the preflight checks of a plan. The checks themselves are pure functions. This file decides which of them apply,
+// has their evidence gathered from the hosts and the cluster, and lists the results in the order of the report.
+
+import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
+import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../../preflight/check.js';
+import { checkClientEndpoints } from '../../preflight/client-endpoints.js';
+import { checkEtcdAlarms, checkMembership, checkUpgradeController } from '../../preflight/cluster.js';
+import { decideOutcomes } from '../../preflight/evaluate.js';
+import { checkClockSkew, checkConfiguration, checkDiskSpace, checkVersionSkew } from '../../preflight/hosts.js';
+import { checkWorkloads } from '../../preflight/pods/workloads.js';
+import { checkPorts, listRoutes } from '../../preflight/ports.js';
+import { checkNodeOperation } from '../../preflight/restart/node-operations.js';
+import { Scope } from '../../preflight/scope.js';
+import { checkImages, checkInspections } from '../../preflight/starts.js';
+import { checkTokens } from '../../preflight/tokens.js';
+import { checkBinaries } from '../../preflight/upgrade/binary.js';
+import { checkCgroups } from '../../preflight/upgrade/known-issues.js';
+import { listContainerChanges } from '../../preflight/volumes.js';
+import { valueOr } from '../../state/observed/known.js';
+import { NO_WORKLOADS } from '../../state/pods/workloads.js';
+import { type Assessment, planAssessed } from '../assess/assess.js';
+import type { Clients } from '../clients.js';
+import { checkNewJoinUrls } from '../join-urls/reachability.js';
+import { inspectStarts, probeHosts, readConfigs } from './probes.js';
+import { checkStorage } from './volumes.js';
+
+/** Plans an observed cluster and checks the plan, without the lock. */
+export async function planWithPreflight(assessment: Assessment, clients: Clients): Promise<ClusterPlan> {
+  const plan = planAssessed(assessment);
+  if (!plan.cluster.valid) return plan;
+  const { input, intent, observed } = assessment;
+  const scope = new Scope({ desired: input.desired, intent, observed }, plan);
+  return withPreflight(plan, await runPreflight(scope, clients));
+}
+
+/** Whether a check blocks the plan, and the plan has no repair that would run regardless. */
+export function isFullyBlocked({ preflight }: ClusterPlan): boolean {
+  return isBlocked(preflight) && !preflight.waivedFor?.length;
+}
+
+/**
+ * Gathers the evidence for a plan and runs every check that applies to it. Nothing is written, except that `builds`
+ * allows building or pulling the images, and staging the binaries, that the plan needs.
+ */
+export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
+  // While the API is down, the plan only has steps that restore it.
+  if (scope.facts.members.identity === null) return NOT_RUN;
+  const maintenanceResults = checkNodeOperation(scope);
+  // An upgrade's build replaces the image in use, which the next playbook run would start. So a blocked one builds
+  // nothing.
+  const mayBuild = builds && !isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
+  const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
+  const results = decideOutcomes(scope, [
+    ...checkMembership(scope),
+    ...maintenanceResults,
+    ...nodeResults,
+    ...(await checkNewJoinUrls(scope, clients)),
+    ...checkClientEndpoints(scope),
+  ]);
+  const preflight = { ran: results.length > 0, results };
+  if (!isBlocked(preflight)) return preflight;
+  return { ...preflight, waivedFor: scope.repairedHosts, command: scope.command };
+}
+
+/** Checks the tokens of the remaining nodes again, and replaces the earlier results for them. */
+export async function recheckTokens(scope: Scope, clients: Clients, earlier: Preflight): Promise<Preflight> {
+  if (scope.changing.length === 0 || !earlier.results.some(({ code }) => code === 'token')) return earlier;
+  const [starts, probes] = await Promise.all([
+    inspectStarts(scope, clients, { builds: false }),
+    probeHosts(scope, [], clients),
+  ]);
+  const fresh = decideOutcomes(scope, [...checkInspections(starts), ...checkTokens(scope, starts, probes)]);
+  const recheckedHosts = new Set(fresh.map(({ hosts }) => hosts[0]));
+  const kept = earlier.results.filter(({ code, hosts }) => code !== 'token' || !recheckedHosts.has(hosts[0]));
+  return { ...earlier, results: [...kept, ...fresh] };
+}
+
+async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
+  const { disruptedNodes, facts } = scope;
+  const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
+  const [hostResults, workloads] = await Promise.all([
+    checkHosts(scope, clients, builds),
+    affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS,
+  ]);
+  const storageResults = await checkStorage(scope, workloads, clients);
+  return [
+    ...hostResults,
+    ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, storageResults),
+  ];
+}
+
+async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
+  // A build takes time and disk space, so everything else is measured after it.
+  const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
+  const [starts, cluster, configs] = await Promise.all([
+    builtStarts ?? inspectStarts(scope, clients, { builds: false }),
+    clients.cluster.probe(scope.facts.members.apiServers),
+    readConfigs(scope, clients),
+  ]);
+  const probes = await probeHosts(scope, listRoutes(scope, cluster), clients);
+  // For a host that starts from an image, `checkImages` compares the version.
+  const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
+  const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
+  return [
+    ...checkEtcdAlarms(scope, probes),
+    ...checkUpgradeController(scope, cluster),
+    ...checkPorts(scope, cluster, probes),
+    ...checkDiskSpace(scope, probes),
+    ...checkInspections(starts),
+    ...checkImages(scope, starts, probes),
+    ...checkBinaries(scope, starts, probes),
+    ...checkCgroups(scope, probes),
+    ...checkTokens(scope, starts, probes),
+    ...checkVersionSkew(scope, probes, joiningWithoutImage),
+    ...checkClockSkew(scope, probes),
+    ...checkConfiguration(scope, configs),
+  ];
+}

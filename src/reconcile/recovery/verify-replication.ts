@@ -1,0 +1,33 @@
+import type { Host } from '../../fleet/fleet.js';
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { waitFor } from '../../system/wait.js';
+import type { Clients } from '../clients.js';
+
+/** Another tool may write the Lease between two reads. */
+const COMPARISONS = { attempts: 4, pauseSeconds: 2 };
+
+/**
+ * Members that join after a reset sometimes hold different data (k3s issue 11992). A run has just written the lock's
+ * Lease, so every server must return it at the same revision.
+ */
+export async function verifyReplication(servers: readonly Host[], { cluster, sleep }: Clients): Promise<StepResult> {
+  return waitFor(() => compareRevisions(servers, cluster), { ...COMPARISONS, sleep, until: ({ ok }) => ok });
+}
+
+async function compareRevisions(servers: readonly Host[], cluster: Clients['cluster']): Promise<StepResult> {
+  const reads = await Promise.all(servers.map((server) => cluster.lockState([server])));
+  const versions = new Set(reads.flatMap((read) => (read.kind === 'known' ? read.value.version : [])));
+  if (versions.size <= 1 && reads.every(({ kind }) => kind === 'known')) return OK;
+  const answers = reads.map((read, index) => {
+    const answer = read.kind === 'known' ? `revision ${read.value.version || 'missing'}` : read.why;
+    return `${servers[index]?.name}: ${answer}`;
+  });
+  const cause =
+    versions.size > 1
+      ? 'The recovered servers hold different data'
+      : 'The data of the recovered servers could not be compared';
+  return failed(`${cause}. The Lease kube-system/fleet-role was read through each (${answers.join('; ')}).`);
+}
+
+export const DIVERGENCE_ADVICE =
+  'Run "fleet-role status". If the data differs, restore a snapshot of the survivor: see docs/recovery.md#if-the-servers-disagree-afterwards.';

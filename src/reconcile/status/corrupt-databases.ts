@@ -1,0 +1,30 @@
+import { estimateMembership } from '../../state/etcd/voters.js';
+import type { Facts } from '../../state/facts.js';
+import { valueOr } from '../../state/observed/known.js';
+import type { StatusEvidence } from '../../state/observed/status-evidence.js';
+import { type Clients, hostLimit } from '../clients.js';
+
+/** Inspects the database itself, with no snapshot and no expected cluster identity. */
+const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
+
+/**
+ * In an outage, a status advises a server to recover from, and a recovery rejects a server with a corrupt database. So
+ * this inspects the database of each etcd member that does not answer, and returns `datastores` with the corrupt ones
+ * marked. It does nothing while the API responds, or once a recovery has begun.
+ */
+export async function detectCorruptDatabases(
+  facts: Facts,
+  datastores: StatusEvidence['datastores'],
+  clients: Clients,
+): Promise<StatusEvidence['datastores']> {
+  const isOutage = facts.members.identity === null;
+  if (!isOutage || facts.members.recoveries.pending.length > 0) return datastores;
+  const marked = new Map(datastores);
+  await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {
+    const probe = datastores.get(name);
+    if (probe?.metrics.kind !== 'unknown') return;
+    const inspected = valueOr(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);
+    if (inspected?.hasDamagedDatabase) marked.set(name, { ...probe, isDamaged: true });
+  });
+  return marked;
+}

@@ -1,0 +1,55 @@
+// A status runs the preflight checks once for each candidate, and most of their queries are the same. The clients that
+// these functions return make such a query once, and give every caller that answer.
+
+import type { Host } from '../../fleet/fleet.js';
+import { listRoutes } from '../../preflight/ports.js';
+import type { Scope } from '../../preflight/scope.js';
+import type { Facts } from '../../state/facts.js';
+import { type Clients, hostLimit } from '../clients.js';
+
+/** The cluster's probe and its workloads cover the whole cluster, so they serve the status and every candidate. */
+export function withSharedQueries(clients: Clients, facts: Facts): Clients {
+  const { cluster } = clients;
+  const addresses = collectNodeAddresses(facts);
+  const probe = once((through: readonly Host[]) => cluster.probe(through, addresses));
+  return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+}
+
+/** With these, the probe need not list the Nodes again. Undefined if the observation could not list them. */
+function collectNodeAddresses({ members: { nodes } }: Facts): ReadonlyMap<string, string> | undefined {
+  if (nodes === null) return undefined;
+  const addresses = new Map<string, string>();
+  for (const [name, { address }] of nodes) {
+    if (address) addresses.set(name, address);
+  }
+  return addresses;
+}
+
+/**
+ * Probes each host once, with the endpoints of all these plans. Concurrent probes on one host would disturb each
+ * other's ICMP counts.
+ */
+export function withSharedProbes(clients: Clients, { members }: Facts, scopes: readonly Scope[]): Clients {
+  const limit = hostLimit(clients);
+  const probeForAllPlans: Clients['hosts']['probe'] = async (host, request) => {
+    const cluster = await clients.cluster.probe(members.apiServers);
+    const routes = scopes.flatMap((scope) => listRoutes(scope, cluster)).filter(({ from }) => from === host.name);
+    const endpoints = routes.map(({ endpoint }) => endpoint);
+    return limit(() => clients.hosts.probe(host, { ...request, endpoints }));
+  };
+  return { ...clients, hosts: { ...clients.hosts, probe: once(probeForAllPlans, ({ name }) => name) } };
+}
+
+/** Caches `work` by a key of its first argument. Without `keyOf`, every call gets the result of the first. */
+function once<Args extends readonly unknown[], Result>(
+  work: (...args: Args) => Result,
+  keyOf: (first: NoInfer<Args[0]>) => string = () => '',
+): (...args: Args) => Result {
+  const results = new Map<string, Result>();
+  return (...args) => {
+    const key = keyOf(args[0]);
+    const result = results.get(key) ?? work(...args);
+    results.set(key, result);
+    return result;
+  };
+}

@@ -1,0 +1,48 @@
+// The summary of the command `recover`.
+
+import type { Cluster } from '../../fleet/fleet.js';
+import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
+import type { RecoveryGoal } from '../../plan/outline/goals.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import type { RunReport } from '../run-report.js';
+import { selectFindings } from '../select-findings.js';
+import type { FindingLines, Summary } from '../summary/parts.js';
+import { describePurpose } from '../summary/purpose.js';
+import { describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { executesSteps } from '../verdict.js';
+
+export const EXPERIMENTAL_RECOVERY_NOTICE = 'Recovery is experimental: it has not been run against real k3s.';
+
+export function summarizeRecovery(
+  report: RunReport,
+  goal: RecoveryGoal,
+  plan: ClusterPlan,
+  findings: FindingLines,
+): Summary {
+  if (isUnfinished(report)) return { body: describeUnfinishedRun(report, plan) };
+  const { cluster, steps } = plan;
+  const isRefused = plan.refusals.length > 0;
+  const refusal = isRefused ? findings.firstFinding : [];
+  if (steps.length === 0) {
+    if (isRefused) return { body: refusal };
+    return { body: [`Nothing to do: no recovery of ${cluster.name} is in progress.`] };
+  }
+
+  const purpose = describePurpose(plan);
+  const { risks } = selectFindings(plan);
+  const finalVoters = goal.kind === 'recover' ? steps.at(-1)?.voters?.after : undefined;
+  const members = finalVoters === undefined ? [] : [`etcd members afterwards: ${formatList(finalVoters)}.`];
+  if (!executesSteps(report))
+    return { body: [...refusal, purpose, EXPERIMENTAL_RECOVERY_NOTICE, ...risks, ...members] };
+  if (isRefused) return { body: [...refusal, `Unfinished: ${purpose}`] };
+  return { body: [`Done: ${purpose}`, ...members, ...risks, describeNextStep(cluster, finalVoters)] };
+}
+
+/** `finalVoters` is undefined if the voters are unknown, or if the recovery was abandoned. */
+function describeNextStep({ servers, hosts }: Cluster, finalVoters: readonly string[] | undefined): string {
+  const missing = finalVoters === undefined ? [] : servers.filter((name) => !finalVoters.includes(name));
+  if (missing.length === 0) return 'Run "fleet-role status" for the next step.';
+  const fix = `repair ${formatList(missing)} or replace ${missing.length === 1 ? 'it' : 'them'} in the inventory`;
+  return `Next, ${fix}, and run "fleet-role apply". ${adviseAgainstPlaybook(hosts[0])}`;
+}

@@ -1,0 +1,57 @@
+import type { Fitness } from '../fitness/fitness.js';
+import type { MovedBase } from '../fleet/diff/moved-base.js';
+import type { Explanation } from '../fleet/explain.js';
+import type { Plan } from '../plan/plan.js';
+import type { FleetStatus } from '../status/status-json.js';
+import type { Legend } from './formats/legend.js';
+
+/** The only input for the check run, job summary, terminal report and outputs. */
+export interface RunReport {
+  readonly plan: Plan;
+  readonly dryRun: boolean;
+  /** False while an apply is in progress. */
+  readonly isFinished: boolean;
+  /** A whole sentence that describes what the apply is waiting for. */
+  readonly waitsFor: string | null;
+  /** If a step has several waits: the seconds from its start at which this one ends, for the progress display. */
+  readonly waitLimit?: number | undefined;
+  /** The first failure is reported as the cause. */
+  readonly failures: readonly Failure[];
+  /** The run was cancelled by a signal. */
+  readonly cancelled: boolean;
+  /** The head is the working tree, including uncommitted edits. */
+  readonly isWorkTree: boolean;
+  /** Set by `move` for an edit that it has not written yet. It says how to apply the edit, so the summary does not. */
+  readonly isDraft?: boolean;
+  /** All inventory files are identical at the base and the head. */
+  readonly sameInventory: boolean;
+  /** The run checks a pull request, directly or in a merge queue. */
+  readonly isPullRequest?: boolean;
+  /** The fleet repository's page, if it is on the workflow's GitHub server. Markdown links locations to it. */
+  readonly repositoryUrl?: string | null;
+  /** Hosts of the head's inventory that are in no cluster. */
+  readonly outside: readonly string[];
+  /** Set if the inventory changed on a pull request's base branch after the merge base. */
+  readonly movedBase: MovedBase | null;
+  /** By cluster name, for the clusters that were assessed. */
+  readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
+  /** The result of explain mode, which is shown instead of the plan. */
+  readonly explanation: Explanation | null;
+  /** The result of status mode, whose plan has no clusters. */
+  readonly status?: FleetStatus;
+  /** Explains the placeholders of confidential values. It is set once those values have been replaced. */
+  readonly legend?: Legend;
+}
+
+export interface Failure {
+  /** `ACTION HOST`; null for a failure outside a step, such as bad input or an internal error. */
+  readonly step: string | null;
+  /** One line. */
+  readonly reason: string;
+  /** The fix; null if the reason includes it. */
+  readonly advice: string | null;
+  /** Running the command again is not the fix, or not all of it, so a terminal prints `advice` in its place. */
+  readonly isFinal?: boolean;
+  /** The step failed before any cancellation, and thus for a cause of its own. A cancelled run reports only these. */
+  readonly precedesCancellation?: boolean;
+}

@@ -1,0 +1,92 @@
+// The closing line of a plan: what the operator does to have it applied, and how long the apply takes.
+
+import { findRoleVariable } from '../../fleet/diff/causes.js';
+import type { Change } from '../../fleet/diff/change.js';
+import type { Cluster } from '../../fleet/fleet.js';
+import { addAgents, IF_SERVER_DOWN } from '../../fleet/tools/advice.js';
+import { toolOf } from '../../fleet/tools/tools.js';
+import { byFrontEnd } from '../../messages/option-names.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import type { RunReport } from '../run-report.js';
+import { formatTypicalDuration } from './impact.js';
+import { NOTHING_CHANGED } from './parts.js';
+
+export function describeHowToApply(report: RunReport, plan: ClusterPlan): string {
+  const reportKind = COMMANDS[report.plan.mode].report;
+  if (reportKind === 'drift') return 'Nothing was written. To correct the drift, run "fleet-role apply".';
+  const duration = describeDuration(plan);
+  if (plan.refusals.length > 0) return `The other changes can be applied. ${duration}`;
+
+  // fleet-role does not install k3s, and an offline plan cannot see whether a new host has it.
+  const added = plan.changes.filter(({ kind }) => kind === 'added');
+  if (reportKind === 'proposal' && !report.plan.observed && added.length > 0) {
+    if (canInstallFromThisBranch(plan, added)) return `${adviseInstallation(plan.cluster, added)} ${duration}`;
+    return adviseSeparatePullRequest(plan.cluster, added);
+  }
+
+  // The notice of a preview says what to do, and so does the command that shows a draft.
+  const prerequisite = describeMergePrerequisite(plan.cluster);
+  if (plan.preview || (report.isDraft && prerequisite === null)) return duration;
+  if (reportKind !== 'proposal') return `${NOTHING_CHANGED} ${duration}`;
+  const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
+  const toApply = byFrontEnd({ action: 'to apply.', cli: 'to apply, or commit and run "fleet-role apply".' });
+  return `${merge} ${toApply} ${duration}`;
+}
+
+function describeDuration({ steps }: ClusterPlan): string {
+  const waits = listHostsOfSelectedSteps(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
+  return `The apply takes about ${formatTypicalDuration(steps)}${waits}.`;
+}
+
+/**
+ * Whether the playbook may run with the edited inventory before the apply. It may not add a server. If the edit changes
+ * the servers or the k3s version, even a run that is limited to the new agents would give them a join URL or a version
+ * that the cluster does not have yet.
+ */
+function canInstallFromThisBranch({ cluster, changes }: ClusterPlan, added: readonly Change[]): boolean {
+  if (added.some(({ role }) => role.to === 'server')) return false;
+  if ((cluster.versionChanges ?? []).length > 0) return false;
+  const otherChanges = changes.filter(({ kind }) => kind !== 'added');
+  // A tool that adds hosts only with a run on all of them would act on every other change.
+  if (toolOf(cluster.hosts[0]).addsWithFullRun) return otherChanges.length === 0;
+  return otherChanges.every(({ role }) => (role.from === 'server') === (role.to === 'server'));
+}
+
+function adviseInstallation(cluster: Cluster, added: readonly Change[]): string {
+  const addedNames = new Set(added.map(({ host }) => host));
+  const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
+  return `Install k3s from this branch. ${install} ${IF_SERVER_DOWN} Then merge to apply.`;
+}
+
+function adviseSeparatePullRequest(cluster: Cluster, added: readonly Change[]): string {
+  const agents = added.length > 1 ? 'agents' : 'an agent';
+  // Where the order of hosts assigns the roles, a new host could become a server unless a variable declares its role.
+  const assignsRolesByOrder = cluster.hosts.some((host) => findRoleVariable(host) === null);
+  const role = assignsRolesByOrder ? `${agents} (github_runner_cluster_node_role: agent)` : agents;
+  const hosts = formatHosts(added);
+  const addFirst = `First add ${hosts} as ${role} in a separate pull request, and install k3s from that branch.`;
+  const servers = added.filter(({ role }) => role.to === 'server');
+  if (servers.length === 0) {
+    return `${addFirst} A playbook run with this inventory would act on its other changes before they are applied.`;
+  }
+  return (
+    `${addFirst} Then update this one to promote ${formatHosts(servers)}. ` +
+    'A playbook run with this inventory would change etcd without the lock, preflight checks or a snapshot.'
+  );
+}
+
+function formatHosts(changes: readonly Change[]): string {
+  return formatList(changes.map(({ host }) => host));
+}
+
+/** What the operator must do before merging, as the start of a sentence; null if there is nothing. */
+function describeMergePrerequisite({ warnings, hosts }: Cluster): string | null {
+  if (warnings.some(({ code }) => code === 'cannot-connect')) return 'Fix the connection settings';
+  // Join URLs and the identity of hosts depend on addresses, so an encrypted address leaves the plan in doubt. An
+  // encrypted user or password does not.
+  const hasEncryptedAddress = hosts.some(({ connection }) => connection.isHostLocked);
+  return hasEncryptedAddress ? 'Plan again with the Vault password or SOPS key' : null;
+}

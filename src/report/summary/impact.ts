@@ -1,0 +1,135 @@
+// Words a plan's impact: what happens to the nodes and their jobs, to the API, and how long it takes. For example:
+//
+//   Both nodes are drained, one at a time. Running GitHub Actions jobs finish first.
+//   etcd members: 3 → 4 → 3. The cluster tolerates one server failure throughout.
+
+import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
+import { type Goal, hasGoal } from '../../plan/outline/goals.js';
+import type { Availability } from '../../plan/outline/impact.js';
+import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import { count } from '../../text/sentences.js';
+import { typicalSecondsOf } from '../step-descriptions.js';
+
+/** Describes in one line what happens to the nodes and their jobs. */
+export function describeDisruption(plan: ClusterPlan): string {
+  const { drained, restarted, stopped, interrupted } = plan.impact;
+  const affected = new Set([...drained, ...restarted, ...stopped]);
+  if (affected.size === 0) return describeNoDisruption(plan);
+
+  const sentences: string[] = [];
+  if (drained.length > 0) sentences.push(describeDrains(plan));
+  sentences.push(...describeRepetitions(plan));
+  const undrained = restarted.filter((host) => !drained.includes(host));
+  if (undrained.length > 0) sentences.push(`k3s restarts on ${formatList(undrained)} without a drain.`);
+  sentences.push(describeJobs(interrupted, affected.size));
+  if (stopped.length > 0) sentences.push(`k3s stops on ${formatList(stopped)}.`);
+  const starts = describeStarts(plan);
+  if (starts !== null) sentences.push(starts);
+  return sentences.join(' ');
+}
+
+function describeNoDisruption(plan: ClusterPlan): string {
+  if (hasGoal(plan, 'restore-quorum')) {
+    return 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
+  }
+  const starts = describeStarts(plan);
+  if (starts === null) return 'Nothing restarts, and no jobs are interrupted.';
+  return `${starts} Nothing else restarts, and no jobs are interrupted.`;
+}
+
+/** Null if the plan starts no stopped node. A node that is new to the cluster does not count as stopped. */
+function describeStarts(plan: ClusterPlan): string | null {
+  const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
+  const hosts = plan.impact.started.filter((host) => !added.includes(host));
+  return hosts.length === 0 ? null : `k3s is already stopped on ${formatList(hosts)}, and starts again.`;
+}
+
+/** Names the nodes that are disrupted twice, such as one that is promoted and then restarted by a rollout. */
+function describeRepetitions(plan: ClusterPlan): readonly string[] {
+  const promoted = plan.purpose
+    .filter((goal) => goal.kind === 'promote' && !goal.isResumed)
+    .flatMap(({ hosts }) => hosts);
+  const restartedTwice = listHostsWithGoal(plan, 'roll-out').filter((host) => promoted.includes(host));
+  const drainSteps = plan.steps.filter(({ action }) => action === 'drain');
+  const drainsByHost = Map.groupBy(drainSteps, ({ host }) => host);
+  const drainedTwice = plan.impact.drained.filter(
+    (host) => drainsByHost.get(host)?.length === 2 && !restartedTwice.includes(host),
+  );
+  const sentences: string[] = [];
+  if (restartedTwice.length > 0) sentences.push(`k3s restarts twice on ${formatList(restartedTwice)}.`);
+  if (drainedTwice.length > 0) sentences.push(`A second drain follows on ${formatList(drainedTwice)}.`);
+  return sentences;
+}
+
+function describeJobs(interrupted: readonly string[], affectedCount: number): string {
+  if (interrupted.length === affectedCount) return 'Running GitHub Actions jobs may be interrupted.';
+  if (interrupted.length === 0) return 'Running GitHub Actions jobs finish first.';
+  return `Running GitHub Actions jobs finish first, except on ${formatList(interrupted)}.`;
+}
+
+function describeDrains({ purpose, steps, impact: { drained, restarted } }: ClusterPlan): string {
+  if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
+    return 'Each node is drained in its turn, whether or not the command restarts k3s.';
+  }
+  const names = formatList(drained);
+  if (drained.length === 1) return `${names} is drained.`;
+
+  // Nodes that restart or leave etcd are drained one at a time. Agents that leave the cluster are drained concurrently.
+  const sequential = new Set([...restarted, ...listHostsOfSelectedSteps(steps, ['confirm-removed'])]);
+  const order = drained.every((host) => sequential.has(host)) ? ', one at a time' : '';
+  // The line before this one states the purpose. If it names just the two drained nodes, "both" refers to them.
+  const inPurpose = new Set(purpose.flatMap(({ hosts }) => hosts));
+  if (drained.length === 2 && inPurpose.size === 2 && drained.every((host) => inPurpose.has(host))) {
+    return `Both nodes are drained${order}.`;
+  }
+  const restartsSameNodes = drained.join() === restarted.join();
+  if (restartsSameNodes) return `${count(drained.length, 'node')} are drained and restart${order}: ${names}.`;
+  const restarts = restarted.length > 1 ? `, and ${restarted.length} nodes restart` : '';
+  return `${names} are drained${order}${restarts}.`;
+}
+
+function listHostsWithGoal({ purpose }: ClusterPlan, ...kinds: readonly Goal['kind'][]): readonly string[] {
+  return purpose.filter(({ kind }) => kinds.includes(kind)).flatMap(({ hosts }) => hosts);
+}
+
+/** Describes API outages and the fault tolerance, if a server joins, leaves or restarts. */
+export function describeAvailability({ steps, impact: { availability } }: ClusterPlan): readonly string[] {
+  if (availability === null) return [];
+  const { sizes, restartedVoters, outages } = availability;
+  const lines: string[] = [];
+  if (outages.length > 0) lines.push(describeOutage(outages, steps));
+  const tolerance = describeFaultTolerance(availability, steps);
+  const changesMemberCount = sizes.length > 1;
+  const restartsVoterWithoutOutage = restartedVoters.length > outages.length;
+  if (changesMemberCount) lines.push(`etcd members: ${sizes.join(' → ')}. ${tolerance}`);
+  else if (restartsVoterWithoutOutage) lines.push(tolerance);
+  return lines;
+}
+
+function describeOutage(servers: readonly string[], steps: readonly PlannedStep[]): string {
+  const restart = servers.length === 1 ? 'restarts' : 'restart';
+  const outage = `The API is unavailable for about a minute while ${formatList(servers)} ${restart}.`;
+  if (!steps.some((step) => 'toEtcd' in step)) return outage;
+  return (
+    `${outage} Back up server/db and server/token in its k3s data directory first: ` +
+    'the migration from SQLite cannot be undone.'
+  );
+}
+
+function describeFaultTolerance(availability: Availability, steps: readonly PlannedStep[]): string {
+  const { lowestTolerance, finalTolerance, stepsWithoutTolerance } = availability;
+  if (lowestTolerance > 0) {
+    const failures = lowestTolerance === 1 ? 'one server failure' : `${lowestTolerance} server failures`;
+    return `The cluster tolerates ${failures} throughout.`;
+  }
+  if (finalTolerance < 1) return 'Afterwards, any server failure makes the API unavailable.';
+  const exposedSteps = steps.filter(({ number }) => stepsWithoutTolerance.includes(number));
+  return `For about ${formatTypicalDuration(exposedSteps)}, any server failure makes the API unavailable.`;
+}
+
+/** The typical total duration of the steps, such as `a minute` or `5 minutes`. */
+export function formatTypicalDuration(steps: readonly PlannedStep[]): string {
+  const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + typicalSecondsOf(step), 0) / 60);
+  return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
+}

@@ -1,0 +1,147 @@
+// Explains why a plan has no steps. "Nothing to do" alone could mislead: an offline plan on a clean working tree has no
+// steps because it has no edit to plan, although the last commit may never have been applied.
+
+import type { Cluster } from '../../fleet/fleet.js';
+import { byFrontEnd, flagOf, optionValue } from '../../messages/option-names.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import { quoteWords } from '../../text/quoting.js';
+import { count } from '../../text/sentences.js';
+import type { RunReport } from '../run-report.js';
+import { describeTopology } from '../sections/topology.js';
+import { isHostNote } from '../select-findings.js';
+import { describePurpose } from './purpose.js';
+
+/** Returns its explanation, or null if it does not apply. */
+type Reason = (report: RunReport, plan: ClusterPlan) => string | null;
+
+/**
+ * The first reason that applies is given. The special cases come first, because the general statement that the hosts
+ * match the inventory would be misleading for them.
+ */
+const REASONS: readonly Reason[] = [
+  explainSkippedDriftCheck,
+  explainEncryptedEdit,
+  explainUnmanagedHosts,
+  explainVersionChange,
+  explainPossibleAdoption,
+  explainNeedlessRejoin,
+  explainMatchingHosts,
+];
+
+export function explainNoSteps(report: RunReport, plan: ClusterPlan): string {
+  for (const reason of REASONS) {
+    const explanation = reason(report, plan);
+    if (explanation !== null) return explanation;
+  }
+  return explainByEdit(report, plan);
+}
+
+/** The lines for the clusters that get no section of their own. */
+export function describeUnchangedClusters(report: RunReport, plans: readonly ClusterPlan[]): readonly string[] {
+  if (plans.length === 0) return [];
+  const names = formatList(plans.map(({ cluster }) => cluster.name));
+  if (!plans.some((plan) => comparesNothing(report, plan))) return [`Nothing to do in ${names}.`];
+  return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
+}
+
+/**
+ * Whether the plan is offline and has no edit to compare, as on a clean working tree. Such a plan cannot tell whether
+ * the last commit has been applied.
+ */
+export function comparesNothing(report: RunReport, plan: ClusterPlan): boolean {
+  const isOffline = !report.plan.observed && COMMANDS[report.plan.mode].report === 'proposal';
+  if (!isOffline || plan.cluster.isEnabled !== true) return false;
+  if (plan.base !== null && hasUnreadableBase(plan)) return true;
+  // A pull request that leaves the inventory alone asks only about its own edit, so "nothing to do" answers it.
+  if (report.isPullRequest === true) return false;
+  return report.sameInventory || plan.base === null;
+}
+
+export function suggestDryRun(): string {
+  const dryRun = byFrontEnd({
+    action: `an apply with ${optionValue('dry-run', true)}`,
+    cli: quoteWords('fleet-role', 'apply', flagOf('dry-run')),
+  });
+  return `To see what an apply would change on the hosts, run ${dryRun}.`;
+}
+
+function explainSkippedDriftCheck(report: RunReport, { cluster }: ClusterPlan): string | null {
+  if (COMMANDS[report.plan.mode].report !== 'drift' || cluster.isEnabled === true) return null;
+  return `Not checked: ${describeNotEnabled(cluster)}.`;
+}
+
+function explainEncryptedEdit(_report: RunReport, { cluster }: ClusterPlan): string | null {
+  if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit')) return null;
+  return `The changes are unknown because an edited file could not be decrypted. ${describeTopology(cluster)}`;
+}
+
+function explainUnmanagedHosts(report: RunReport, plan: ClusterPlan): string | null {
+  if (!report.plan.observed || plan.cluster.isEnabled !== false) return null;
+  return describeNothingToDo(report, plan, describeNotEnabled(plan.cluster));
+}
+
+function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
+  const versions = (cluster.versionChanges ?? []).map(
+    ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
+  );
+  if (versions.length === 0) return null;
+  return `No role changes. The k3s version (${formatList(versions)}) is left to "fleet-role upgrade".`;
+}
+
+function explainPossibleAdoption(_report: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {
+  if (!mayAdopt) return null;
+  return (
+    `No role changes. Unless an apply has run before, the merge adopts ${cluster.name}: ` +
+    'it installs the guards, and restarts nothing.'
+  );
+}
+
+function explainNeedlessRejoin(_report: RunReport, { healthyRejoinTarget }: ClusterPlan): string | null {
+  if (healthyRejoinTarget === undefined) return null;
+  return (
+    `Nothing to do: ${healthyRejoinTarget} is a healthy etcd voter. ` +
+    'A rejoin replaces only the member of a server that does not work.'
+  );
+}
+
+function explainMatchingHosts(report: RunReport, plan: ClusterPlan): string | null {
+  if (!report.plan.observed || plan.cluster.isEnabled !== true) return null;
+  const exceptions = [...new Set(plan.notes.filter(isHostNote).flatMap(({ hosts }) => hosts))];
+  const hosts = exceptions.length === 0 ? 'every host' : `every host except ${formatList(exceptions)}`;
+  return describeNothingToDo(report, plan, `${hosts} matches the inventory`);
+}
+
+/** Without an observation of the hosts, the reason lies in the edit from the base commit to the head commit. */
+function explainByEdit(report: RunReport, plan: ClusterPlan): string {
+  const { cluster, base, changes } = plan;
+  if (report.sameInventory) return describeNothingToDo(report, plan, describeSameInventory(report, plan));
+  if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
+    const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
+    return `The changes are unknown because the base inventory ${why}. ${describeTopology(cluster)}`;
+  }
+  if (base === null) return describeNothingToDo(report, plan, 'there is no base commit to compare with');
+  if (changes.length > 0) return `${describePurpose(plan)} No steps are needed on the hosts.`;
+  return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
+}
+
+function describeSameInventory({ plan: { inventory, head } }: RunReport, { base }: ClusterPlan): string {
+  const unchanged = `${inventory ?? 'the inventory'} and its variable files have not changed`;
+  if (base !== head) return unchanged;
+  return `${unchanged} since the last commit (use ${optionValue('base-ref', 'HEAD~1')} to plan that commit)`;
+}
+
+/** `why` is a clause without a full stop. */
+function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string): string {
+  const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : 'Nothing to do:';
+  return `${lead} ${why}. ${describeTopology(plan.cluster)}`;
+}
+
+function describeNotEnabled({ name }: Cluster): string {
+  return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;
+}
+
+function hasUnreadableBase({ notes }: ClusterPlan): boolean {
+  return notes.some(({ code }) => code === 'base-unreadable');
+}

@@ -1,0 +1,23 @@
+import { optionValue } from '../../messages/option-names.js';
+import type { Intent } from '../cluster-state.js';
+
+/**
+ * The checks before and after each node's restart. They are no preflight checks, because they do not run before the
+ * first step, but `ignore-preflight` lifts them too.
+ */
+export const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'] as const;
+
+export type RestartCheck = (typeof RESTART_CHECKS)[number];
+
+/** The restart checks, and the preflight checks that apply again at each node's restart. */
+type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
+
+/** Whether the operator has lifted the check with `ignore-preflight`. */
+export function ignoresCheck({ ignorePreflight }: Intent, check: Check): boolean {
+  return ignorePreflight?.includes(check) === true;
+}
+
+/** What the user adds to lift the check. */
+export function formatIgnoreOption(check: Check): string {
+  return optionValue('ignore-preflight', check);
+}

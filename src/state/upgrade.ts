@@ -1,0 +1,70 @@
+import { isMeshAddress } from '../fleet/mesh-address.js';
+import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from '../fleet/upgrade/known-issues.js';
+import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade/upgrade-path.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { memoize } from './memoize.js';
+
+// Applies the rules for upgrade paths and the known issues of k3s releases to the observed cluster. An issue affects
+// only hosts with certain settings, its exposures. For example, some releases break a node that uses k3s's `vpn-auth`.
+
+/** How the node uses k3s's VPN integration: null if it does not, and undefined if the host has no Node to show that. */
+function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
+  if (!host?.node) return undefined;
+  if (host.node.vpn === undefined) return null;
+  const addresses = members.memberOf(host.host)?.addresses ?? [];
+  return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(isMeshAddress) };
+}
+
+/** The exposures of the servers and of the agents, with the VPN settings that their Nodes show. */
+export const observedExposures = memoize(
+  (facts: Facts): Exposures =>
+    exposuresByRole(
+      facts.hosts.map(({ host }) => host),
+      ({ name }) => vpnOf(facts, facts.host(name)),
+    ),
+);
+
+/** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
+export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
+  return checkUpgradePath(node?.version ?? '', host.k3sVersion?.text ?? '', isMember, observedExposures(facts));
+}
+
+interface UpgradeIssue {
+  readonly cause: string;
+  readonly fix: string;
+  /** The issue probably affects this release, but that is not confirmed. */
+  readonly isInferred: boolean;
+}
+
+/** The known issues that the declared version would bring to the host. One that it has already is no reason to stay. */
+export function findUpgradeIssues(facts: Facts, host: HostFacts): readonly UpgradeIssue[] {
+  const exposures = listExposures(host.host, vpnOf(facts, host));
+  const target = host.host.k3sVersion?.text ?? '';
+  const present = issuesIn(host.node?.version ?? '', exposures).map(({ issue }) => issue);
+  return issuesIn(target, exposures)
+    .filter(({ issue }) => !present.includes(issue))
+    .map(({ effect, isInferred, fixedIn }) => ({
+      cause: `k3s ${target} ${isInferred ? 'probably ' : ''}${effect}.`,
+      fix: describeFix(facts, host, fixedIn),
+      isInferred,
+    }));
+}
+
+const memberVersions = memoize((facts: Facts): readonly string[] =>
+  facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''),
+);
+
+/**
+ * `fixedIn` is the next patch release without the issue. The servers may be unable to go there directly, because etcd
+ * must pass through 3.5.26, and every release with that version has the issue `vpn-auth`.
+ */
+function describeFix(facts: Facts, host: HostFacts, fixedIn: string | null): string {
+  if (fixedIn === null) return `Choose another release: see ${KNOWN_ISSUES_GUIDE}.`;
+  const fixed = `${fixedIn}+k3s1`;
+  const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
+  if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
+  if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
+  const advice = nodeIpAdvice(observedExposures(facts).server) ?? `See ${KNOWN_ISSUES_GUIDE}.`;
+  return `The servers cannot skip to ${fixed}. ${advice}`;
+}

@@ -1,0 +1,280 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { AcquireResult, ClusterLock } from '../../../src/cluster/lock/cluster-lock.js';
+import type { ClusterOptions } from '../../../src/cluster/options.js';
+import { failed, OK } from '../../../src/operations/step-result.js';
+import { FakeCluster, N1, N2, until } from '../fake-cluster.js';
+
+let cluster: FakeCluster;
+beforeEach(() => {
+  vi.useFakeTimers();
+  cluster = new FakeCluster(2);
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const acquire = (run: string, options: Partial<ClusterOptions> = {}): Promise<AcquireResult> =>
+  cluster.api({ run, ...options }).acquire(() => [N1, N2]);
+const take = async (run: string): Promise<ClusterLock> => {
+  const acquired = await until(acquire(run));
+  if (acquired.kind !== 'held') throw new Error(JSON.stringify(acquired));
+  return acquired.lock;
+};
+const holder = (name = 'fleet-role') =>
+  cluster.get('leases.coordination.k8s.io', name, 'kube-system')?.spec.holderIdentity;
+const seconds = async (count: number): Promise<void> => {
+  await vi.advanceTimersByTimeAsync(count * 1000);
+};
+/** Makes the collection hold its Lease without renewing it. */
+const regrade = (holderIdentity: string, leaseDurationSeconds: number, renewTime?: string): void =>
+  cluster.put('leases.coordination.k8s.io', {
+    metadata: { name: 'fleet-regrade', namespace: 'kube-system' },
+    spec: { holderIdentity, leaseDurationSeconds, renewTime },
+  });
+
+describe('the cluster lock', () => {
+  it("stays with a run whose machine's clock is set back", async () => {
+    let offset = 0;
+    expect((await until(acquire('run 1', { clock: () => Date.now() + offset }))).kind).toBe('held');
+    offset = -120_000;
+    expect((await until(acquire('run 2', { lockTimeoutSeconds: 300 }))).kind).toBe('busy');
+  });
+
+  it('outlasts a short API outage during which the clock is set forward', async () => {
+    let offset = 0;
+    const acquired = await until(acquire('run 1', { clock: () => Date.now() + offset }));
+    offset = 3_600_000;
+    cluster.intercept = () => ({ kind: 'refused', why: 'no leader' });
+    await seconds(20);
+    cluster.intercept = () => null;
+    expect(acquired.kind === 'held' && (await until(acquired.lock.verify()))).toEqual(OK);
+  });
+
+  it('can be read on a busy server, which takes longer than a renewal may', async () => {
+    cluster.latency = 20_000;
+    expect(await until(cluster.api().lockState([N1]))).toMatchObject({ kind: 'known', value: { holder: null } });
+  });
+
+  it('is exclusive for as long as its holder is alive', async () => {
+    const first = await take('run 1');
+    const second = acquire('run 2');
+    let isAcquired = false;
+    second.then(() => {
+      isAcquired = true;
+    });
+    await seconds(900);
+    expect(isAcquired).toBe(false);
+    expect(cluster.progress.at(-1)).toMatch(
+      /^Waiting for run 1 \(Lease kube-system\/fleet-role\) to release the lock\.$/,
+    );
+    expect(await first.verify()).toEqual(OK);
+    expect(await first.release()).toEqual(OK);
+    const startedAt = Date.now();
+    expect((await until(second)).kind).toBe('held');
+    expect(Date.now() - startedAt).toBeLessThan(10_000);
+    expect(await first.verify()).toEqual(failed(expect.stringContaining('run 2 acquired it')));
+    expect(await first.release()).toEqual(OK);
+    expect(holder()).toContain('run 2');
+  });
+
+  it('is renewed with one request, which also notices that it was deleted', async () => {
+    const lock = await take('run 1');
+    cluster.calls.length = 0;
+    await seconds(46);
+    expect(cluster.calls.map((call) => call.split(' ')[1])).toEqual(['patch', 'patch', 'patch']);
+    cluster.delete('leases.coordination.k8s.io', 'fleet-role', 'kube-system');
+    await seconds(15);
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(failed(expect.stringContaining('released it')));
+  });
+
+  it('needs no request while its last renewal is trusted and on time', async () => {
+    const lock = await take('run 1');
+    cluster.calls.length = 0;
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(OK);
+    expect(cluster.calls).toEqual([]);
+    // The laptop sleeps, and another run takes the expired lock.
+    vi.clearAllTimers();
+    await take('run 2');
+    expect(await lock.verify([], { trustsRenewal: true })).toEqual(failed(expect.stringContaining('run 2 acquired')));
+  });
+
+  it('is granted to exactly one of several concurrent runs', async () => {
+    const all = Promise.all(['a', 'b', 'c', 'd'].map((run) => acquire(run, { lockTimeoutSeconds: 30 })));
+    const kinds = (await until(all)).map((acquired) => acquired.kind);
+    expect(kinds.sort()).toEqual(['busy', 'busy', 'busy', 'held']);
+  });
+
+  it('is not overwritten after a stale read', async () => {
+    await (await take('run 1')).release();
+    cluster.intercept = (command) => {
+      if (!command.startsWith('patch') || holder() !== undefined) return null;
+      const { metadata } = cluster.get('leases.coordination.k8s.io', 'fleet-role', 'kube-system');
+      cluster.put('leases.coordination.k8s.io', { metadata, spec: { holderIdentity: 'competitor' } });
+      return null;
+    };
+    expect(await until(acquire('run 2', { lockTimeoutSeconds: 20 }))).toMatchObject({ kind: 'busy' });
+    expect(holder()).toBe('competitor');
+  });
+
+  it('is released at any moment of a renewal', async () => {
+    for (let moment = 0; moment < 40; moment++) {
+      const lock = await take('run 1');
+      vi.advanceTimersByTime(15_000);
+      for (let turn = 0; turn < moment; turn++) await Promise.resolve();
+      expect(await lock.release()).toEqual(OK);
+      expect(holder()).toBeUndefined();
+    }
+  });
+
+  it('is released during a renewal while API latency increases', async () => {
+    for (let moment = 1; moment < 15; moment++) {
+      const lock = await take('run 1');
+      cluster.latency = 3000;
+      await seconds(19);
+      cluster.latency = 8000;
+      await seconds(moment);
+      expect(await until(lock.release()), `${moment} s later`).toEqual(OK);
+      expect(holder()).toBeUndefined();
+      cluster.latency = 0;
+    }
+  });
+
+  it('expires one minute after its holder crashes', async () => {
+    const dead = await take('dead');
+    vi.clearAllTimers();
+    const startedAt = Date.now();
+    await take('next');
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(60_000);
+    expect(Date.now() - startedAt).toBeLessThan(75_000);
+    expect(await dead.verify()).toEqual(failed(expect.stringContaining('next acquired it')));
+  });
+
+  it('is awaited until the 30-minute timeout or a cancellation', async () => {
+    await take('run 1');
+    expect(await until(acquire('run 2'))).toEqual({
+      kind: 'busy',
+      message: expect.stringContaining('run 1 (Lease kube-system/fleet-role). This run waited 30 min'),
+    });
+    const third = acquire('run 3');
+    cluster.abort.abort();
+    expect(await until(third)).toEqual({ kind: 'cancelled' });
+    expect(holder()).toContain('run 1');
+  });
+
+  it('survives the loss of a server and a leader election', async () => {
+    const lock = await take('run 1');
+    cluster.unreachable.add('n1');
+    await seconds(120);
+    expect(await until(lock.verify())).toEqual(OK);
+    cluster.down.add('n2');
+    await seconds(5);
+    const startedAt = Date.now();
+    expect(await until(lock.verify(), (second) => second === 20 && cluster.down.clear())).toEqual(OK);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(20_000);
+  });
+
+  it('survives a restart of the only server if no other run acquired it', async () => {
+    const lock = await take('run 1');
+    cluster.down.add('n1').add('n2');
+    await seconds(5);
+    expect(await until(lock.verify(), (second) => second === 150 && cluster.down.clear())).toEqual(OK);
+    // The check above also renewed the lock.
+    const other = acquire('run 2', { lockTimeoutSeconds: 40 });
+    expect(await until(other)).toMatchObject({ kind: 'busy' });
+
+    cluster.down.add('n1').add('n2');
+    await seconds(5);
+    expect(await until(lock.verify())).toEqual(failed(expect.stringContaining('has not responded for 5 min')));
+  });
+
+  it('is not acquired during an API outage, but is acquired if only the response was lost', async () => {
+    cluster.down.add('n1').add('n2');
+    expect(await until(acquire('run 1'))).toEqual({ kind: 'no-lock', message: expect.stringContaining('was refused') });
+    cluster.down.clear();
+    cluster.intercept = (command, respond) => {
+      if (!command.startsWith('create')) return null;
+      respond();
+      return { kind: 'timed-out', why: 'late' };
+    };
+    await take('run 1');
+  });
+});
+
+describe("the collection's Lease", () => {
+  it('is also held if the collection is installed', async () => {
+    await (await take('run 1')).release();
+    expect(holder('fleet-regrade')).toBeUndefined();
+    cluster.put('namespaces', { kind: 'Namespace', metadata: { name: 'github-runner-platform' } });
+    const lock = await take('run 2');
+    expect(holder('fleet-regrade')).toContain('run 2');
+    await seconds(100);
+    expect(await lock.verify()).toEqual(OK);
+    await lock.release();
+    expect({ ownHolder: holder(), regradeHolder: holder('fleet-regrade') }).toEqual({
+      ownHolder: undefined,
+      regradeHolder: undefined,
+    });
+    // A client with a skewed clock takes over the Lease.
+    const displaced = await take('run 3');
+    regrade('n2', 600);
+    await seconds(5);
+    expect(await displaced.verify()).toEqual(failed(expect.stringContaining('n2 acquired it')));
+  });
+
+  it('is acquired if the collection is installed during the run', async () => {
+    const lock = await take('run 1');
+    cluster.put('namespaces', { metadata: { name: 'github-runner-platform' } });
+    expect(await lock.verify()).toEqual(OK);
+    expect(holder('fleet-regrade')).toContain('run 1');
+    regrade('', 600);
+    expect(await lock.verify()).toEqual(failed(expect.stringContaining('another client released it')));
+  });
+
+  it('is taken over after a minute only if it expired over a day ago', async () => {
+    const hoursAgo = (hours: number): string => new Date(Date.now() - hours * 3_600_000).toISOString();
+    regrade('n2', 3600, hoursAgo(14));
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toEqual({
+      kind: 'busy',
+      message: expect.stringContaining('delete lease fleet-regrade'),
+    });
+    expect(cluster.progress).toHaveLength(1);
+    regrade('n2', 3600, hoursAgo(26));
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 50 }))).toMatchObject({ kind: 'busy' });
+    expect(await until(acquire('run 1', { lockTimeoutSeconds: 90 }))).toMatchObject({ kind: 'held' });
+  });
+
+  it('is respected for its full duration without renewals', async () => {
+    regrade('n2', 600);
+    const startedAt = Date.now();
+    await take('run 1');
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(600_000);
+    expect(cluster.progress[0]).toBe('Waiting for n2 (Lease kube-system/fleet-regrade) to release the lock.');
+  });
+});
+
+it("lists the changing nodes on the collection's Lease for as long as it is held", async () => {
+  const listed = () =>
+    cluster.get('leases.coordination.k8s.io', 'fleet-regrade', 'kube-system').metadata.annotations?.[
+      'github-runner.exadev.com/swap-nodes'
+    ];
+  regrade('', 900);
+  const lock = await take('run 1');
+  expect(await until(lock.verify(['n1', 'n2']))).toEqual(OK);
+  expect(listed()).toBe('n1,n2');
+  await seconds(120);
+  expect(listed()).toBe('n1,n2');
+  await lock.release();
+  expect(listed()).toBeUndefined();
+});
+
+it('ends a drain once the lock is lost', async () => {
+  regrade('', 900);
+  const api = cluster.api();
+  await until(api.acquire(() => [N1]));
+  cluster.intercept = (command) => (command.includes('get pods') ? { kind: 'refused', why: 'busy' } : null);
+  const drained = api.executeStep([N1], { action: 'drain', waits: false, host: 'n2', why: '' }, 'n2', []);
+  const startedAt = Date.now();
+  regrade('n1', 900);
+  expect(await until(drained)).toEqual(failed(expect.stringContaining('was lost: n1 acquired it')));
+  expect(Date.now() - startedAt).toBeLessThan(30_000);
+});

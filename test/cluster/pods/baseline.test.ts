@@ -1,0 +1,322 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { failed, OK } from '../../../src/operations/step-result.js';
+import { FakeCluster, N1, until } from '../fake-cluster.js';
+import { type PodOptions, putDnsDeployment, putDnsPod, putPod, READY, waiting } from '../objects.js';
+
+let cluster: FakeCluster;
+beforeEach(() => {
+  vi.useFakeTimers();
+  cluster = new FakeCluster(1);
+  cluster.node('mini');
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const UNSCHEDULABLE = {
+  phase: 'Pending',
+  conditions: [{ type: 'PodScheduled', message: '1 node(s) were unschedulable' }],
+};
+const ready = (name: string, nodeName = 'mini', options: PodOptions = {}) =>
+  putPod(cluster, name, { spec: { nodeName }, status: READY, ...options });
+const scale = (name: string, replicas: number) =>
+  cluster.put('replicasets.apps', { metadata: { name, namespace: 'apps' }, spec: { replicas } });
+const execute = (step: object, each?: (second: number) => unknown) =>
+  until(cluster.api().executeStep([N1], { host: 'mini', why: '', ...step }, 'mini', []), each);
+const drain = (more = {}) => execute({ action: 'drain', waits: false, ...more });
+const wait = (ifUnready = 'fails', each?: (second: number) => unknown) =>
+  execute({ action: 'await-workloads', ifUnready }, each);
+const baseline = () =>
+  JSON.parse(cluster.get('nodes', 'mini').metadata.annotations['fleet-role/ready-before'] ?? 'null');
+const timedOut = (text: string) => ({ ...failed(expect.stringContaining(text)), hasTimedOut: true });
+
+it('counts the ready pods of each workload on the node, except jobs and runners', async () => {
+  ready('web-1');
+  ready('web-2', 'n1');
+  putPod(cluster, 'web-3', { spec: { nodeName: 'n1' } });
+  putPod(cluster, 'broken');
+  ready('elsewhere', 'n1');
+  for (const node of ['mini', 'n1']) ready(`storage-${node.length}`, node, { owner: 'DaemonSet' });
+  ready('bare', 'mini', { owner: null });
+  ready('backup', 'mini', { owner: 'Job' });
+  ready('runner', 'mini', { owner: 'EphemeralRunner' });
+  ready('selected', 'mini', { metadata: { labels: { 'actions-ephemeral-runner': 'True' } } });
+  expect(await drain()).toEqual(OK);
+  expect(baseline()).toEqual({ 'ReplicaSet apps/web': 2, 'DaemonSet apps/storage': 1 });
+});
+
+describe('after the drain of one of two replicas', () => {
+  beforeEach(async () => {
+    ready('web-1');
+    ready('web-2', 'n1');
+    scale('web', 2);
+    await drain();
+    await execute({ action: 'uncordon', precedesWait: true });
+  });
+
+  it('the wait lasts until the replacement is ready', async () => {
+    putPod(cluster, 'web-3');
+    const started = Date.now();
+    expect(await wait('fails', (second) => second === 90 && ready('web-3'))).toEqual(OK);
+    expect(Date.now() - started).toBeGreaterThanOrEqual(90_000);
+    expect(cluster.progress).toContain(
+      'Waiting for ReplicaSet apps/web (1 of 2 pods ready: web-3 on mini is not ready).',
+    );
+    expect(baseline()).toBeNull();
+  });
+
+  it('a replacement that is never created fails it, and a second drain does not lower the count', async () => {
+    expect(await wait()).toEqual(timedOut('ReplicaSet apps/web (1 of 2 pods ready)'));
+    ready('web-2');
+    await drain();
+    expect(baseline()).toEqual({ 'ReplicaSet apps/web': 2 });
+  });
+
+  it('a workload that was scaled down or replaced is not awaited', async () => {
+    scale('web', 1);
+    expect(await wait()).toEqual(OK);
+  });
+
+  it.each([
+    ['warns', timedOut('apps/web')],
+    ['skips', OK],
+  ])('a wait that %s discards the baseline', async (ifUnready, result) => {
+    expect(await wait(ifUnready)).toEqual(result);
+    expect(baseline()).toBeNull();
+  });
+
+  it.each([
+    ['role', OK],
+    ['node.kubernetes.io/not-ready', timedOut('web-3 is not scheduled')],
+  ])('a move does not wait for a pod that the taint %s shuts out for good', async (key, result) => {
+    cluster.put('nodes', { ...cluster.get('nodes', 'mini'), spec: { taints: [{ key, effect: 'NoSchedule' }] } });
+    putPod(cluster, 'web-3', { spec: { nodeName: undefined }, status: UNSCHEDULABLE });
+    expect(await wait('warns')).toEqual(result);
+  });
+
+  it('a restart waits for such a pod unless the operator has accepted its loss', async () => {
+    cluster.put('nodes', { ...cluster.get('nodes', 'mini'), spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } });
+    putPod(cluster, 'web-3', { spec: { nodeName: undefined }, status: UNSCHEDULABLE });
+    expect(await wait()).toEqual(timedOut('web-3 is not scheduled'));
+    expect(await execute({ action: 'await-workloads', ifUnready: 'fails', acceptsStranded: true })).toEqual(OK);
+  });
+
+  it('pods that cannot be listed are not taken for ready', async () => {
+    cluster.intercept = (command) => (command.startsWith('get pods') ? { kind: 'refused', why: 'denied' } : null);
+    expect(await wait()).toEqual(timedOut('Could not list the pods: denied'));
+  });
+});
+
+it("a DaemonSet's pods on other nodes do not make up for the one on this node", async () => {
+  ready('storage-1', 'mini', { owner: 'DaemonSet' });
+  ready('storage-2', 'n1', { owner: 'DaemonSet' });
+  await until(cluster.api().recordBaseline([N1], 'mini'));
+  putPod(cluster, 'storage-1', { owner: 'DaemonSet' });
+  expect(await wait()).toEqual(timedOut('DaemonSet apps/storage (0 of 1 pods ready'));
+});
+
+it('a drain can keep the pods, and an uncordon without a wait discards the baseline', async () => {
+  ready('web-1');
+  expect(await drain({ keepsPods: true })).toEqual(OK);
+  expect([cluster.get('pods', 'web-1', 'apps') !== null, baseline()]).toEqual([true, { 'ReplicaSet apps/web': 1 }]);
+  await execute({ action: 'uncordon' });
+  expect(baseline()).toBeNull();
+});
+
+it('an uncordon lets the replacement of an evicted webhook through the cordon', async () => {
+  await drain();
+  putPod(cluster, 'hook', { spec: { nodeName: undefined }, status: UNSCHEDULABLE });
+  cluster.intercept = (command) =>
+    command.startsWith('patch node') && cluster.get('pods', 'hook', 'apps').spec.tolerations === undefined
+      ? { kind: 'refused', why: 'Internal error occurred: failed calling webhook "nodes.example.org"' }
+      : null;
+  expect(await execute({ action: 'uncordon' })).toEqual(OK);
+  expect(cluster.get('nodes', 'mini').spec.unschedulable).toBeUndefined();
+});
+
+it('a drain stops waiting for a job three minutes after its node has gone', async () => {
+  putPod(cluster, 'runner', { metadata: { labels: { 'actions-ephemeral-runner': 'True' } } });
+  const started = Date.now();
+  const sleep = (second: number) =>
+    second === 60 && cluster.put('nodes', { ...cluster.get('nodes', 'mini'), status: { conditions: [] } });
+  const result = await execute({ action: 'drain', waits: true }, sleep);
+  expect(result).toEqual(failed(expect.stringMatching(/has not been Ready.*wake or reconnect.*was uncordoned/)));
+  expect(Math.round((Date.now() - started) / 60_000)).toBe(4);
+});
+
+it.each([
+  [30, OK],
+  [9999, failed(expect.stringMatching(/could reach the kubelet of mini before.*x509.*ignore-preflight: node-address/))],
+])('a kubelet that the API reaches again after %i seconds', async (seconds, result) => {
+  const until = Date.now() + seconds * 1000;
+  cluster.intercept = (command) =>
+    command.endsWith('/nodes/mini/proxy/healthz') && Date.now() < until ? { kind: 'refused', why: 'x509' } : null;
+  const step = { action: 'await-ready', role: 'agent', reachesKubelet: true };
+  expect(await execute(step, () => cluster.heartbeat('mini'))).toEqual(result);
+});
+
+describe("k3s's workloads on another node", () => {
+  const SERVER = { labels: { 'node-role.kubernetes.io/control-plane': 'true' } };
+  const DOWN = timedOut('Deployment kube-system/coredns (0 of 1 pods ready');
+  beforeEach(() => {
+    cluster.node('mini', SERVER);
+    putDnsDeployment(cluster, { old: 1 });
+    putDnsPod(cluster, 'coredns-old-1', 'n1');
+  });
+
+  it('count for a server and for a promotion, but not for an agent', async () => {
+    await drain();
+    expect(baseline()).toEqual({ 'Deployment kube-system/coredns': 1 });
+    cluster.node('mini');
+    ready('web-1');
+    await drain();
+    expect(baseline()).toEqual({ 'ReplicaSet apps/web': 1 });
+    await drain({ becomesServer: true });
+    expect(baseline()).toHaveProperty(['Deployment kube-system/coredns'], 1);
+  });
+
+  it('are followed through a new ReplicaSet, even while none wants a pod', async () => {
+    await drain();
+    putDnsDeployment(cluster, { old: 0 });
+    expect(await wait()).toEqual(DOWN);
+    putDnsDeployment(cluster, { new: 1 });
+    putDnsPod(cluster, 'coredns-new-1', 'n1', waiting('ImagePullBackOff'));
+    expect(await wait()).toEqual(timedOut('coredns-new-1 on n1 is in ImagePullBackOff'));
+    putDnsPod(cluster, 'coredns-new-1', 'n1');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it.each(['old', 'deleted'])('are found from the %s ReplicaSet in the baseline of release 550d7f7', async (hash) => {
+    cluster.node('mini', {
+      annotations: { 'fleet-role/ready-before': `{"ReplicaSet kube-system/coredns-${hash}":1}` },
+    });
+    putDnsDeployment(cluster, { old: 0, new: 1 });
+    expect(await wait()).toEqual(DOWN);
+    putDnsPod(cluster, 'coredns-new-1', 'n1');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it.each([
+    [{ observedGeneration: 1, readyReplicas: 1 }, timedOut('its rollout has not begun')],
+    [{ observedGeneration: 2 }, DOWN],
+    [{ observedGeneration: 2, readyReplicas: 1 }, OK],
+  ])('are not judged by the old pod after an edit, with the status %j', async (status, result) => {
+    await drain();
+    const { metadata, spec } = cluster.get('deployments.apps', 'coredns', 'kube-system');
+    cluster.put('deployments.apps', { metadata: { ...metadata, generation: 2 }, spec, status });
+    expect(await wait()).toEqual(result);
+  });
+
+  it("stop the next node's turn if they fail only after the server's", async () => {
+    const api = cluster.api();
+    const turn = async (host: string) => {
+      await until(api.executeStep([N1], { host, action: 'drain', waits: false }, host, []));
+      return until(api.executeStep([N1], { host, action: 'await-workloads', ifUnready: 'fails' }, host, []));
+    };
+    cluster.node('agent');
+    expect(await turn('mini')).toEqual(OK);
+    putDnsDeployment(cluster, { old: 0, new: 1 });
+    expect(await turn('agent')).toEqual(DOWN);
+  });
+
+  it('are not awaited once they have been disabled', async () => {
+    await drain();
+    cluster.delete('deployments.apps', 'coredns', 'kube-system');
+    cluster.delete('pods', 'coredns-old-1', 'kube-system');
+    expect(await wait()).toEqual(OK);
+  });
+
+  it("include a DaemonSet's pods, unless their node goes to sleep", async () => {
+    const daemon = { owner: 'DaemonSet', metadata: { namespace: 'kube-system' } };
+    ready('svclb-1', 'n1', daemon);
+    await drain();
+    ready('svclb-1', 'n1', { ...daemon, status: {} });
+    expect(await wait()).toEqual(timedOut('DaemonSet kube-system/svclb on other nodes (0 of 1'));
+    cluster.put('nodes', { metadata: { name: 'n1' } });
+    expect(await wait()).toEqual(OK);
+  });
+});
+
+it.each([
+  [2, timedOut('DaemonSet apps/vip (0 of 1 pods ready)')],
+  [1, OK],
+])("a DaemonSet's pod has gone, and it wants %i in all", async (desiredNumberScheduled, result) => {
+  for (const node of ['mini', 'n1']) ready(`vip-${node.length}`, node, { owner: 'DaemonSet' });
+  await drain();
+  cluster.delete('pods', 'vip-4', 'apps');
+  cluster.put('daemonsets.apps', { metadata: { name: 'vip', namespace: 'apps' }, status: { desiredNumberScheduled } });
+  expect(await wait()).toEqual(result);
+});
+
+describe("an operator's evicted pod", () => {
+  const KIND = 'AutoscalingListener.actions.github.com';
+  const metadata = { name: 'linux', namespace: 'apps' };
+  const owner = {
+    apiVersion: 'actions.github.com/v1alpha1',
+    kind: 'AutoscalingListener',
+    name: 'linux',
+    controller: true,
+  };
+  const listener = () => ready('listener', 'mini', { metadata: { ownerReferences: [owner] } });
+  beforeEach(async () => {
+    listener();
+    await drain();
+  });
+
+  it('is awaited while its owner exists', async () => {
+    cluster.put(KIND, { metadata });
+    expect(await wait()).toEqual(timedOut(`${KIND} apps/linux (0 of 1 pods ready`));
+    expect(await wait('fails', (second) => second === 30 && listener())).toEqual(OK);
+  });
+
+  it('is awaited while its owner cannot be read', async () => {
+    cluster.intercept = (command) => (command.startsWith(`get ${KIND}`) ? { kind: 'refused', why: 'denied' } : null);
+    expect(await wait()).toEqual(timedOut('it could not be read: denied'));
+  });
+
+  it.each([
+    ['is gone', { metadata: { ...metadata, namespace: 'other' } }],
+    ['is being deleted', { metadata: { ...metadata, deletionTimestamp: 'now' } }],
+    ['was scaled down', { metadata, spec: { replicas: 0 } }],
+    ['has completed', { metadata, status: { completionTime: 'now' } }],
+  ])('is not awaited if its owner %s', async (_, object) => {
+    cluster.put(KIND, object);
+    expect(await wait()).toEqual(OK);
+  });
+});
+
+it('a baseline that was edited into an option never reaches kubectl', async () => {
+  cluster.node('mini', { annotations: { 'fleet-role/ready-before': '{"--watch a/b":1}' } });
+  expect(await wait()).toEqual(OK);
+  expect(cluster.calls.join()).not.toContain('--watch');
+});
+
+describe("the record of a rollout's turn", () => {
+  const before = { version: 'v1.34.1+k3s1', address: '192.0.2.1' };
+  const recorded = async () => (await until(cluster.api().observe(N1))).nodes.value.get('mini').beforeRestart;
+
+  it('outlasts the uncordon, and ends with the wait, also on a node without workloads', async () => {
+    await drain();
+    await execute({ action: 'record-node', before });
+    await execute({ action: 'uncordon', precedesWait: true });
+    expect(await recorded()).toEqual({ ...before, reachesKubelet: true });
+    await wait();
+    expect(await recorded()).toBeUndefined();
+  });
+
+  it('ends with a drain that is abandoned', async () => {
+    await drain();
+    await execute({ action: 'record-node', before });
+    await execute({ action: 'uncordon' });
+    expect(await recorded()).toBeUndefined();
+  });
+
+  it.each(['null', '{', '{"address":"run this","version":1}'])(
+    'has no values if it was edited into %s',
+    async (text) => {
+      cluster.node('mini', { annotations: { 'fleet-role/before-restart': text } });
+      const { version, address } = await recorded();
+      expect([version, address]).toEqual([undefined, undefined]);
+    },
+  );
+});

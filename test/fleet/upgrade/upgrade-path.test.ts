@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { isOlderThan, parseK3sVersion } from '../../../src/fleet/k3s-version.js';
+import { checkUpgradePath } from '../../../src/fleet/upgrade/upgrade-path.js';
+
+test.each([
+  ['1.33.4-k3s1', 'v1.33.4+k3s1'],
+  ['v1.33.4-k3s1-arm64', 'v1.33.4+k3s1'],
+  ['v1.33.4-rc2-k3s1', 'v1.33.4-rc2+k3s1'],
+  ['v1.33.4+k3s-0a1b2c3d', 'v1.33.4'],
+  ['v1.33', undefined],
+  ['latest', undefined],
+])('%s is the release %s', (text, release) => {
+  expect(parseK3sVersion(text)?.text).toBe(release);
+});
+
+test('releases are ordered by number, revision and candidate', () => {
+  const ordered = [
+    'v1.9.9+k3s1',
+    'v1.33.9-rc1+k3s1',
+    'v1.33.9+k3s1',
+    'v1.33.9-rc1+k3s2',
+    'v1.33.9+k3s2',
+    'v1.33.10+k3s1',
+  ];
+  for (const [index, version] of ordered.entries())
+    expect(ordered.filter((other) => isOlderThan(other, version))).toEqual(ordered.slice(0, index));
+});
+
+test.each([
+  ['v1.33.4+k3s2', 'v1.33.4+k3s1', ['downgrade']],
+  ['v1.33', 'v1.32', ['downgrade']],
+  ['v1.33.4+k3s1', 'v1.33', []],
+  ['v1.33.4+k3s1', 'stable', []],
+  ['v1.30.4+k3s1', 'v1.32.1+k3s1', ['skipped-minor']],
+  ['v1.33.4+k3s1', 'v1.36.1+k3s1', ['skipped-minor', 'etcd-stepping-stone']],
+  ['v1.34.1+k3s1', 'v1.35.1+k3s1', []],
+])('%s to %s: %j', (from, to, kinds) => {
+  expect(checkUpgradePath(from, to, true).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test.each([
+  ['v1.33.7+k3s1', 'v1.33.7+k3s3', 'v1.34.1+k3s1'],
+  ['v1.33.4+k3s1', 'v1.33.7+k3s3', 'v1.33.13+k3s1'],
+  ['v1.32.9+k3s1', 'v1.32.11+k3s3', 'v1.33.13+k3s1'],
+  ['v1.36.1+k3s1', 'v1.36.2+k3s1', 'v1.37.0+k3s1'],
+])('etcd goes from %s through %s to %s', (from, stone, to) => {
+  expect(checkUpgradePath(from, to, true)).toEqual([
+    { kind: 'etcd-stepping-stone', message: expect.stringContaining(stone) },
+  ]);
+  expect([...checkUpgradePath(from, stone, true), ...checkUpgradePath(stone, to, true)]).toEqual([]);
+  expect(checkUpgradePath(from, to, false)).toEqual([]);
+});

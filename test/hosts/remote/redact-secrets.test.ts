@@ -1,0 +1,118 @@
+import { runInNewContext } from 'node:vm';
+import { describe, expect, test, vi } from 'vitest';
+import { kubectlOn } from '../../../src/cluster/kubectl/kubectl.js';
+import type { Host } from '../../../src/fleet/fleet.js';
+import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
+import { readLog } from '../../../src/hosts/probes/logs.js';
+import { datastoreResult } from '../../../src/hosts/recovery/datastore.js';
+import { describeFailure } from '../../../src/hosts/remote/command.js';
+import { redactSecrets } from '../../../src/hosts/remote/redact-secrets.js';
+import type { Connection } from '../../../src/hosts/ssh/connection.js';
+import { loginFailure } from '../../../src/hosts/ssh/failures.js';
+import { run } from '../../../src/hosts/systemd/commands.js';
+import { buildObservation } from '../../../src/hosts/systemd/observation.js';
+import { messageOf } from '../../../src/messages/errors.js';
+import { CONFIG, machineOf } from '../systemd/machine.js';
+
+/** Every way in which a host's error text becomes a message. */
+async function messagesFor(stderr: string): Promise<Readonly<Record<string, unknown>>> {
+  const result = { kind: 'exited', code: 1, stdout: '', stderr } as const;
+  const connection = { run: async () => result };
+  return {
+    step: describeFailure(result),
+    systemd: await run(connection, '').catch(messageOf),
+    compose: parseProject({ kind: 'done', stdout: `config\n\nproject ${stderr}` }).composeError,
+    kubectl: await kubectlOn('n1', connection, { kubectl: [], k3s: [], dataDir: '' }).run([{ args: [] }]),
+    recovery: datastoreResult(result),
+    login: loginFailure(stderr),
+  };
+}
+
+// The errors of Compose 2.26. The token "zebra" matches no pattern, and is too short to be remembered.
+test.each([
+  [
+    'failed to read /srv/.env: line 3: unterminated quoted value "zebra',
+    '/srv/.env has a syntax error at or before line 3',
+  ],
+  ['failed to read /srv/.env: line 3: unexpected character "/" in variable name "a/zebra"', 'line 3'],
+  ['failed to read /srv/.env: Invalid template: "a${zebra"', '/srv/.env'],
+  ['failed to read /srv/.env: required variable zebra is missing a value: zebra', '/srv/.env'],
+  [
+    'invalid interpolation format for services.k3s.environment.T.\nYou may need to escape any $ with another $.\na${zebra',
+    'services.k3s.environment.T',
+  ],
+  ['time="1" level=warning msg="The \\"zebra\\" variable is not set."\nno such image', 'no such image'],
+  ['stat /srv/docker-compose.ymlK3S_TOKEN=zebra: no such file or directory', 'no such file'],
+  ["yaml: unknown anchor 'zebra' referenced", 'unknown anchor'],
+  ['yaml: cannot decode !!str `zebra` as a !!int', 'cannot decode'],
+  ['validating /srv/docker-compose.yml: services.k3s Additional property zebra is not allowed', 'services.k3s'],
+])('no message quotes the token in %j', async (stderr, place) => {
+  for (const [name, message] of Object.entries(await messagesFor(stderr))) {
+    expect(JSON.stringify(message), name).not.toContain('zebra');
+    expect(JSON.stringify(message), name).toContain(place);
+  }
+});
+
+describe('on a systemd host', () => {
+  test.each([
+    'token: "zebra',
+    'token: *zebra',
+    'token: |zebra',
+    'token: !a!zebra',
+    'token: {{zebra}}',
+    'server: https://n1:6443\n  zebra',
+    'server: "https://n1:6443\n  token: zebra"',
+    'node-name: n4\n  zebra',
+    'data-dir: /srv/k3stoken=zebra',
+    'data-dir: "/srv/k3s\n  token: zebra"',
+  ])('the configuration %j does not publish the token', async (text) => {
+    using warn = vi.spyOn(process, 'emitWarning');
+    const outcome = await machineOf(4, 'agent', { files: { [CONFIG]: text } }).then(buildObservation, messageOf);
+    expect(JSON.stringify([outcome, warn.mock.calls])).not.toContain('zebra');
+  });
+
+  test.each(['K3S_DATA_DIR=/srv/k3sK3S_TOKEN=zebra', 'K3S_TOKEN=x'])(
+    'a path of a server with %j does not publish the token',
+    async (env) => {
+      const files = { [CONFIG]: 'etcd-snapshot-dir: "/srv/snapshots\n  token: zebra"' };
+      const outcome = await machineOf(1, 'server', { env, files }).then(buildObservation, messageOf);
+      expect(outcome).toMatch(/has swallowed/);
+      expect(outcome).not.toContain('zebra');
+    },
+  );
+
+  test('a configured token is masked wherever it appears', async () => {
+    expect(redactSecrets('rejected giraffe')).toBe('rejected giraffe');
+    await machineOf(4, 'agent', { env: 'K3S_TOKEN=K10abc::server:giraffe\n' });
+    expect(JSON.stringify(await messagesFor('rejected giraffe'))).not.toContain('giraffe');
+  });
+});
+
+test("a container's token is masked in its log", async () => {
+  const connection: Connection = {
+    run: async (script) => ({
+      kind: 'done',
+      stdout: script.includes('inspect') ? 'K3S_TOKEN=antelope\nK3S_NODE_NAME=node-4\n' : 'node-4 sent antelope\n',
+    }),
+  };
+  expect(await readLog(connection, { runtime: 'compose' } as Host, 'k3s')).toEqual(['node-4 sent ***']);
+});
+
+test.each(['cat: /srv/token: No such file or directory', 'sudo: a password is required'])('%j is kept', (text) => {
+  expect(redactSecrets(text)).toBe(text);
+});
+
+test.each([
+  ['-', ''],
+  ['--key', ''],
+  ['K10', ''],
+  ['read load ', ''],
+  ['unexpected character ', ''],
+  ['level=warning msg="The ', ''],
+  ['failed to read ', '\ninvalid template'],
+])('a line that repeats %j for megabytes does not hang', (start, end) => {
+  const text = ''.padEnd(2 ** 22, start) + end;
+  // Vitest's own timeout cannot interrupt a regular expression.
+  const redacted = runInNewContext('redactSecrets(text)', { redactSecrets, text }, { timeout: 20_000 });
+  expect(end === '' ? redacted === text : redacted.startsWith('.env has a syntax error')).toBe(true);
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { measureFitness } from '../../src/reconcile/fitness.js';
+import { unknown } from '../../src/state/observed/known.js';
+import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
+import { withHost } from '../model/support.js';
+
+test('a host whose Docker engine is hung is not asked for measurements', async () => {
+  const change = ['SS', 'SS', 'SS'];
+  const engine = { state: 'hung', product: null, command: null } as const;
+  const observed = withHost(observeFleet(fleetOf(change)), 'n1', () => ({ engine, services: unknown('no reply') }));
+  const asked: string[] = [];
+  const clients = {
+    cluster: {
+      async publishedFitness(servers) {
+        asked.push(...servers.map(({ name }) => name));
+        return null;
+      },
+    },
+    hosts: {
+      async metrics({ name }) {
+        asked.push(name);
+        return unknown('no metrics');
+      },
+    },
+  };
+  const [first] = await measureFitness({ input: { desired: desiredOf(change) }, observed }, clients, false);
+  expect(new Set(asked)).toEqual(new Set(['n2', 'n3']));
+  expect(JSON.stringify(first)).toContain('its Docker engine is hung');
+});

@@ -1,0 +1,94 @@
+import { describe, expect, test } from 'vitest';
+import {
+  code,
+  escapeForLog,
+  escapeInvisible,
+  escapePlainText,
+  escapeProse,
+} from '../../../src/report/formats/escape.js';
+import { cellsOf, commandsIn, forgedIn, HOSTILE, hiddenIn, outsideCode } from '../hostile.js';
+
+describe('visible', () => {
+  test.each([
+    ['node1', 'node1'],
+    ['Küche', 'Küche'],
+    ['a\nb', 'a b'],
+    ['\u001b[31m', '\\x1b[31m'],
+    ['a\u202eb', 'a\\u202eb'],
+    ['\u{e0041}', '\\u{e0041}'],
+    ['no\u00a0break', 'no\\xa0break'],
+    ['\ud800', '\\ud800'],
+  ])('shows %j as %j', (text, shown) => {
+    expect(escapeInvisible(text)).toBe(shown);
+  });
+
+  test('truncates without splitting a character', () => {
+    expect(escapeInvisible('abcdef', 4)).toBe('abcd…');
+    expect(escapeInvisible('abc😀', 4)).toBe('abc…');
+  });
+});
+
+describe('prose', () => {
+  test.each([
+    ['two servers are left, one short of quorum.', 'two servers are left, one short of quorum.'],
+    ['set `P_node_role: agent` on node4', 'set `P_node_role: agent` on node4'],
+    ['write P_node_role: agent', 'write `P_node_role`: agent'],
+    ['see (inventory.yml:12).', 'see (`inventory.yml:12`).'],
+    ["'agnt' is no role", "'agnt' is no role"],
+    ['it joins https://node1.ts.net:6443.', 'it joins `https://node1.ts.net:6443`.'],
+    ['host deadbeef, GH-1', 'host `deadbeef`, `GH-1`'],
+    ['3 of 5 voters — none yet', '3 of 5 voters — none yet'],
+    ['1. one', '`1`. one'],
+    ['@octocat #1', '`@octocat` `#1`'],
+    ['an odd ` backtick', 'an odd `` ` `` backtick'],
+  ])('writes %j as %j', (text, markdown) => {
+    expect(escapeProse(text)).toBe(markdown);
+  });
+});
+
+describe('code', () => {
+  test.each([
+    ['node1', '`node1`'],
+    ['a`b', '`` a`b ``'],
+    ['a|b', '`a\\|b`'],
+    ['a\\|b', '`a\\\\x7cb`'],
+    ['', '`""`'],
+  ])('writes %j as %j', (text, markdown) => {
+    expect(code(text)).toBe(markdown);
+  });
+});
+
+describe('logText', () => {
+  test.each([
+    ['plain', 'plain'],
+    ['::error::x', '\\x3a:error::x'],
+    ['a ::error::x', 'a ::error::x'],
+    ['one\n ::error::x', 'one\n \\x3a:error::x'],
+    ['##[error]x', '#\\x23[error]x'],
+    ['\tfile', '  file'],
+  ])('writes %j as %j', (text, shown) => {
+    expect(escapeForLog(text)).toBe(shown);
+  });
+});
+
+describe('hostile text', () => {
+  test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
+    'is escaped in every output format: %j',
+    (_short, text) => {
+      for (const markdown of [code(text), escapeProse(text)]) {
+        expect(forgedIn(markdown)).toEqual([]);
+        expect(markdown).not.toContain('\n');
+        expect(cellsOf(`| x | ${markdown} | y |`)).toBe(3);
+        expect(markdown.length).toBeLessThan(10_000);
+        // The escaping must also hold inside a longer line.
+        expect(forgedIn(`- ${code('a')}: ${markdown} (${code('b')})`)).toEqual([]);
+      }
+      expect(outsideCode(code(text))).toBe('\ufffc');
+      expect(hiddenIn(escapeInvisible(text))).toEqual([]);
+      expect(escapeInvisible(text)).not.toContain('\n');
+      expect(hiddenIn(escapePlainText(text))).toEqual([]);
+      expect(hiddenIn(escapeForLog(text))).toEqual([]);
+      expect(commandsIn(escapeForLog(text))).toEqual([]);
+    },
+  );
+});

@@ -117,7 +117,7 @@ async function verifyVoters(
   const servers = desired.cluster.hosts.filter(({ name }) => voters.includes(name));
   const verified = await io.during('Verifying the replication', () => verifyReplication(servers, clients));
   if (verified.ok) return [];
-  return [{ step: null, reason: verified.reason, advice: DIVERGENCE_ADVICE, isFinal: true }];
+  return [{ step: null, cause: verified.reason, fix: DIVERGENCE_ADVICE, isFinal: true }];
 }
 
 /** After most failures, the same command continues the recovery. `adviseAfterFailure` knows the exceptions. */

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../messages/diagnostic.js';
 import {
   type Advice,
   advise,
@@ -11,19 +12,12 @@ import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
 
 /** What a detector reports when its condition holds. */
-export interface Finding {
-  /** What was observed, in whole sentences. */
-  readonly cause: string;
-  /** What to do. A report prints its text after the cause. That text is empty if the cause includes the fix. */
-  readonly fix: Advice;
+export interface Finding extends Pick<Diagnostic<never, Advice>, 'cause' | 'fix'> {
   /** Set if a host's condition involves other hosts, by inventory name. The report names them after that host. */
   readonly others?: readonly string[];
 }
 
-export interface ClusterFinding extends Finding {
-  /** The hosts that the condition affects, by inventory name. */
-  readonly hosts: readonly string[];
-}
+export type ClusterFinding = Finding & Pick<Diagnostic, 'hosts'>;
 
 /** Returns null if the host does not have the condition. */
 export type HostDetector = (facts: Facts, host: HostFacts) => Finding | null;

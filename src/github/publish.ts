@@ -102,7 +102,7 @@ async function publishCheckRun(
 
 function findFailureReason({ failures, status, plan }: RunReport): string | null | undefined {
   const [failure] = failures;
-  if (failure !== undefined) return failure.reason;
+  if (failure !== undefined) return failure.cause;
   if (status !== undefined) return describeFirstError(status);
   const [problem] = plan.clusters.flatMap(({ cluster, refusals }) => [...cluster.problems, ...refusals]);
   return problem?.message;
@@ -122,11 +122,11 @@ export function renderIssue(report: RunReport, docs: string | null): { readonly 
 }
 
 /** Publishes an error that ended the run without a report. */
-export async function publishFailure({ reason, advice }: Failure, destinations: Destinations): Promise<void> {
+export async function publishFailure({ cause, fix }: Failure, destinations: Destinations): Promise<void> {
   const { checkRun, logger, docs } = destinations;
-  const blocks: readonly Block[] = [{ kind: 'text', lines: [reason, ...(advice === null ? [] : [advice])] }];
+  const blocks: readonly Block[] = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
   const output = {
-    title: truncate(escapeInvisible(reason), TITLE_BYTES),
+    title: truncate(escapeInvisible(cause), TITLE_BYTES),
     summary: toMarkdown(blocks, LIMITS.checkRun, docs),
   };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });
@@ -134,10 +134,10 @@ export async function publishFailure({ reason, advice }: Failure, destinations: 
     ...EMPTY_OUTPUTS,
     result: 'failed',
     checkRunUrl: checkRun?.url ?? null,
-    failureReason: escapeInvisible(reason),
+    failureReason: escapeInvisible(cause),
   } as const;
   await writeOutputsAndSummary((bytes) => toMarkdown(blocks, bytes, docs), 'failed', logger, outputs);
-  logger.error(advice === null ? reason : `${reason} ${advice}`);
+  logger.error(fix === null ? cause : `${cause} ${fix}`);
 }
 
 /** Publishes the result of an event that requires no work. */

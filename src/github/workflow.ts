@@ -66,8 +66,8 @@ export function connectWorkflow(
       const isEdited = !sameInventory && (event.isOwnRepository || plan.base !== null);
       return comment(() => renderIssue(report, docsUrl()).body, isEdited && !plan.clusters.every(isUnchanged));
     },
-    commentFailure: ({ reason }: Failure) =>
-      comment(() => escapeProse(`The latest commit could not be planned. ${reason}`), false),
+    commentFailure: ({ cause }: Failure) =>
+      comment(() => escapeProse(`The latest commit could not be planned. ${cause}`), false),
     findReview(commit: string, inventory: string | null) {
       const branch = branchName(context.ref);
       return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });

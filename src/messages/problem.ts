@@ -1,3 +1,5 @@
+import type { WordedDiagnostic } from './diagnostic.js';
+
 /** Problems that make a cluster invalid. An invalid cluster is never applied. */
 export const PROBLEM_CODES = [
   // Finding the inventory and its cluster
@@ -60,14 +62,9 @@ export interface SourceLocation {
   readonly line: number | null;
 }
 
-export interface Problem extends SourceLocation {
-  readonly code: ProblemCode;
-  /** The cause and the fix, in whole sentences. */
-  readonly message: string;
+export interface Problem extends WordedDiagnostic<ProblemCode>, SourceLocation {
   /** The message names `file`, and `line` if there is one. */
   readonly namesFile?: true;
-  /** Inventory names, in inventory order. */
-  readonly hosts: readonly string[];
 }
 
 export interface VariableProblem extends Problem {
@@ -76,18 +73,15 @@ export interface VariableProblem extends Problem {
 }
 
 /** Something that a reviewer should see although the cluster is valid. */
-export interface Warning extends SourceLocation {
+export interface Warning extends WordedDiagnostic, SourceLocation {
   /** The rollout that makes the warning void. */
   readonly rollout?: 'servers' | 'all';
   /** It takes the base commit for the hosts' state. A run that observes them has its own check. */
   readonly isOfflineOnly?: true;
   /** It concerns logging in to the hosts, and an offline plan is the same without that. */
   readonly isLiveOnly?: true;
-  readonly code: string;
-  readonly message: string;
   /** As in a `Problem`. */
   readonly namesFile?: true;
-  readonly hosts: readonly string[];
 }
 
 /** Formats `hosts.yml:12`; null if there is no file. */

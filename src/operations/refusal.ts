@@ -1,15 +1,12 @@
 // What a plan reports besides its steps: refusals, which keep a change from being made, and notes, which only inform.
 // Each has a code, under which docs/messages.md explains it.
 
+import type { Diagnostic } from '../messages/diagnostic.js';
 import type { Advice } from './advice.js';
 import { MANUAL, type Remedy } from './remedy.js';
 
 /** What refusals and notes have in common. */
-export interface Notice {
-  /** The cause and the fix. */
-  readonly message: string;
-  /** Inventory names. */
-  readonly hosts: readonly string[];
+export interface Notice extends Pick<Diagnostic, 'hosts' | 'message'> {
   /** Absent if the fix is a manual one that only the message describes. */
   readonly remedy?: Remedy;
   /** The message in parts, from which a report can give each command a line of its own. */
@@ -21,8 +18,7 @@ export interface Notice {
 }
 
 /** A change that fleet-role refuses to make. */
-export interface Refusal extends Notice {
-  readonly code: RefusalCode;
+export interface Refusal extends Notice, Pick<Diagnostic<RefusalCode>, 'code'> {
   /** The condition may clear within minutes, so an apply waits before it gives up. */
   readonly retryable?: true;
   /** The hosts are left for a later run, and the others are changed regardless. */
@@ -159,8 +155,7 @@ export const NOTE_CODES = [
 export type NoteCode = (typeof NOTE_CODES)[number];
 
 /** Additional information for the report. Notes never affect the steps. */
-export interface Note extends Notice {
-  readonly code: NoteCode;
+export interface Note extends Notice, Pick<Diagnostic<NoteCode>, 'code'> {
   /** Set in a drift check on the note that explains the other findings. The report shows it before everything else. */
   readonly isSituation?: true;
   /** For `node-state`: what a terminal shows instead of the message. Null if the note only says that all is well. */

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../messages/diagnostic.js';
 import type { FleetRoleCommand, RemedyAction } from '../operations/remedy.js';
 import { RESTART_CHECKS, type RestartCheck } from '../state/restart/overridable-checks.js';
 
@@ -45,15 +46,10 @@ export const IGNORABLE_CHECKS: readonly (CheckCode | RestartCheck)[] = [
 export type CheckStatus = 'pass' | 'warning' | 'failure' | 'unknown';
 
 /** One finding of a check. A check that does not apply to a plan has no results. */
-export interface CheckResult {
-  readonly code: CheckCode;
+export interface CheckResult extends Pick<Diagnostic<CheckCode>, 'code' | 'hosts' | 'fix'> {
   readonly status: CheckStatus;
-  /** Inventory names; empty if the result concerns the whole cluster. */
-  readonly hosts: readonly string[];
-  /** What was observed, in whole sentences. */
+  /** The cause, in whole sentences, under its name in the plan JSON. A pass has it too, but no `fix`. */
   readonly evidence: string;
-  /** What the operator can do, in whole sentences; null for a pass. */
-  readonly fix: string | null;
   /** Set if `fix` quotes commands. They become the remedy of the refusal. */
   readonly actions?: readonly RemedyAction[];
   /** Set if `fix` says how to override the check, because that loses data. The refusal then omits its usual hint. */

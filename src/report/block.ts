@@ -3,6 +3,7 @@
 //
 // A function whose name ends in `Blocks` returns an empty list if it has nothing to show, so callers can spread it.
 
+import type { Diagnostic } from '../messages/diagnostic.js';
 import type { SourceLocation } from '../messages/problem.js';
 import type { FixCommand, Remedy } from '../operations/remedy.js';
 
@@ -51,10 +52,8 @@ export interface TableBlock {
 
 export type Line = string | Item;
 
-/** A finding, such as a warning, as an entry of a list or a line of a summary. */
-export interface Item {
-  /** The message code under which the documentation explains this item; null if there is none. */
-  readonly code: string | null;
+/** A finding, such as a warning, as an entry of a list or a line of a summary. Its `code` is null if it has none. */
+export interface Item extends Pick<Diagnostic<string | null>, 'code'> {
   /** Such as `Warning`. It precedes the text in a summary. */
   readonly label?: string;
   readonly text: string;

@@ -36,7 +36,7 @@ export function formatTitle(report: RunReport): string {
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
   const [failure] = failures;
   if (failure !== undefined) {
-    return failure.step === null ? `Failed: ${failure.reason}` : `Failed at ${failure.step}: ${failure.reason}`;
+    return failure.step === null ? `Failed: ${failure.cause}` : `Failed at ${failure.step}: ${failure.cause}`;
   }
   if (report.cancelled) return 'Cancelled';
 
@@ -137,7 +137,7 @@ function listCausesOfPlan({ cluster, base, changes, refusals }: ClusterPlan): re
 /** A summary shows at most the first failure, so this lists those that no section has shown. */
 function remainingFailureBlocks(report: RunReport, sections: readonly Block[]): readonly Block[] {
   const shown = sections.flatMap((block) => (block.kind === 'text' ? block.lines : []));
-  const failures = listReportedFailures(report).map(({ reason }) => ({ code: null, text: sentence(reason) }));
+  const failures = listReportedFailures(report).map(({ cause }) => ({ code: null, text: sentence(cause) }));
   return listBlocks('Failures', omitShownItems(failures, shown));
 }
 

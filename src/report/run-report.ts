@@ -1,6 +1,7 @@
 import type { Fitness } from '../fitness/fitness.js';
 import type { MovedBase } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
+import type { Diagnostic } from '../messages/diagnostic.js';
 import type { Plan } from '../plan/plan.js';
 import type { FleetStatus } from '../status/status-json.js';
 import type { Legend } from './formats/legend.js';
@@ -43,14 +44,11 @@ export interface RunReport {
   readonly legend?: Legend;
 }
 
-export interface Failure {
+/** A failed step or run. Its `cause` is one line. */
+export interface Failure extends Pick<Diagnostic, 'cause' | 'fix'> {
   /** `ACTION HOST`; null for a failure outside a step, such as bad input or an internal error. */
   readonly step: string | null;
-  /** One line. */
-  readonly reason: string;
-  /** The fix; null if the reason includes it. */
-  readonly advice: string | null;
-  /** Running the command again is not the fix, or not all of it, so a terminal prints `advice` in its place. */
+  /** Running the command again is not the fix, or not all of it, so a terminal prints `fix` in its place. */
   readonly isFinal?: boolean;
   /** The step failed before any cancellation, and thus for a cause of its own. A cancelled run reports only these. */
   readonly precedesCancellation?: boolean;

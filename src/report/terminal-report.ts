@@ -237,7 +237,7 @@ function interruptionBlocks(report: RunReport, { host, retry }: BriefOptions): r
   const nodesOutOfService = clusters.flatMap(describeNodesOutOfService);
   const lines = [
     describeStop(report, steps, hasFailed),
-    ...failures.map(({ reason }) => sentence(reason)),
+    ...failures.map(({ cause }) => sentence(cause)),
     ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeRestartedHosts(goal) : [])),
     ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? describeIncompleteDrain(goal) : [])),
     ...nodesOutOfService,
@@ -251,7 +251,7 @@ function interruptionBlocks(report: RunReport, { host, retry }: BriefOptions): r
   // Repeating the command does not fix a final failure, so that failure's advice takes the place of the command.
   const finalFailure = failures.find(({ isFinal }) => isFinal);
   if (finalFailure !== undefined) {
-    if (finalFailure.advice !== null) lines.push(finalFailure.advice);
+    if (finalFailure.fix !== null) lines.push(finalFailure.fix);
     return textBlocks(lines);
   }
   const command = shellWords(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);

@@ -3,6 +3,7 @@
 
 import type { Situation } from '../diagnosis/situation.js';
 import type { Datastore, Role } from '../fleet/fleet.js';
+import type { WordedDiagnostic } from '../messages/diagnostic.js';
 import type { ProblemCode } from '../messages/problem.js';
 import type { NoteCode, RefusalCode, StatusCode } from '../operations/refusal.js';
 import type { FixCommand, Remedy } from '../operations/remedy.js';
@@ -83,13 +84,10 @@ export interface Candidate {
   readonly findings: readonly { readonly code: string; readonly blocks: boolean; readonly message: string }[];
 }
 
-export interface StatusProblem {
-  readonly code: StatusCode | RefusalCode | NoteCode | ProblemCode;
+export interface StatusProblem extends WordedDiagnostic<StatusCode | RefusalCode | NoteCode | ProblemCode> {
   /** An error makes the cluster unhealthy. */
   readonly severity: 'error' | 'warning';
-  readonly hosts: readonly string[];
-  /** The cause, and then the fix or the introduction to `commands`. */
-  readonly message: string;
+  /** If there are any, the message ends with their introduction instead of a fix. */
   readonly commands: readonly FixCommand[];
   readonly remedy: Remedy;
   /** Another problem explains this one. The message then has only the cause, and the remedy is that of the other. */

@@ -55,7 +55,7 @@ async function failAt(step: string): Promise<void> {
   await managed.commit(PROMOTED);
   const { report, verdict } = await runHere({ mode: 'apply', ...(await managed.localInputs()) });
   expect(
-    [verdict.exitCode, report.failures.map(({ reason }) => reason)],
+    [verdict.exitCode, report.failures.map(({ cause }) => cause)],
     JSON.stringify(report.plan.clusters[0]?.refusals),
   ).toEqual([1, [expect.stringMatching(/: Injected failure\.$/)]]);
 }

@@ -81,12 +81,12 @@ test('a failure to write outputs fails the existing check run', async () => {
   vi.stubEnv('GITHUB_OUTPUT', '/nowhere/output');
   await expect(publishReport(reportOf(planOf()), true, all)).rejects.toThrow('Missing file');
   vi.stubEnv('GITHUB_OUTPUT', '');
-  await publishFailure({ step: null, reason: 'The disk is full.', advice: null }, all);
+  await publishFailure({ step: null, cause: 'The disk is full.', fix: null }, all);
   expect(server.checkRuns).toMatchObject([{ status: 'completed', conclusion: 'failure' }]);
 });
 
 test('a failure before there is a plan sets every output', async () => {
-  await publishFailure({ step: null, reason: 'Bad input.', advice: null }, destinations(null));
+  await publishFailure({ step: null, cause: 'Bad input.', fix: null }, destinations(null));
   expect(files.outputs).toMatchObject({ result: 'failed', changed: 'false', plan: '', 'failure-reason': 'Bad input.' });
   expect(logger.lines).toEqual(['error: Bad input.']);
 });

@@ -17,10 +17,10 @@ const notes = NOTE_CODES.filter((code) => code !== 'leftover-keys').map((code) =
   hosts: ['node3'],
   remedy,
 }));
-const failures = ['First fault', 'Second fault'].map((reason) => ({
+const failures = ['First fault', 'Second fault'].map((cause) => ({
   step: null,
-  reason,
-  advice: null,
+  cause,
+  fix: null,
   precedesCancellation: true,
 }));
 
@@ -57,7 +57,7 @@ describe.each<[string, Partial<RunReport>]>([
       const clusters = [clusterPlanOf({ purpose: [{ ...goal, hosts: ['node4'] }], steps, refusals, notes: own })];
       expectInBoth(reportOf(planOf({ mode, observed: true, clusters }), ending), [
         ...[...refusals, ...own].map(({ message }) => message),
-        ...(ending.failures ?? []).map(({ reason }) => reason),
+        ...(ending.failures ?? []).map(({ cause }) => cause),
       ]);
     }
   });

@@ -12,7 +12,7 @@ const refused: Partial<ClusterPlan> = {
 };
 const invalid: Partial<ClusterPlan> = { cluster: clusterOf({ valid: false }) };
 const unmanaged: Partial<ClusterPlan> = { cluster: clusterOf({ valid: false, isEnabled: false }) };
-const failures = [{ step: 'drain node4', reason: 'no answer', advice: null }];
+const failures = [{ step: 'drain node4', cause: 'no answer', fix: null }];
 
 type Case = [Plan['mode'], readonly Partial<ClusterPlan>[], Partial<RunReport>, Result, changed: boolean];
 

@@ -17,13 +17,13 @@ export const RESUME_MAINTENANCE =
 export function toFailure(failure: RunFailure, advice: string): Failure {
   if (failure.kind !== 'step') {
     // Running the command again does not repair servers that hold different data.
-    return { step: null, reason: failure.reason, advice, isFinal: failure.kind === 'diverged' };
+    return { step: null, cause: failure.reason, fix: advice, isFinal: failure.kind === 'diverged' };
   }
   const { step, reason, precedesCancellation = false } = failure;
   return {
     step: `${step.action} ${step.host}`,
-    reason: `${describeStep(step)}: ${reason}`,
-    advice,
+    cause: `${describeStep(step)}: ${reason}`,
+    fix: advice,
     precedesCancellation,
   };
 }

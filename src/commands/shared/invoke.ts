@@ -117,11 +117,11 @@ function handleInterrupts(logger: Logger): AbortSignal {
 }
 
 function describeError(error: unknown, logger: Logger): Failure {
-  if (error instanceof UserError) return { step: null, reason: error.message, advice: null };
+  if (error instanceof UserError) return { step: null, cause: error.message, fix: null };
   if (error instanceof Error && error.stack !== undefined) logger.debug(error.stack);
   return {
     step: null,
-    reason: `Internal error: ${messageOf(error)}`,
-    advice: 'This is a bug in fleet-role. Run again with debug logging (RUNNER_DEBUG=1) and report the output.',
+    cause: `Internal error: ${messageOf(error)}`,
+    fix: 'This is a bug in fleet-role. Run again with debug logging (RUNNER_DEBUG=1) and report the output.',
   };
 }

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../messages/diagnostic.js';
 import type { Advice } from '../../operations/advice.js';
 import type { NoteCode, RefusalCode, StatusCode } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
@@ -29,8 +30,7 @@ import { findingToAdvice } from '../finding.js';
  */
 export type Stage = 'access' | 'health' | 'leftover';
 
-export interface StatusRow {
-  readonly code: StatusCode | RefusalCode | NoteCode;
+export interface StatusRow extends Pick<Diagnostic<StatusCode | RefusalCode | NoteCode>, 'code'> {
   readonly severity: 'error' | 'warning';
 }
 
@@ -110,7 +110,7 @@ const HOST_PROBLEMS: HostView<HostStatusRow> = {
   'server-labels': null,
 };
 
-export type Diagnosis = StatusRow & { readonly hosts: readonly string[]; readonly advice: Advice };
+export type Diagnosis = StatusRow & Pick<Diagnostic, 'hosts'> & { readonly advice: Advice };
 
 /** Returns a function that gives a host's first problem among those of these stages, or null. */
 export function createHostProblemCheck(

@@ -57,12 +57,12 @@ function describeProgress({ waitsFor }: RunReport, { steps }: ClusterPlan, compl
 
 function describeInterruption({ cancelled, failures }: RunReport): Line {
   if (cancelled) return 'The run was cancelled.';
-  return { code: null, label: 'Failed', text: sentence(failures[0]?.reason ?? '') };
+  return { code: null, label: 'Failed', text: sentence(failures[0]?.cause ?? '') };
 }
 
 function describeHowToResume({ failures, plan: { mode } }: RunReport, { steps }: ClusterPlan): string {
   if (hasEndedMaintenance(steps)) return NOTHING_TO_RESUME;
   const isApply = COMMANDS[mode].run === 'apply' && !COMMANDS[mode].isDestructive;
   const repeat = isApply ? 'Apply the same commit' : 'Run the same command';
-  return failures[0]?.advice ?? `${repeat} again to resume.`;
+  return failures[0]?.fix ?? `${repeat} again to resume.`;
 }

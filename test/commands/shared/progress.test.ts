@@ -33,7 +33,7 @@ test('a failed promotion keeps one total, marks its rollback and names the faile
   const prefixes = lines.map((line) => line.replace(/^\d+| .*/g, ''));
   expect([...new Set(prefixes)]).toEqual([expect.stringMatching(/^\/\d+$/), 'Rollback:']);
   expect(lines).toContain('Rollback: Start the k3s agent on n4');
-  expect(failures.map((each) => toFailure(each, '').reason)).toEqual(['Start the k3s server on n4: injected failure']);
+  expect(failures.map((each) => toFailure(each, '').cause)).toEqual(['Start the k3s server on n4: injected failure']);
 });
 
 test('a phase leaves one line with its duration, and only the failed step leaves a cross', async () => {

@@ -46,7 +46,7 @@ test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report escapes %j
   const refusals = [{ code: 'unreachable' as const, message: text, hosts: [text] }];
   const bad = clusterOf({ name: text, valid: false, problems: [{ ...finding, code: 'unknown-role' }] });
   const clusters = [clusterPlanOf({ cluster, changes, steps, refusals }), clusterPlanOf({ cluster: bad })];
-  const failures = [{ step: `drain ${text}`, reason: text, advice: text }];
+  const failures = [{ step: `drain ${text}`, cause: text, fix: text }];
   const plan = planOf({ mode: 'apply', inventory: text, clusters });
   for (const report of [reportOf(plan), reportOf(plan, { failures }), reportOf({ ...plan, mode: 'plan' })]) {
     const blocks = buildDocument(report);

@@ -3,7 +3,7 @@ import type { Activity, ProgressView } from '../commands/shared/progress.js';
 import { createWaitLog } from '../commands/shared/progress-log.js';
 import type { Logger } from '../messages/logger.js';
 import { wrap } from '../report/formats/paragraph.js';
-import { formatDuration } from '../report/progress-phases.js';
+import { formatDuration } from '../text/time.js';
 
 const MAX_COLUMNS = 72;
 /** A wait can name twenty pods, so its text is cut off. If the wait fails, the report names them all. */

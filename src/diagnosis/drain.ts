@@ -6,8 +6,8 @@ import type { HostFacts } from '../state/host-facts.js';
 import { findAbsence } from '../state/lost-hosts/absence.js';
 import { isDeadVoter } from '../state/lost-hosts/dead-voters.js';
 import { quoteWords } from '../text/quoting.js';
+import { formatAge } from '../text/time.js';
 import { reconnect } from './advice/manual-actions.js';
-import { formatAge } from './age.js';
 import { type ClusterDetector, type Finding, finding, type HostDetector } from './finding.js';
 import { adviseIfLost } from './lost-hosts/advice.js';
 

@@ -92,3 +92,13 @@ export function createResultBuilder(
 ): (status: CheckStatus, hosts: readonly string[], evidence: string, fix?: string) => CheckResult {
   return (status, hosts, evidence, fix) => ({ code, status, hosts, evidence, fix: fix ?? null });
 }
+
+/** Combines the results that have the same evidence into one, which names all of their hosts. */
+export function mergeByEvidence(results: readonly CheckResult[]): readonly CheckResult[] {
+  const merged: CheckResult[] = [];
+  for (const group of Map.groupBy(results, ({ evidence }) => evidence).values()) {
+    const [first] = group;
+    if (first !== undefined) merged.push({ ...first, hosts: [...new Set(group.flatMap(({ hosts }) => hosts))] });
+  }
+  return merged;
+}

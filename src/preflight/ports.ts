@@ -1,5 +1,5 @@
+import { isMeshAddress } from '../fleet/addresses.js';
 import { parseJoinUrl } from '../fleet/join-urls.js';
-import { isMeshAddress } from '../fleet/mesh-address.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { unknown, valueOr } from '../state/observed/known.js';
 import {

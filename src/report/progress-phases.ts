@@ -42,13 +42,3 @@ export function phaseEndedBy(step: PlannedStep): string | null {
 function formatMemberCount({ voters }: PlannedStep): string {
   return voters === null ? '' : `: ${count(voters.after.length, 'member')}`;
 }
-
-/** Such as `48s`, `1m12s` or `60m`. */
-export function formatDuration(seconds: number): string {
-  const rounded = Math.round(seconds);
-  const minutes = Math.floor(rounded / 60);
-  const rest = rounded % 60;
-  if (minutes === 0) return `${rest}s`;
-  if (rest === 0) return `${minutes}m`;
-  return `${minutes}m${String(rest).padStart(2, '0')}s`;
-}

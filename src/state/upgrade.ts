@@ -1,4 +1,4 @@
-import { isMeshAddress } from '../fleet/mesh-address.js';
+import { isMeshAddress } from '../fleet/addresses.js';
 import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from '../fleet/upgrade/known-issues.js';
 import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade/upgrade-path.js';
 import type { Facts } from './facts.js';

@@ -8,7 +8,7 @@ import * as progressModule from '../../src/cli/live-progress.js';
 import { runCli } from '../../src/cli/main.js';
 import * as promptModule from '../../src/cli/prompt.js';
 import * as clusterModule from '../../src/cluster/cluster.js';
-import { INTERRUPTS } from '../../src/commands/shared/interrupts.js';
+import { INTERRUPTS } from '../../src/commands/shared/io.js';
 import * as loggerModule from '../../src/github/logger.js';
 import * as hostsModule from '../../src/hosts/hosts.js';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';

@@ -2,8 +2,7 @@
 
 import { withConfidentialOutput } from '../../commands/shared/confidential-output.js';
 import { type CommandContext, createContext } from '../../commands/shared/context.js';
-import { INTERRUPTS } from '../../commands/shared/interrupts.js';
-import type { Io } from '../../commands/shared/io.js';
+import { INTERRUPTS, type Io } from '../../commands/shared/io.js';
 import { Progress } from '../../commands/shared/progress.js';
 import { status } from '../../commands/status.js';
 import type { Cluster } from '../../fleet/fleet.js';

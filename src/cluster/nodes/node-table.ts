@@ -1,11 +1,11 @@
 // The fields that an observation reads from each Node, and their parser. Each field is a JSONPath for kubectl.
 
+import { type Flag, itemsIn, NODE_FLAGS } from '../../fleet/node-flags.js';
 import { type NodeObservation, PRESSURES } from '../../state/observed/cluster.js';
 import { ETCD_LABEL, SERVER_LABELS } from '../../state/pods/node-changes.js';
-import { formatTaint, splitTaints } from '../../state/role-change/taints.js';
+import { formatTaint, hasRoleKey, splitTaints } from '../../state/role-change/taints.js';
 import type { Row } from '../kubectl/table.js';
 import { BASELINE, BEFORE_RESTART, CORDON, parseBeforeRestart, parseTakenOut, TAKEN_OUT } from './annotations.js';
-import { parseNodeArgs } from './node-args.js';
 import { passwordSecretOf, passwordVerifier } from './node-password.js';
 import { LAST_REMOVED_MEMBER, MEMBER_NAME, REMOVAL_REQUEST, SERVER_ANNOTATIONS } from './server-metadata.js';
 import { parseTaints, TAINTS } from './taints.js';
@@ -80,4 +80,36 @@ export function parseNodeRow(
 function findVpnSettings(settings: string): NodeObservation['vpn'] {
   const usesVpn = /"(?:--vpn-auth(?:-file)?|K3S_VPN_AUTH(?:_FILE)?)"/.test(settings);
   return usesVpn ? { hasNodeIp: /"(?:--node-ip|-i)"/.test(settings) } : undefined;
+}
+
+/** These differ from machine to machine. */
+const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-iface|data-dir|vpn-auth)/;
+
+/**
+ * Reads from the annotation `k3s.io/node-args` the node flags that all nodes of a role could share. k3s lists a flag
+ * and its value as separate words, as in `["agent", "--node-label", "disk=ssd"]`. Undefined if the text is malformed.
+ */
+export function parseNodeArgs(text: string | null): readonly Flag[] | undefined {
+  let words: readonly string[];
+  try {
+    words = JSON.parse(text ?? '').map(String);
+  } catch {
+    return undefined;
+  }
+  return words.flatMap((word, index) => {
+    const flag = word.slice(2);
+    if (!word.startsWith('--') || !NODE_FLAGS.has(flag) || MACHINE_SPECIFIC_FLAG.test(flag)) return [];
+    return itemsIn(flag, readValue(flag, words[index + 1], words[index + 2]))
+      .filter((value) => !hasRoleKey(value))
+      .map((value) => ({ flag, value }));
+  });
+}
+
+/** The value of a flag, given the two words after it. */
+function readValue(flag: string, next = '-', afterNext?: string): string {
+  if (!next.startsWith('-')) return next;
+  // Another flag follows, or nothing does, so this one is boolean.
+  if (!flag.endsWith('-arg')) return 'true';
+  // The value in `--kubelet-arg --max-pods=250` looks like a flag itself, so k3s may have split it at the "=" too.
+  return next.includes('=') ? next : `${next}=${afterNext}`;
 }

@@ -21,8 +21,7 @@ import type { Verdict } from '../../report/verdict.js';
 import { deprecationNotices } from '../../settings/deprecated-inputs.js';
 import { listSecretInputs, readSettings } from '../../settings/settings.js';
 import { run } from './dispatch.js';
-import { INTERRUPTS } from './interrupts.js';
-import type { Operator } from './io.js';
+import { INTERRUPTS, type Operator } from './io.js';
 import { Progress, type ProgressView } from './progress.js';
 import { createStepLog } from './progress-log.js';
 

@@ -45,3 +45,6 @@ export interface Io extends Operator {
 export function audienceOf({ isInteractive, env }: Io): Audience {
   return isInteractive && !env.CI && !env.GITHUB_ACTIONS ? 'operator' : 'others';
 }
+
+/** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
+export const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

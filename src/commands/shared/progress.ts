@@ -4,9 +4,10 @@
 
 import type { Action, Step } from '../../operations/step.js';
 import type { PlannedStep } from '../../plan/plan.js';
-import { formatDuration, phaseEndedBy } from '../../report/progress-phases.js';
+import { phaseEndedBy } from '../../report/progress-phases.js';
 import type { RunReport } from '../../report/run-report.js';
 import { describeStep } from '../../report/step-descriptions.js';
+import { formatDuration } from '../../text/time.js';
 
 /** Where progress appears. A view implements the events that it shows. */
 export interface ProgressView {

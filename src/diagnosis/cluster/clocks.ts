@@ -1,7 +1,7 @@
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { compareClocks } from '../../state/observed/clocks.js';
-import { formatAge } from '../age.js';
+import { formatAge } from '../../text/time.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
 
 // The time that most machines agree on counts as right. The machine that runs fleet-role is one of them.

@@ -4,7 +4,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { Member, NodeObservation } from '../../state/observed/cluster.js';
 import { namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import { formatAge } from '../age.js';
+import { formatAge } from '../../text/time.js';
 import { describeTakenOut } from '../drain.js';
 
 // Summarizes the etcd voters that do not work, and what that leaves of the cluster's fault tolerance. For example:

@@ -1,7 +1,7 @@
 import type { Warning } from '../../messages/problem.js';
+import { hasNewSshAddress } from '../addresses.js';
 import type { Cluster, Fleet } from '../fleet.js';
 import type { ReadFleet } from '../read-fleet.js';
-import { hasNewSshAddress } from '../ssh-address.js';
 import { PREFIX } from '../variables.js';
 import { findBaseCluster } from './continuity.js';
 import type { Edit } from './edit.js';

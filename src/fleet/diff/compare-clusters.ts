@@ -3,9 +3,9 @@
 // addition.
 
 import type { Warning } from '../../messages/problem.js';
+import { hasNewSshAddress } from '../addresses.js';
 import type { Cluster, Host } from '../fleet.js';
 import { formatJoinUrl, sameJoinUrl } from '../join-urls.js';
-import { hasNewSshAddress } from '../ssh-address.js';
 import { inlineTokenWarnings } from '../tools/token.js';
 import { CONNECTION_VARIABLES, ENABLED } from '../variables.js';
 import { CauseFinder, causeAtHost, describeRoleReason, nameRemovedHost } from './causes.js';

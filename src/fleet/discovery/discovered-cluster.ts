@@ -1,6 +1,7 @@
 import type { Inventory } from '../../inventory/inventory.js';
 import { type OptionName, option, optionNoun } from '../../messages/option-names.js';
 import type { Problem, ProblemCode, SourceLocation } from '../../messages/problem.js';
+import { count } from '../../text/sentences.js';
 import type { Pin, Role } from '../fleet.js';
 
 export interface Member {
@@ -86,7 +87,7 @@ type RoleCount = readonly [hosts: number, reason: string];
 /** Such as `Found 3 servers in the group master, and 2 agents in the group node.` */
 export function describeRoles(servers: RoleCount, agents: RoleCount = [0, '']): string {
   const describe = (role: string, [hosts, reason]: RoleCount): string =>
-    hosts === 0 ? `no ${role}s` : `${hosts} ${role}${hosts === 1 ? '' : 's'} ${reason}`;
+    hosts === 0 ? `no ${role}s` : `${count(hosts, role)} ${reason}`;
   return `Found ${describe('server', servers)}, and ${describe('agent', agents)}.`;
 }
 

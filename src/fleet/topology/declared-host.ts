@@ -25,13 +25,13 @@ import {
   readEtcdLan,
   readFlag,
   readHeadscale,
+  readProvisioning,
   readRuntime,
   readServerUrl,
   readTlsSans,
   readVersion,
 } from './host-variables.js';
 import { isOn, type K3sSetting, readAgentServer, readK3sSettings } from './k3s-settings.js';
-import { readProvisioning } from './provisioning.js';
 
 /** The fields that role assignment uses. `Host` also has them, so assignment can be rerun on hypothetical edits. */
 export type RoleInput = Pick<

@@ -2,16 +2,35 @@
 
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { readRenamed } from '../deprecated.js';
-import type { ClusterSettings, Datastore, DeclaredVersion, Host, Role, Runtime } from '../fleet.js';
+import type {
+  ChecksumPin,
+  ClusterSettings,
+  Datastore,
+  DeclaredVersion,
+  Host,
+  Provisioning,
+  Role,
+  Runtime,
+  ToolName,
+} from '../fleet.js';
 import { isJoinable, parseJoinUrl } from '../join-urls.js';
 import { parseK3sVersion } from '../k3s-version.js';
+import type { RoleSettings } from '../node-flags.js';
 import { isOverride } from '../tools/collection-override.js';
 import { TLS_SANS } from '../tools/collection-settings.js';
 import type { VariableReader } from '../variable-reader.js';
-import { COLLECTION_VARIABLES, ENABLED, ENDPOINT_VARIABLES, PREFIX, ROLLOUT, VERSION_VARIABLES } from '../variables.js';
-import { readChecksumPin } from './checksum-pin.js';
+import {
+  COLLECTION_VARIABLES,
+  ENABLED,
+  ENDPOINT_VARIABLES,
+  K3S_SHA256,
+  PREFIX,
+  ROLLOUT,
+  VERSION_VARIABLES,
+} from '../variables.js';
 import { withoutBrackets } from './connection.js';
 import { isOn, type K3sSettings } from './k3s-settings.js';
+import { readRoleSettings } from './tool-settings.js';
 
 const DEFAULT_MAX_SERVERS = 5;
 
@@ -170,4 +189,33 @@ export function readEndpoint(reader: VariableReader): string | null {
     'a hostname or an IP address, without a scheme or port',
   );
   return endpoint === null ? null : withoutBrackets(endpoint);
+}
+
+/**
+ * Reads the checksum that the collection requires of a host's k3s binary; undefined if it is unset or empty.
+ * The variable names neither a release nor an architecture. The playbook compares it with whichever binary the host is
+ * to get, so a checksum that is left over from another release fails.
+ */
+export function readChecksumPin(inventory: Inventory, host: string): ChecksumPin | undefined {
+  const resolved = inventory.resolve(host, K3S_SHA256);
+  if (resolved === null) return undefined;
+  const value = resolved.kind === 'known' ? resolved.value : undefined;
+  if (value === null || value === '') return undefined;
+  const text = typeof value === 'string' ? value.trim().toLowerCase() : '';
+  return { sha256: /^[0-9a-f]{64}$/.test(text) ? text : null, file: resolved.file, line: resolved.line };
+}
+
+export function readProvisioning(inventory: Inventory, reader: VariableReader, tool: ToolName): Provisioning {
+  const { host } = reader;
+  const has = (name: string): boolean => inventory.valuesOf(host, name).length > 0;
+  const settings: { [R in Role]?: RoleSettings } = {};
+  return {
+    settingsAs(role) {
+      settings[role] ??= readRoleSettings(inventory, host, tool, role);
+      return settings[role];
+    },
+    declaresEtcd: reader.boolean('k3s_etcd_datastore', false),
+    declaresToken: has('k3s_control_token'),
+    choosesPrimary: has('k3s_primary_control_node') || has('k3s_control_delegate'),
+  };
 }

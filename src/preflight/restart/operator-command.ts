@@ -9,8 +9,7 @@ import type { MaintenanceRequest } from '../../state/cluster-state.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { namesOf } from '../../text/lists.js';
-import { type CheckResult, createResultBuilder } from '../check.js';
-import { mergeByEvidence } from '../merge-results.js';
+import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
 
 // A restart or an upgrade can run the operator's own command on each node, usually an Ansible playbook. These checks

@@ -4,9 +4,8 @@ import { optionNamed } from '../../messages/option-names.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { BinaryEvidence, BinaryObstacle, HostProbes } from '../../state/observed/preflight-evidence.js';
-import { type CheckResult, createResultBuilder } from '../check.js';
+import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import { compareWithServers } from '../hosts.js';
-import { mergeByEvidence } from '../merge-results.js';
 import type { Scope } from '../scope.js';
 import { MAX_KUBELET_SKEW, type Start } from '../starts.js';
 

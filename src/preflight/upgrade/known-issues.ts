@@ -5,8 +5,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { HostProbes } from '../../state/observed/preflight-evidence.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { findUpgradeIssues } from '../../state/upgrade.js';
-import { type CheckResult, createResultBuilder } from '../check.js';
-import { mergeByEvidence } from '../merge-results.js';
+import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
 
 const result = createResultBuilder('known-issues');

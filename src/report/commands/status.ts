@@ -1,13 +1,13 @@
 // The report of the command `status`: for each cluster a headline, its errors, a table of its hosts, the state of its
 // datastore, the agents that could become servers, and its warnings.
 
-import { formatAge } from '../../diagnosis/age.js';
 import { withoutNames } from '../../messages/problem.js';
 import type { Relation } from '../../state/cluster-state.js';
 import { MAX_CANDIDATES } from '../../status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../../status/status-json.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
+import { formatAge } from '../../text/time.js';
 import { type Block, type Item, listBlocks, textBlocks } from '../block.js';
 
 const HOST_COLUMNS = ['HOST', 'DECLARED', 'RUNNING', 'READY', 'ETCD', 'VERSION', 'GUARDS'];

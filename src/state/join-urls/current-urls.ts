@@ -1,6 +1,6 @@
+import { hasNewSshAddress, isAddressAssumed } from '../../fleet/addresses.js';
 import type { Host } from '../../fleet/fleet.js';
 import { formatJoinUrl, parseJoinUrl, sameJoinUrl } from '../../fleet/join-urls.js';
-import { hasNewSshAddress, isAddressAssumed } from '../../fleet/ssh-address.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { Members } from '../etcd/members.js';
 import type { HostFacts } from '../host-facts.js';

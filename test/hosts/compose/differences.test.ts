@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Host } from '../../../src/fleet/fleet.js';
-import { observeGuards, serverLeftovers } from '../../../src/hosts/compose/differences.js';
 import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
+import { observeGuards, serverLeftovers } from '../../../src/hosts/compose/observation.js';
 import { ROLE_MOUNT } from '../../../src/hosts/compose/project.js';
 
 const RELEASED = readFileSync('test/upgrade/format-2/node-entrypoint.sh', 'utf8').trimEnd();

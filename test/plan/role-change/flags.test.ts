@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseNodeArgs } from '../../../src/cluster/nodes/node-args.js';
+import { parseNodeArgs } from '../../../src/cluster/nodes/node-table.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { predict } from '../../../src/plan/prediction/predict-step.js';
 import { roleFlags } from '../../../src/plan/role-change/flags.js';

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { MODES } from '../src/operations/command-properties.js';
@@ -135,4 +135,9 @@ it('no decision depends on the wording of a message', () => {
     /\b(?:message|evidence|fix|cause|advice\.text|cause\.reason)\??\.(?:includes|startsWith|endsWith|indexOf|match|split)\(/;
   const searching = files.filter((path) => PURE.includes(moduleOf(path)) && search.test(codeOf(path)));
   expect(searching).toEqual([]);
+});
+
+it('the files in commands/ are the commands, under the names that users type', () => {
+  const names = files.filter((path) => dirname(path) === 'commands').map((path) => basename(path, '.ts'));
+  expect(names.toSorted()).toEqual(MODES.toSorted());
 });

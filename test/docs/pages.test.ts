@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { PROBLEM_CODES } from '../../src/messages/problem.js';
+import { MODES } from '../../src/operations/command-properties.js';
 import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '../../src/operations/refusal.js';
 import { CHECK_CODES } from '../../src/preflight/check.js';
 import { readSettings } from '../../src/settings/settings.js';
@@ -60,7 +61,7 @@ test.each(blocks('yaml', readme + read('docs/recovery.md')).filter((text) => /^j
 test('docs/messages.md explains every code, and no other', () => {
   const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
   const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !path.startsWith('preflight/'))
+    .filter((path) => path.endsWith('.ts') && !path.startsWith('preflight/pods/'))
     .map((path) => read(`src/${path}`))
     .join('');
   const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);
@@ -151,3 +152,11 @@ test.each(['docs/development/contributing.md', 'docs/rules.md', 'docs/developmen
     expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
   },
 );
+
+test('the architecture page maps every command to files that exist', () => {
+  const page = read('docs/development/architecture.md');
+  const paths = [...page.matchAll(/`(\w+\/[\w./-]*)`/g)].map(([, path = '']) => path);
+  expect(paths.filter((path) => !existsSync(join(root, 'src', path)) && !existsSync(join(root, path)))).toEqual([]);
+  const mapped = [...page.matchAll(/^\| `([a-z-]+)` \| `commands\/\1\.ts` \|/gm)].map(([, name]) => name);
+  expect(mapped.toSorted()).toEqual(MODES.toSorted());
+});

@@ -89,16 +89,16 @@ export async function recordBaseline(
   const result = await despiteOutage(options, async () => {
     const results = await servers.run([stored, PODS_AND_NODES, selected]);
     const earlier = stored.parse(results[0]);
-    const census = parsePodsAndNodes(results[1]);
+    const snapshot = parsePodsAndNodes(results[1]);
     if (earlier.kind === 'unknown') return failed(earlier.why);
-    if (census.kind === 'unknown') return failed(census.why);
+    if (snapshot.kind === 'unknown') return failed(snapshot.why);
     const startsServer =
-      becomesServer || census.value.nodes.some(({ name, labels }) => name === node && hasServerLabel(labels));
+      becomesServer || snapshot.value.nodes.some(({ name, labels }) => name === node && hasServerLabel(labels));
     // Only a drain that waits for runners requires a valid selector.
     const runners = valueOr(selected.parse(results[2]), []);
     // Pods may have been evicted or have failed since an earlier count, so the new baseline never lowers one.
     const floor = { ...Object.fromEntries(options.recovered), ...earlier.value[0] };
-    const baseline = computeBaseline(census.value, { node, startsServer, runners }, floor);
+    const baseline = computeBaseline(snapshot.value, { node, startsServer, runners }, floor);
     return Object.keys(baseline).length === 0 ? OK : storeBaseline(servers, node, baseline);
   });
   return result.ok ? OK : failed(`Could not record which workloads of ${node} are ready: ${result.reason}.`);
@@ -154,13 +154,13 @@ async function describeUnreadyWorkloads(
   baseline: Baseline,
   skips: Pick<WorkloadWait, 'skipsPodsNotAdmitted' | 'skipsRejected'>,
 ): Promise<Known<readonly string[]>> {
-  const census = parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
-  if (census.kind === 'unknown') return census;
-  const recovery = { ...census.value, node, ...skips };
-  const workloads = await readDesiredReplicas(servers, findShortfalls(baseline, node, census.value));
+  const snapshot = parsePodsAndNodes((await servers.run([PODS_AND_NODES]))[0]);
+  if (snapshot.kind === 'unknown') return snapshot;
+  const wait = { ...snapshot.value, node, ...skips };
+  const workloads = await readDesiredReplicas(servers, findShortfalls(baseline, node, snapshot.value));
   const descriptions = workloads.flatMap(([workload, desired]) => {
     if (desired.kind === 'unknown') return `${workload.key} (it could not be read: ${desired.why})`;
-    return describeShortfall(workload, desired.value, recovery) ?? [];
+    return describeShortfall(workload, desired.value, wait) ?? [];
   });
   return known(descriptions);
 }

@@ -96,7 +96,7 @@ export interface BaselineTarget {
  * `earlier` count.
  */
 export function computeBaseline(
-  census: PodSnapshot,
+  snapshot: PodSnapshot,
   { node, startsServer, runners }: BaselineTarget,
   earlier: Baseline,
 ): Baseline {
@@ -108,7 +108,7 @@ export function computeBaseline(
   const mustReturn = (pod: Pod): boolean => isAffected(pod) && pod.ready && !endsByItself(pod);
 
   const baseline = { ...earlier };
-  for (const [key, pods] of groupPodsByWorkload(census, node)) {
+  for (const [key, pods] of groupPodsByWorkload(snapshot, node)) {
     if (key !== NO_WORKLOAD && pods.some(mustReturn)) baseline[key] = Math.max(countReady(pods), earlier[key] ?? 0);
   }
   return baseline;
@@ -125,10 +125,10 @@ export interface Shortfall extends Workload {
   readonly pods: readonly Pod[];
 }
 
-export function findShortfalls(baseline: Baseline, node: string, census: PodSnapshot): readonly Shortfall[] {
-  const groups = groupPodsByWorkload(census, node);
+export function findShortfalls(baseline: Baseline, node: string, snapshot: PodSnapshot): readonly Shortfall[] {
+  const groups = groupPodsByWorkload(snapshot, node);
   return Object.entries(baseline).flatMap(([stored, before]) => {
-    const key = migrateKey(stored, census);
+    const key = migrateKey(stored, snapshot);
     const workload = parseWorkload(key);
     if (workload === null) return [];
     const pods = groups.get(key) ?? [];
@@ -181,12 +181,12 @@ export interface WorkloadWait extends PodSnapshot {
 export function describeShortfall(
   shortfall: Shortfall,
   demand: DesiredReplicas | null,
-  recovery: WorkloadWait,
+  wait: WorkloadWait,
 ): string | null {
   const { key, before, pods } = shortfall;
-  const excused = pods.filter((pod) => !pod.ready && isExcused(pod, recovery));
+  const excused = pods.filter((pod) => !pod.ready && isExcused(pod, wait));
   const ready = Math.min(countReady(pods), demand?.ready ?? Number.POSITIVE_INFINITY);
-  const needed = Math.min(before, countWantedPods(shortfall, demand, recovery) - excused.length);
+  const needed = Math.min(before, countWantedPods(shortfall, demand, wait) - excused.length);
   if (needed > 0 && demand?.isEditPending) return `${key} (its rollout has not begun)`;
   if (ready >= needed) return null;
   const example = pods.find((pod) => !pod.ready && !excused.includes(pod));
@@ -197,14 +197,14 @@ export function describeShortfall(
 function countWantedPods(
   { kind, namespace, name, before, pods }: Shortfall,
   demand: DesiredReplicas | null,
-  census: PodSnapshot,
+  snapshot: PodSnapshot,
 ): number {
   if (demand?.isOver) return 0;
   // The API does not show whether a static pod's file is still on the node.
   if (demand === null || kind === 'Node') return pods.length;
   if (demand.daemons === null) return demand.replicas ?? Math.max(before, pods.length);
   // A DaemonSet may no longer select a node that has changed its role, so only its total shows a missing pod.
-  const existing = census.pods.filter(
+  const existing = snapshot.pods.filter(
     (pod) =>
       isActivePod(pod) && pod.namespace === namespace && pod.controller?.kind === kind && pod.controller.name === name,
   );

@@ -1,3 +1,5 @@
+// The pages on GitHub that reports link to.
+
 import type { Environment } from './events.js';
 
 /** The page of a repository, given as `owner/name` or a URL; null unless it is on the workflow's server. */

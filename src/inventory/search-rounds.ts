@@ -1,3 +1,6 @@
+// Which paths of a commit may be an inventory, when no input names one. They are grouped into rounds, so that a likely
+// candidate, such as the one that `ansible.cfg` names, is read before the others.
+
 import { option } from '../messages/option-names.js';
 import { listNames } from '../text/lists.js';
 import { exportedSource } from './exports.js';

@@ -1,3 +1,6 @@
+// Which `group_vars` and `host_vars` files Ansible would read for an inventory. It looks beside the inventory and beside
+// the playbook, so the playbook's directory has to be found too.
+
 import { type Entries, folderOf, type InventorySource, isExample, joinPath, NOT_SEARCHED } from './paths.js';
 
 /** A file whose own name suggests an inventory, wherever it is. */

@@ -32,27 +32,24 @@ export async function unreadFiles(
 ): Promise<readonly Warning[]> {
   const { entries } = files;
   const links = linkedVariables(entries, source.files, playbookDir).map((file) =>
-    warnAbout(
-      file,
-      'not-followed',
-      `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
-    ),
+    warnAbout(file, {
+      code: 'not-followed',
+      message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
+    }),
   );
   const upperCase = filesToRead(entries, [source], playbookDir)
     .filter(hasUpperCaseExtension)
     .map((file) =>
-      warnAbout(
-        file,
-        'unread-variables',
-        `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
-      ),
+      warnAbout(file, {
+        code: 'unread-variables',
+        message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
+      }),
     );
   const ini = iniFilesIn(entries, source).map((file) =>
-    warnAbout(
-      file,
-      'unread-inventory',
-      `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
-    ),
+    warnAbout(file, {
+      code: 'unread-inventory',
+      message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
+    }),
   );
   const dumps = await findDumps(files, source);
   const unreadFolders = playbookDir === null ? await variablesElsewhere(files, source, inventory, clusters) : [];
@@ -65,7 +62,7 @@ export async function unreadFiles(
   return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
 }
 
-function warnAbout(file: string, code: string, message: string): Warning {
+function warnAbout(file: string, { code, message }: Pick<Warning, 'code' | 'message'>): Warning {
   return { code, message, namesFile: true, file, line: null, hosts: [] };
 }
 

@@ -1,3 +1,5 @@
+// Completes a cluster once its hosts have been read: it assigns the roles, chooses each host's join URL, and validates it.
+
 import type { Problem, Warning } from '../../messages/problem.js';
 import { deprecationWarnings } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';

@@ -89,9 +89,7 @@ function findSubstituteObservation(candidate: Candidate): Unreachable | null {
     return { kind: 'unreachable', answersSsh: true, message };
   }
   const message = whyUnusable(name, machine, state.observed.stepFailures?.get(name));
-  // A server that serves a second cluster should stay visible. This test cannot find one, because `state` lacks what
-  // the candidates answered as servers.
-  if (message === null || state.observed.servers.get(name)?.identity.kind === 'known') return null;
+  if (message === null) return null;
   return { kind: 'unreachable', answersSsh: true, message, inspected: machine };
 }
 

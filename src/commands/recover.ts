@@ -43,16 +43,20 @@ export async function recover(context: CommandContext): Promise<RunReport> {
   const { name } = declared.desired.cluster;
   await checkSource(context);
   return withClients({ ...context, inputs: [declared] }, async (access) => {
-    const clients = skipLeaderless(
-      access.clients((waitsFor, waitLimit) => io.progress({ ...createReport(context, [plan]), waitsFor, waitLimit })),
-    );
+    let plan: ClusterPlan | null = null;
+    const showWait = (waitsFor: string, waitLimit?: number): void => {
+      // The first observation may have to wait too, as for a server that has crashed lately. It has no plan to report.
+      if (plan === null) io.wait?.(waitsFor, waitLimit);
+      else io.progress({ ...createReport(context, [plan]), waitsFor, waitLimit });
+    };
+    const clients = skipLeaderless(access.clients(showWait));
     const observe = async (input: PlanInput, options: RecoveryOptions): Promise<RecoveryAssessment> =>
       assessRecovery(await access.assess(input, clients), options, clients);
 
     // The first observation chooses the recovery. The later ones get its request, so that they continue the same one.
     let assessment = await io.during(`Observing ${name}`, () => observe(declared, createOptions(context)));
     const { request } = assessment;
-    let plan = planAssessed(assessment);
+    plan = planAssessed(assessment);
     const preview = createPreview(context, [plan]);
     if (settings.dryRun || plan.steps.length === 0 || io.signal.aborted)
       return { ...preview, cancelled: io.signal.aborted };

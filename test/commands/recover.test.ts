@@ -71,3 +71,14 @@ test('a recovery that has rejoined every server advises no replacement', async (
   expect(screen).not.toMatch(/Next, re|your playbook/);
   await session.run('status');
 });
+
+test('a recovery waits for a server that has crashed lately before it has a plan', async () => {
+  const session = await adopted();
+  session.state = quiesce(['n2', 'n3'].reduce(loseDatastore, session.state));
+  const distort = (observed) => {
+    observed.hosts.get('n1').services.value.server.isOnProbation = true;
+    return observed;
+  };
+  const screen = flat(await session.run('recover n1 --dry-run', { distort }));
+  expect(screen).toContain('Recover k3s_cluster from the datastore on n1.');
+});

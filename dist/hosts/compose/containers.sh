@@ -4,6 +4,7 @@
 # idempotent and never restores an old identity.
 # `mtime` reads the eleven octal digits at byte 136 of the tar header from `docker cp`. A file with extended attributes
 # has a two-block PAX header first.
+# `make SERVICE` creates or recreates the container of a service without starting it, and prints its ID.
 make() {
   compose up --no-start --no-deps "$1" >&2 || return 1
   set -- "project=${project:?}" "service=$1" oneoff=False

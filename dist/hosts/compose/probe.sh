@@ -2,12 +2,15 @@
 # Functions that read a container from its host. Each prefixes its output with `$1`, the container's role. `flags`
 # adds the word "definition", because its answer does not depend on the container's state.
 # Needs setting-filters.sh.
+# ROLE NAME CONTAINER:PATH: prints the first bytes of the archive from `docker cp`, or its error.
 copied() { printf '%s copy %s %s\n' "$1" "$2" "$(docker cp "$3" - 2>&1 | head -c 300 | tr '\000\n' '  ')"; }
 args() { printf '%s\n' "$args"; }
+# ROLE CONTAINER:PATH: prints the node password, which is empty if there is none. Prints nothing after another error.
 password() {
   value=$(docker cp "$2" - 2>/dev/null | tar -xOf - 2>/dev/null)
   if [ -n "$value" ] || docker cp "$2" - 2>&1 >/dev/null | grep -qiE 'could not find|no such container:path'; then echo "$1 password $value"; fi
 }
+# ROLE CONTAINER:ENTRYPOINT: prints `obeys` if the entrypoint has guards, and also `own` if it is fleet-role's.
 guards() {
   case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\000') in
     *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
@@ -15,6 +18,7 @@ guards() {
   esac
 }
 
+# ROLE CONTAINER: prints the settings in the container's arguments, and then `inspected`.
 flags() {
   args=$(docker inspect --format '{{range .Args}}{{println .}}{{end}}' "$2") &&
     { args | find_split_flags; args | find_taints; args | find_port; echo inspected; } | sed "s/^/$1 definition /"

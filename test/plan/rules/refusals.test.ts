@@ -469,15 +469,15 @@ test.each([
 
 test('every refusal code has a case here, or in the tests of preflight, the end state, recovery and maintenance', () => {
   const others = [
-    '../reconcile/preflight.test.ts',
-    '../reconcile/end-state.test.ts',
-    '../commands/apply.test.ts',
-    '../commands/take-out.test.ts',
-    '../reconcile/purge-keys.test.ts',
-    'recovery.test.ts',
-    '../diagnosis/everyday-faults.test.ts',
-    '../model/maintenance.test.ts',
-    '../e2e/recover.e2e.ts',
+    '../../reconcile/preflight/run-checks.test.ts',
+    '../../reconcile/executor/end-state.test.ts',
+    '../../commands/apply.test.ts',
+    '../../commands/drain-and-uncordon.test.ts',
+    '../../reconcile/purge-keys.test.ts',
+    '../recovery.test.ts',
+    '../../diagnosis/everyday-faults.test.ts',
+    '../../model/maintenance.test.ts',
+    '../../e2e/recover.e2e.ts',
   ]
     .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))
     .join();

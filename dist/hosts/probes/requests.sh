@@ -1,7 +1,9 @@
 #!/bin/sh
+# Functions that test a TCP port or send an HTTP request, with whichever tool is there.
 # Hosts have bash but may lack wget. The rancher/k3s image has BusyBox's wget, but neither bash nor nc.
 unset http_proxy HTTP_PROXY all_proxy ALL_PROXY
 export LC_ALL=C
+# Runs a command for at most five seconds, and prints its output and then `status=EXIT_STATUS`.
 limited() {
   "$@" 2>&1 &
   task=$!
@@ -23,7 +25,9 @@ send() {
     limited wget -q -O - "http://$1:$2$3"
   fi
 }
+# Like `send`, on one line.
 request() { send "$@" | tr '\r\n' '  ' | cut -c 1-1000; }
+# Prints the counters of the "destination unreachable" messages that this machine has received.
 icmp_errors() {
   sed -n 's/^Icmp: [0-9]* [0-9]* [0-9]* \([0-9][0-9]*\).*/\1/p; /^Icmp6InDestUnreachs/p' /proc/net/snmp /proc/net/snmp6 2>/dev/null
 }
@@ -39,7 +43,9 @@ is_rejected() {
     [ "$after" = "$(icmp_errors)" ] || return 1
   done
 }
+# INDEX HOST PORT: prints `port-INDEX` and the outcome of a connection.
 port() { printf 'port-%s %s\n' "$1" "$(request "$2" "$3")"; }
+# INDEX HOST PORT: prints `rejected-INDEX` if a firewall has refused that connection.
 # The caller sets `ports` to the output of `port`.
 recheck() {
   case ${ports-} in *"port-$1 "*) outcome=${ports#*"port-$1 "} ;; *) return ;; esac

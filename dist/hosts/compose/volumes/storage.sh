@@ -2,6 +2,10 @@
 # Usage: storage.sh OPERATION FROM TO
 # Works on the local-path volumes in the data directories of two roles, either of which may be missing. Runs in a
 # temporary container of the k3s image, whose cp is GNU's and keeps holes and hard links. Needs directories.sh.
+#   list, measure   print the volumes and image archives of both sides, and with `measure` the size and free space
+#   stage           sets the volumes in TO aside, and copies those in FROM to storage.partial in TO
+#   publish         renames that copy to storage, and sets the volumes in FROM aside
+#   discard         deletes that copy
 operation=$1
 from=$2
 to=$3
@@ -13,6 +17,7 @@ has_data() {
   [ ! -d "$1" ] || [ -L "$1" ] || ! names=$(ls -A "$1") || [ -n "$names" ]
 }
 
+# Sets the volumes in the data directory `$1` aside.
 retire() {
   if has_data "$1/storage"; then
     set_aside "$1/storage" "$1/$RETIRED"

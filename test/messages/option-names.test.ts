@@ -63,7 +63,7 @@ describe('the CLI accepts what a message tells the user to type', () => {
 describe('the source', () => {
   const src = fileURLToPath(new URL('../../src/', import.meta.url));
   const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter(
-    (path) => path.endsWith('.ts') && path !== 'options.ts',
+    (path) => path.endsWith('.ts') && path !== 'messages/option-names.ts',
   );
   const codeOf = (path: string) => readFileSync(src + path, 'utf8');
 
@@ -99,7 +99,9 @@ describe('the source', () => {
   test('names no option in plain text', () => {
     // The first holds the help, which lists flags by their bare names. The others have patterns that recognise commands.
     const found = files
-      .filter((path) => !['cli/program.ts', 'report/own-commands.ts', 'report/paragraph.ts'].includes(path))
+      .filter(
+        (path) => !['cli/program.ts', 'report/formats/find-commands.ts', 'report/formats/paragraph.ts'].includes(path),
+      )
       .flatMap((path) =>
         stringsIn(codeOf(path), 'cli')
           .filter(({ text }) => namesAnOption(text, path.startsWith('cli/')))
@@ -120,8 +122,8 @@ describe('the source', () => {
           return { ...loaded, source: loaded.source + ';byFrontEnd = () => { throw new Error("too early"); };' };
         },
       });
-      await import('../src/action/main.ts');
-      await import('../src/cli/main.ts');`;
+      await import('./src/action/main.ts');
+      await import('./src/cli/main.ts');`;
     const args = ['--import', './scripts/typescript.mjs', '--input-type=module', '--eval', script];
     expect(await command(process.execPath, args, { cwd: `${src}..` })).toContain('intercepted');
   });

@@ -10,7 +10,7 @@ const cwd = fileURLToPath(new URL('../../../src', import.meta.url));
 const MAX_GLUE_LINES = 5;
 const CONTROL_FLOW = /[;\n] *(?:done|fi|esac)\b/;
 /** The login command and the here-documents that carry a script cannot be files. */
-const TRANSPORT = ['hosts/ssh/shell.ts', 'hosts/ssh/sudo.ts'];
+const TRANSPORT = ['hosts/ssh/script-frame.ts', 'hosts/ssh/sudo.ts'];
 
 function stringsIn(path: string): readonly string[] {
   const strings: string[] = [];

@@ -74,8 +74,9 @@ test('a path is free only if a write would replace nothing', async () => {
       stdout: execFileSync('sh', ['-c', script], { input, encoding: 'utf8' }),
     }),
   };
-  const digest = sha256(readFileSync(`${import.meta.dirname}/machine.ts`, 'utf8'));
+  const directory = `${import.meta.dirname}/..`;
+  const digest = sha256(readFileSync(`${directory}/machine.ts`, 'utf8'));
   const names = ['missing', '.', 'machine.ts', 'machine.ts ', 'missing/../machine.ts'];
-  const found = await Promise.all(names.map((name) => digestOfFile(connection, `${import.meta.dirname}/${name}`)));
+  const found = await Promise.all(names.map((name) => digestOfFile(connection, `${directory}/${name}`)));
   expect(found).toEqual([null, '', digest, digest, digest]);
 });

@@ -16,9 +16,14 @@ import { PlannedSteps } from './planned-steps.js';
 import { listDisruptedNodes, listNodeChanges } from './pods/disrupted-nodes.js';
 import { isRepair } from './repairs.js';
 
+type PrepareStep = Step & { readonly action: 'prepare-service' };
+
 /**
  * What the preflight checks examine: a plan, and the hosts that it affects. For example, in a plan that replaces the
  * server n3 with the agent n4, n3 and n4 are `changing`, n4 is `joining`, and n1, n2 and n3 are the `servers`.
+ *
+ * `PlannedSteps` provides `stepsOf(host)` and `has(host, ...selectors)`. The latter is true if any step of the host
+ * matches any selector, which is the name of an action or a predicate on steps.
  */
 export class Scope extends PlannedSteps {
   readonly facts: Facts;
@@ -36,15 +41,15 @@ export class Scope extends PlannedSteps {
     this.refusals = plan.refusals;
     const { hosts } = this.facts;
     this.changing = hosts.filter((host) => this.has(host, displacesPods, startsService, 'confirm-removed'));
-    this.joining = this.changing.filter(
-      (host) => this.has(host, 'await-voter') && (!host.isMember || host.needsRejoin),
-    );
+    // A host that is a member already joins anew only in a rejoin.
+    const getsNewMember = (host: HostFacts): boolean => !host.isMember || host.needsRejoin;
+    this.joining = this.changing.filter((host) => this.has(host, 'await-voter') && getsNewMember(host));
     this.servers = hosts.filter((host) => host.isHealthyVoter || (host.isOnSqlite && isRunning(host, 'server')));
   }
 
   /**
-   * The command that repeats this run, for a remedy. Undefined for a restart or an upgrade that runs the operator's own
-   * command, because that may contain secrets.
+   * The command that repeats this run, which a report prints after a failed check. Undefined for a restart or an
+   * upgrade that runs a shell command from the operator on each host, because that may contain secrets.
    */
   get command(): FleetRoleCommand | undefined {
     const { state } = this.facts;
@@ -61,7 +66,7 @@ export class Scope extends PlannedSteps {
 
   /**
    * The servers that a restart of the whole cluster has already restarted. Empty in any other run, and if the restart
-   * uses the operator's own command, which may leave k3s running.
+   * runs a shell command from the operator, which may leave k3s running.
    */
   get restartedServers(): readonly HostFacts[] {
     const request = this.facts.state.intent.maintenance;
@@ -73,23 +78,30 @@ export class Scope extends PlannedSteps {
   }
 
   /**
-   * Whether the host must come back with the k3s version that it runs, unless its step names another. A restart must
-   * not upgrade a node by accident. When an apply repairs a node, any version that suits the servers will do.
+   * Whether the host must come back with the k3s version that it runs now, unless its step names another. That holds
+   * for every host in a restart or an upgrade, and for a working node that an apply restarts, so that none is upgraded
+   * by accident. When an apply repairs a node that is down, any version that suits the servers will do.
    */
   keepsVersion(host: HostFacts): boolean {
-    return this.facts.state.intent.maintenance !== undefined || (host.isInService && this.has(host, restartsService));
+    const isRestartOrUpgrade = this.facts.state.intent.maintenance !== undefined;
+    return isRestartOrUpgrade || (host.isInService && this.has(host, restartsService));
   }
 
   /**
-   * The host from which a `prepare-service` step derives its configuration. The step names it as `like`. If that host
-   * gets the role only earlier in this plan, it has no such configuration yet, so its own template is used.
+   * The host whose present configuration a `prepare-service` step would end up copying; null if there is none. That is
+   * usually the host that the step names as `like`.
+   *
+   * For example, a plan prepares n4 as a server like n1, and then n5 as a server like n4. The checks run before either
+   * step, when n4 has no server configuration yet, so the answer for n5 is n1.
    */
-  findTemplateHost(step: Step & { readonly action: 'prepare-service' }): Host | null {
-    const templatePreparation = this.steps
-      .slice(0, this.steps.indexOf(step))
+  findTemplateHost(step: PrepareStep): Host | null {
+    const earlierSteps = this.steps.slice(0, this.steps.indexOf(step));
+    const stepThatConfiguresTemplate = earlierSteps
       .filter((each) => each.action === 'prepare-service')
-      .find(({ host, role, toEtcd }) => host === step.like && role === step.role && !toEtcd);
-    if (templatePreparation !== undefined) return this.findTemplateHost(templatePreparation);
+      // A step with `toEtcd` only switches a server from SQLite to etcd, so that host has its configuration already.
+      .filter(({ toEtcd }) => !toEtcd)
+      .find(({ host, role }) => host === step.like && role === step.role);
+    if (stepThatConfiguresTemplate !== undefined) return this.findTemplateHost(stepThatConfiguresTemplate);
     return this.facts.hosts.find(({ name }) => name === step.like)?.host ?? null;
   }
 
@@ -103,27 +115,39 @@ export class Scope extends PlannedSteps {
     return listDisruptedNodes(this.facts, this, this.changing, this.servers);
   }
 
-  /** Whether the host's steps only repair it, so that a failed check does not block them. */
+  /**
+   * Whether the host's steps only repair it: they finish a half-done change, restore a stopped node or remove a failed
+   * server. A failed check does not block a repair.
+   */
   isRepair(host: HostFacts): boolean {
     return isRepair(this.facts, this, host);
   }
 
   /** The hosts whose steps may run although a check blocks the plan. */
   get repairedHosts(): readonly string[] {
-    // Prerequisites alone are no repair, except on a server without k3s. Its refusal says that this run has fenced it,
-    // and installing the guards may be all that the fence needs.
-    const hasOwnSteps = (host: HostFacts): boolean =>
-      this.stepsOf(host).some((step) => !isPrerequisite(step) || isUnprovisionedServer(host));
     // The removal of a failed voter cannot be undone, so it waits until its replacement has passed the checks.
     const awaitsReplacement = (host: HostFacts): boolean => listPendingReplacements(this.facts, host).length > 0;
     return this.facts.hosts
-      .filter((host) => hasOwnSteps(host) && this.isRepair(host) && !awaitsReplacement(host))
+      .filter((host) => this.#hasMoreThanHousekeeping(host) && this.isRepair(host) && !awaitsReplacement(host))
       .map(({ name }) => name);
   }
 
   /**
-   * An interrupted promotion has stopped the host's container, so nothing can be measured there. The run that stopped
-   * it has made the checks, and the operator could not act on a warning that they are missing now.
+   * Prerequisite steps are housekeeping, such as installing the guards, rewriting a join URL or saving a snapshot. They
+   * repair nothing by themselves, so a host needs some other step to count as repaired.
+   */
+  #hasMoreThanHousekeeping(host: HostFacts): boolean {
+    const steps = this.stepsOf(host);
+    // On a declared server without k3s, every step counts. The run tells the operator that the host is fenced and that
+    // k3s may be installed there, and installing the guards may be the only step that the fence still needs.
+    if (isUnprovisionedServer(host)) return steps.length > 0;
+    return !steps.every(isPrerequisite);
+  }
+
+  /**
+   * Whether an earlier run has fenced the host and stopped its container, and was interrupted before it started k3s
+   * again, as can happen in a promotion. The checks that measure the host skip it: that run has already made them, and
+   * they cannot be repeated without a container.
    */
   isStoppedForChange(host: HostFacts): boolean {
     return host.hasFenceFile && host.isUnverified && !canProbe(host);

@@ -1,6 +1,9 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 
+// To adopt a cluster, the inventory normally has to match the running roles, and a valid inventory has an odd number of
+// servers. These functions recognise the clusters for which those two rules need special handling.
+
 /**
  * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
  * because it has an even number of working servers.

@@ -25,7 +25,7 @@ export interface Intent {
   readonly host: string | null;
   /** Set for `recover`, once the hosts have been inspected. It selects the planner of recoveries. */
   readonly recovery?: RecoveryRequest;
-  /** Set for `restart` and `upgrade`, but not for `drain` and `uncordon`. It selects the planner of those two. */
+  /** Set only for `restart` and `upgrade`, and selects their planner. `drain` and `uncordon` do not set it. */
   readonly maintenance?: MaintenanceRequest;
 
   // --- The rollout. `rolloutScope` combines these three with the inventory's setting.

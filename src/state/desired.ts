@@ -3,6 +3,9 @@ import type { Cluster, Host } from '../fleet/fleet.js';
 import { memoize } from './memoize.js';
 import type { Unreachable } from './observed/host.js';
 
+// The desired state of one cluster: its hosts as the inventory declares them, before and after the edit that a run
+// applies.
+
 /**
  * One host of an edit, which leads from a base commit to a head commit. For example, if the edit promotes n4, then
  * `before.role` is `agent` and `host.role` is `server`. If it deletes n4, then `leaving` is true.
@@ -58,23 +61,7 @@ export function desiredState(
   return { cluster: head, base, hosts: [...declared, ...removed] };
 }
 
-/** No host is contacted if the cluster is invalid, or if fleet-role is disabled in both commits. */
-export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
-  const wasEnabled = base?.isEnabled === true;
-  const isEnabled = cluster.isEnabled === true;
-  if (!cluster.valid || !(wasEnabled || isEnabled)) return [];
-  return hosts.filter(({ leaving, listedAt }) => {
-    if (!leaving) return true;
-    // A removed host is contacted only if fleet-role is enabled in both commits, or if an earlier commit lists it.
-    return isEnabled && (wasEnabled || listedAt !== undefined);
-  });
-}
-
-/** The observation of a deleted host whose address another host has taken; null for any other host. */
-export function observationIfAddressTaken({ addressTakenBy }: DesiredHost): Unreachable | null {
-  if (addressTakenBy === undefined) return null;
-  return { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
-}
+// --- Selecting hosts
 
 const positionsOf = memoize((hosts: readonly DesiredHost[]) => new Map(hosts.map(({ host }, at) => [host.name, at])));
 
@@ -96,4 +83,24 @@ export const declaredServers = memoize((hosts: readonly DesiredHost[]) =>
 /** A server whose demotion is pending still counts. */
 export function isOrWasServer({ host, before }: DesiredHost): boolean {
   return host.role === 'server' || before?.role === 'server';
+}
+
+// --- Which hosts a run contacts
+
+/** No host is contacted if the cluster is invalid, or if fleet-role is disabled in both commits. */
+export function hostsToContact({ cluster, base, hosts }: Desired): readonly DesiredHost[] {
+  const wasEnabled = base?.isEnabled === true;
+  const isEnabled = cluster.isEnabled === true;
+  if (!cluster.valid || !(wasEnabled || isEnabled)) return [];
+  return hosts.filter(({ leaving, listedAt }) => {
+    if (!leaving) return true;
+    // A removed host is contacted only if fleet-role is enabled in both commits, or if an earlier commit lists it.
+    return isEnabled && (wasEnabled || listedAt !== undefined);
+  });
+}
+
+/** The observation of a deleted host whose address another host has taken; null for any other host. */
+export function observationIfAddressTaken({ addressTakenBy }: DesiredHost): Unreachable | null {
+  if (addressTakenBy === undefined) return null;
+  return { kind: 'unreachable', message: `${addressTakenBy} has its address now.` };
 }

@@ -25,7 +25,9 @@ type DrainAction = ClusterAction & { readonly action: 'drain' };
 const stepsByHost = memoize((done: ClusterState['observed']['done']) => Map.groupBy(done, ({ host }) => host));
 
 /**
- * The desired and observed state of one host, with the predicates that the planner derives from them.
+ * The desired and observed state of one host, with the predicates that the planner derives from them. *The edit*
+ * is the change to the inventory that the run applies, and *the managed cluster* is the one that the inventory
+ * describes, as opposed to a second cluster that a server has bootstrapped by accident.
  *
  * For example, a server that the edit demotes has `desiredRole` "agent", `runningRole` "server" and `member` "voter",
  * so `needsMemberRemoval` is true. After each step, the host is observed again and gets new facts.
@@ -108,13 +110,14 @@ export class HostFacts {
   }
 
   /**
-   * The inventory may omit the runtime or imply the wrong one, so it decides only where no k3s was observed: offline,
-   * and on a host that is unreachable or has none. Otherwise the services decide, because only a systemd unit has a
-   * `program`.
+   * Whether k3s runs under systemd rather than Compose. The inventory may omit the runtime or imply the wrong one, so
+   * it counts only where no k3s service was observed: in an offline plan, and on a host that is unreachable or has
+   * none.
    */
   get runsUnderSystemd(): boolean {
     const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
     if (!isObserved) return this.host.runtime === 'native';
+    // Only a systemd unit has a `program`.
     return ROLES.some((role) => this.service(role)?.program !== undefined);
   }
 
@@ -123,31 +126,34 @@ export class HostFacts {
     return this.current?.roleFile === 'nobody';
   }
 
-  /** The k3s server cannot start: the role file forbids it, and the guards enforce the role file. */
+  /**
+   * The role file forbids a server, and nothing shows that one could start in spite of it. If the host's services are
+   * unknown, the role file alone decides.
+   */
   get isFenceEnforced(): boolean {
+    if (this.current === null) return false;
+    const { roleFile, containerAllowsServer } = this.current;
+    // Without a role file, either role may start. A running container may also still see the file's earlier content.
+    if (roleFile === null || roleFile === 'server' || containerAllowsServer) return false;
     const server = this.service('server');
-    const allowsServer = this.current?.containerAllowsServer || (this.current?.roleFile ?? 'server') === 'server';
-    if (allowsServer) return false;
-    return server === null || server.guarded || server.state === 'absent';
+    if (server === null) return true;
+    return server.guarded || server.state === 'absent';
   }
 
   // --- Its datastore
 
-  /** The host has an etcd datastore without a tombstone. */
+  /** The host was seen to have an etcd datastore and no tombstone. False if either could not be observed. */
   get hasEtcdDatastore(): boolean {
-    return (
-      this.current !== null &&
-      valueOr(this.current.datastore, 'none') === 'etcd' &&
-      !valueOr(this.current.tombstone, true)
-    );
+    if (this.current === null) return false;
+    const { datastore, tombstone } = this.current;
+    return valueOr(datastore, null) === 'etcd' && valueOr(tombstone, null) === false;
   }
 
-  /** The host has a datastore or a tombstone. k3s ignores the join URL while a datastore exists. */
+  /** The host was seen to have a datastore or a tombstone. k3s ignores the join URL while a datastore exists. */
   get hasServerData(): boolean {
-    return (
-      this.current !== null &&
-      (valueOr(this.current.datastore, 'none') !== 'none' || valueOr(this.current.tombstone, false))
-    );
+    if (this.current === null) return false;
+    const { datastore, tombstone } = this.current;
+    return valueOr(datastore, 'none') !== 'none' || valueOr(tombstone, null) === true;
   }
 
   /** The host has a SQLite datastore that may be the cluster's. Any other `state.db` is only stale server data. */
@@ -160,24 +166,33 @@ export class HostFacts {
   }
 
   /**
-   * The host's own files show that its datastore is the managed cluster's, so a start cannot begin a second cluster.
+   * The host has a datastore, and a file which shows that an apply has managed it as a server: a cluster identity on
+   * etcd, or the role file on SQLite. Advice takes such a server to be safe to start. The identity only has to be
+   * present, and is not compared with the cluster's.
    */
   get hasRecordedDatastore(): boolean {
-    if (this.isSuperseded) return false;
-    if (this.#members.isSqlite) return this.isOnSqlite && this.current?.roleFile === 'server';
-    return this.hasEtcdDatastore && this.current?.clusterId != null;
+    if (this.current === null || this.isSuperseded) return false;
+    if (this.#members.isSqlite) return this.isOnSqlite && this.current.roleFile === 'server';
+    return this.hasEtcdDatastore && this.current.clusterId !== null;
   }
 
-  /** The host has a datastore from before the latest recovery, or one that cannot be told from such a datastore. */
+  /**
+   * The host's datastore may date from before the latest `fleet-role recover`, so k3s must not start with it. For
+   * example, n2 was off while the cluster was rebuilt from n1, and comes back with its old datastore.
+   */
   get isSuperseded(): boolean {
-    const { recoveries } = this.#members;
-    const isUpToDate = recoveries.isCurrent(this.name) && !recoveries.oldServers.has(this.name);
-    if (isUpToDate) return false;
-    const isForeign = this.#members.servesForeignCluster(this.name);
-    return this.hasServerData && !this.isMember && this.runningRole !== 'agent' && !isForeign;
+    if (!this.#predatesRecovery || !this.hasServerData) return false;
+    // A member or a running agent does not use an old datastore, and a server of another cluster is a separate problem.
+    return !this.isMember && this.runningRole !== 'agent' && !this.#members.servesForeignCluster(this.name);
   }
 
-  /** The marker and the record that a recovery has written on the host. */
+  /** There was a recovery, and the host lacks its record, or still serves the cluster as it was before. */
+  get #predatesRecovery(): boolean {
+    const { recoveries } = this.#members;
+    return !recoveries.isCurrent(this.name) || recoveries.oldServers.has(this.name);
+  }
+
+  /** The files that `fleet-role recover` has written on the host. */
   get recovery(): RecoveryFiles {
     return recoveryFilesOf(this.current);
   }
@@ -194,8 +209,9 @@ export class HostFacts {
   }
 
   /**
-   * The host has no member, or every member belongs to another host. The latter is the only proof for a host without a
-   * node name, such as one without a container, or a lost one whose replacement has taken its name.
+   * The host is known to have no etcd member. Members are matched to hosts by node name, which is unknown for a host
+   * without a container, and for a lost one whose replacement has taken its name. Such a host is ruled out only if
+   * every member belongs to another host.
    */
   get cannotBeMember(): boolean {
     if (this.member !== 'unknown') return this.member === 'none';
@@ -244,18 +260,26 @@ export class HostFacts {
   }
 
   /**
-   * Why it is unknown whether this server works; null if that is known. It is unknown if the readiness probe got no
-   * answer, and nothing else shows a fault.
+   * Why this server's readiness probe got no answer, if the server may merely be slow. It then counts as neither
+   * healthy nor failed. Null if the probe was answered, or if something else explains the silence.
    */
   get unknownReadiness(): string | null {
     const server = this.#state.observed.servers.get(this.name);
-    if (server?.ready.kind !== 'unknown' || server.kubectlError !== undefined || !this.isSteady) return null;
-    if (this.#members.identity === null) return server.hasEtcdLeader ? server.ready.why : null;
+    if (server?.ready.kind !== 'unknown') return null;
+    // The probe needs a working kubectl, and a k3s that has finished starting.
+    if (server.kubectlError !== undefined || !this.isSteady) return null;
+    // While no API server responds, only an etcd leader shows that the cluster may be working.
+    const isApiDown = this.#members.identity === null;
+    const mayBeWorking = isApiDown ? server.hasEtcdLeader : this.#looksLikeWorkingServer;
+    return mayBeWorking ? server.ready.why : null;
+  }
+
+  /** Apart from its readiness probe, the host looks like a working server of the managed cluster. */
+  get #looksLikeWorkingServer(): boolean {
     const holdsData = this.isOnSqlite || (this.member === 'voter' && this.hasEtcdDatastore);
-    const isForeign = this.#members.servesForeignCluster(this.name);
+    if (!holdsData || this.#members.servesForeignCluster(this.name)) return false;
     // A server's kubelet reports through its own API server, so a real failure soon shows in its Node.
-    const showsFault = !holdsData || isForeign || this.node?.ready === false;
-    return showsFault ? null : server.ready.why;
+    return this.node === null || this.node.ready;
   }
 
   // --- Its Node
@@ -270,7 +294,7 @@ export class HostFacts {
     return this.node?.unschedulable === true && this.node.cordonedBy !== null && !this.isTakenOut;
   }
 
-  /** The cluster is known to hold another node password for the host's name than the host has. */
+  /** k3s would refuse to register the host, because the cluster has stored a different password for its node name. */
   get isPasswordRejected(): boolean {
     const accepts = this.node?.acceptsPassword;
     const passwords = this.current?.nodePasswords;
@@ -278,7 +302,7 @@ export class HostFacts {
     return !passwords.some(accepts);
   }
 
-  /** The cluster holds the node password of another machine for the host's name, and no live machine uses that name. */
+  /** The host's node password is rejected, and no live machine uses the stored one, as after a reinstallation. */
   get hasOtherNodePassword(): boolean {
     const { node } = this;
     if (node === null || !this.isPasswordRejected) return false;
@@ -311,13 +335,13 @@ export class HostFacts {
     return !this.isHealthyVoter && !isJoining;
   }
 
-  /** The outdated variables of a server container that stays a server. */
+  /** The outdated environment variables of the server container. Empty unless the host is declared a server. */
   get staleSettings(): readonly string[] {
     if (this.desiredRole !== 'server') return [];
     return this.current?.staleSettings ?? [];
   }
 
-  /** What this run's rollout restarts the node to activate, such as `guards`; null if it does not restart it. */
+  /** What a restart in this run's rollout would activate here, such as `guards`; null if no restart is due. */
   get pendingActivation(): string | null {
     const role = this.desiredRole;
     if (role === 'nobody' || !this.isUp(role) || this.isTakenOut) return null;
@@ -333,16 +357,18 @@ export class HostFacts {
     return `The inventory declares the host as ${withArticle(this.desiredRole)}.`;
   }
 
-  /** The action of this host's drain step. */
+  /** The action of this host's drain step, with the options that its state calls for. */
   get drainAction(): DrainAction {
     const { intent } = this.#state;
-    const waits = intent.drain === 'wait';
-    const action: { -readonly [Key in keyof DrainAction]: DrainAction[Key] } = { action: 'drain', waits };
-    if (waits && this.isApiReady) action.stopsApi = true;
-    // The collection's memory regrading cordons a server while it runs at a reduced level. The level is stored with the
-    // datastore, so nothing would lift that cordon once the datastore is set aside. The drain therefore takes it over.
-    const endsRegrading = this.needsMemberRemoval && this.service('server')?.regradeLevel !== undefined;
-    if (endsRegrading && !this.isTakenOut) action.takesCordon = true;
+    const waitsForJobs = intent.drain === 'wait';
+    const action: { -readonly [Key in keyof DrainAction]: DrainAction[Key] } = { action: 'drain', waits: waitsForJobs };
+    // Runner jobs on other nodes may use this API server, so the drain waits for them too.
+    if (waitsForJobs && this.isApiReady) action.stopsApi = true;
+    // The Ansible collection exadev.github_runner may have cordoned a server that is short of memory. It notes that in
+    // a file beside the datastore, and would never lift the cordon once the datastore is set aside. The drain therefore
+    // marks the cordon as fleet-role's, which lifts it after the change.
+    const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
+    if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut) action.takesCordon = true;
     if (ignoresCheck(intent, 'cluster-dns')) action.keepsDns = true;
     if (this.desiredRole === 'server' && this.node?.hasServerMetadata === false) action.becomesServer = true;
     return action;
@@ -380,14 +406,14 @@ export class HostFacts {
   }
 
   /**
-   * The edit gives the host a new role, the command names it, or this run or an unfinished one has taken it out of
-   * service.
+   * The edit gives the host a new role, the command names it, or this run or an unfinished one has begun to change it.
+   * A node does not count merely because `fleet-role drain` has taken it out.
    */
   get isAffected(): boolean {
     const { desired, intent } = this.#state;
-    const isEdited = desired.base !== null && this.entry.before?.role !== this.desiredRole;
-    const isTouched = this.wasStarted || this.did('await-ready') || this.isUnverified || this.isCordonedByUs;
-    return isEdited || isTouched || intent.host === this.name;
+    const getsNewRole = desired.base !== null && this.entry.before?.role !== this.desiredRole;
+    const hasChangeBegun = this.wasStarted || this.did('await-ready') || this.isUnverified || this.isCordonedByUs;
+    return getsNewRole || hasChangeBegun || intent.host === this.name;
   }
 }
 

@@ -13,6 +13,10 @@ import { checkDatabase, checkServers, checkSnapshotAge } from './datastore-probl
 import { asWarning, error, errorFromInventory, errorFromNotice, type Fault, warning } from './fault.js';
 import type { ClusterReadings } from './status-json.js';
 
+/**
+ * `facts` is what any run observes. `evidence` is what only a status collects, such as the lock and the snapshots, and
+ * `readings` is the summary of both that the report shows.
+ */
 export function findClusterProblems(
   facts: Facts,
   readings: ClusterReadings,
@@ -23,10 +27,12 @@ export function findClusterProblems(
     ...checkLock(facts, readings, evidence),
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
-    // The diagnosed conditions that need no outage or adoption to matter.
+    // Conditions such as a Node that the inventory does not list, or a certificate that expires soon. They are `always`
+    // reported, whereas `checkAvailability` and `checkAdoption` decide whether to report the other conditions.
     ...diagnoseCluster(facts, 'always'),
     ...checkSnapshotAge(facts, readings, evidence),
     ...checkPlaybook(facts),
+    ...checkApplyRecord(facts, readings),
     ...checkAdoption(facts, readings),
     ...checkUnfinishedMaintenance(facts),
     ...checkVersions(facts, evidence),
@@ -34,8 +40,9 @@ export function findClusterProblems(
 }
 
 function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: StatusEvidence): readonly Fault[] {
-  // While no API responds, the lock cannot be read, and the outage is the error to report.
-  if (lock.kind === 'unknown' && members.identity !== null) {
+  // The cluster's identity is read from its API. While that is down, the outage is the only error to report.
+  const isApiUp = members.identity !== null;
+  if (lock.kind === 'unknown' && isApiUp) {
     const message =
       `The cluster lock could not be read: ${lock.why}. ` +
       'Check that "kubectl get leases --namespace=kube-system" works on a server.';
@@ -47,32 +54,43 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: Stat
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
 }
 
-/** If the next playbook run would drop the guards, the hosts look healthy until then. Only the inventory shows it. */
+/**
+ * Warns if the next run of the operator's playbook would recreate the containers without their guards. The hosts look
+ * healthy until then, so the warning comes from the validation of the inventory.
+ */
 function checkPlaybook({ state }: Facts): readonly Fault[] {
   const code = 'playbook-drops-guards';
   const warnings = state.desired.cluster.warnings.filter((each) => each.code === code);
   return warnings.map((each) => asWarning(errorFromInventory({ ...each, code })));
 }
 
-/** Checks that an apply is on record for an enabled cluster, and that its guards are active. */
+/** Reports a failure to read the record in which the cluster stores the last applied commit. */
+function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterReadings): readonly Fault[] {
+  const [server] = members.apiServers;
+  // Without a responding server, the outage is the only error to report.
+  if (lastApplied.state !== 'unknown' || server === undefined) return [];
+  const record = state.observed.servers.get(server.name)?.record;
+  if (record?.kind !== 'unknown') return [];
+  return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
+}
+
+/** For a cluster with fleet-role enabled, reports either that it is not adopted yet, or that guards are inactive. */
 function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings): readonly Fault[] {
-  const { hosts, members, state } = facts;
-  if (lastApplied.state === 'unknown') {
-    const record = state.observed.servers.get(members.apiServers[0]?.name ?? '')?.record;
-    // Without a responding server, the outage is the error to report.
-    if (record?.kind !== 'unknown') return [];
-    return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
-  }
-  if (!enabled) return [];
-  const guardProblems = diagnoseCluster(facts, 'adoption');
-  // An adoption is recorded only once the servers' guards are active. If they are installed everywhere and only await a
-  // rollout, another plain apply would change nothing, so it is not advised.
-  const awaitsRollout = guardProblems.length > 0 && hosts.every(({ current }) => current?.hasGuards !== false);
-  if (lastApplied.state === 'found' || awaitsRollout) return guardProblems;
+  if (!enabled || lastApplied.state === 'unknown') return [];
+  const inactiveGuards = diagnoseCluster(facts, 'adoption');
+  if (lastApplied.state === 'found') return inactiveGuards;
+
+  // No apply is on record. That is also so after a first apply whose guards still await a rollout, because an adoption
+  // is recorded only once they are active. Another plain apply would then change nothing, so it is not advised.
+  const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
+  if (areGuardsInstalled && inactiveGuards.length > 0) return inactiveGuards;
+
+  // The adoption installs the guards, so this warning replaces those about them.
   const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
 }
 
+/** Warns of a `restart` or an `upgrade` that was begun and not finished. */
 function checkUnfinishedMaintenance(facts: Facts): readonly Fault[] {
   return maintenanceNotes(facts).map((note) => asWarning(errorFromNotice(note)));
 }

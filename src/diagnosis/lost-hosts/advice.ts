@@ -1,7 +1,7 @@
 import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME } from '../../fleet/variables.js';
 import { inputHint } from '../../messages/option-names.js';
-import { type Advice, advise, withFallback } from '../../operations/advice.js';
+import type { Advice } from '../../operations/advice.js';
 import { APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isOrWasServer } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
@@ -13,6 +13,9 @@ import { powerOff, reconnect } from '../advice/manual-actions.js';
 //
 // For example, the server n3 does not answer SSH, and the agent n4 could take its place. The advice reads "Only if n3
 // stays off, replace it:", followed by `fleet-role move n3 n4 --lost`.
+//
+// The operator *declares a host lost* by adding it to `fleet_role_lost_hosts`, by hand or with that command. In this
+// file, the role `nobody` means that the host is deleted from the inventory.
 
 /** How to give up one host, in words and as the actions of a remedy's fallback. */
 export interface GiveUpAdvice {
@@ -20,12 +23,15 @@ export interface GiveUpAdvice {
   readonly actions: readonly RemedyAction[];
 }
 
+/** The advice for a host that is down. Its text covers only the case that the host does not return. */
 export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
-  // While the API is down, the advice on the outage covers lost servers.
+  const actions = [reconnect(host)];
+  // While the API is down, the advice on the outage covers lost servers, so there is nothing to say here.
   const isApiDown = facts.members.identity === null;
-  const giveUp = isApiDown ? { text: '', actions: [STATUS] } : chooseHowToGiveUp(facts, host);
-  const advice = withFallback(advise(giveUp.text, reconnect(host)), ...giveUp.actions);
-  return { ...advice, shown: listSafeToPrint(giveUp) };
+  if (isApiDown) return { text: '', remedy: { actions, fallback: [STATUS] }, shown: [] };
+
+  const giveUp = chooseHowToGiveUp(facts, host);
+  return { text: giveUp.text, remedy: { actions, fallback: giveUp.actions }, shown: listSafeToPrint(giveUp) };
 }
 
 /**
@@ -52,8 +58,9 @@ function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
 }
 
 /**
- * For a server whose node name is unknown, while an etcd member matches no host; null otherwise. The operator has to
- * declare the name. A host that is deleted from the inventory cannot be given one, so it becomes an agent instead.
+ * For a server whose node name is unknown, while an etcd member matches no host; null otherwise. The member can be
+ * removed only once the operator has declared the server's node name. That needs an entry in the inventory, so the
+ * advice is to keep the host as an agent rather than to delete it.
  */
 function giveUpUnidentifiedServer(facts: Facts, host: HostFacts): GiveUpAdvice | null {
   const { members } = facts;
@@ -71,7 +78,7 @@ function giveUpUnidentifiedServer(facts: Facts, host: HostFacts): GiveUpAdvice |
 
 /** The inventory already demotes or removes the host, so the operator only has to declare that it is lost. */
 export function giveUpLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
-  // The hosts that leave etcd are paired, in order, with those that join it.
+  // The first host that leaves etcd is replaced by the first that joins it, the second by the second, and so on.
   const position = facts.hosts.filter((each) => each.needsMemberRemoval).indexOf(host);
   const successor = facts.hosts.filter((each) => each.needsJoin)[position];
   if (successor !== undefined && canDeclareLost(facts, host)) return giveUpByMove(facts, host, successor.name);
@@ -79,13 +86,14 @@ export function giveUpLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
 }
 
 function giveUpDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
-  // `fleet-role move` needs another declared server, which it can list first.
+  // `fleet-role move` can replace a lost server only if another server remains to be listed first in the inventory.
   const hasOtherServers = facts.state.desired.cluster.servers.length > 1;
   if (host.member === 'voter' && facts.isAdopted && hasOtherServers) return giveUpByReplacement(facts, host);
   const byEdit = giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory');
-  // A server that a recovery has left out may still have its old datastore.
-  const mayBeSuperseded = facts.members.recoveries.lastReset !== null && host.member === 'none';
-  if (!mayBeSuperseded) return byEdit;
+  // If the cluster was rebuilt with `fleet-role recover` while this server was down, it may still have its old
+  // datastore. An apply fences it before it can serve the old cluster.
+  const mayHaveOldDatastore = facts.members.recoveries.lastReset !== null && host.member === 'none';
+  if (!mayHaveOldDatastore) return byEdit;
   const ifBack = `If it boots again, run ${quoteCommands(APPLY)} at once. ${adviseAgainstPlaybook(host.host)}`;
   return { text: `${byEdit.text} ${ifBack}`, actions: byEdit.actions };
 }
@@ -99,7 +107,8 @@ export function giveUpByReplacement(facts: Facts, host: HostFacts): GiveUpAdvice
     const text = `${replacement.why} If ${describeLoss(facts, host)}, see docs/operations.md#without-a-spare-agent.`;
     return { text, actions: giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
   }
-  // A status would name no replacement for a server that is taken out, because it expects that server back.
+  // This run has not looked for a replacement, so the usual advice is to let `fleet-role status` find one. That command
+  // proposes none for a server that `fleet-role drain` has taken out, because such a server is expected to return.
   if (host.isTakenOut)
     return { text: `If ${name} never returns, see docs/drain.md#if-it-never-returns.`, actions: [STATUS] };
   const text = `If ${describeLoss(facts, host)}, run ${quoteCommands(STATUS)} to find a replacement.`;
@@ -107,9 +116,13 @@ export function giveUpByReplacement(facts: Facts, host: HostFacts): GiveUpAdvice
 }
 
 function giveUpByMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdvice {
-  const otherDead = [...(facts.state.observed.replacements?.keys() ?? [])].filter((name) => name !== host.name);
+  // `replacements` has an entry for every dead server, whether or not an agent was found for it.
+  const deadServers = [...(facts.state.observed.replacements?.keys() ?? [])];
+  const otherDead = deadServers.filter((name) => name !== host.name);
   const others = otherDead.length === 0 ? '' : `${otherDead.join(', ')} must return, or be replaced in the same edit. `;
-  const unpin = host.host.pinned && host.desiredRole === 'server' ? 'remove its pin from the inventory and ' : '';
+  // The inventory variable `voter_pinned` says that the host must stay a server, which contradicts its replacement.
+  const isPinnedServer = host.host.pinned && host.desiredRole === 'server';
+  const unpin = isPinnedServer ? 'remove its pin from the inventory and ' : '';
   return {
     text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}replace it:`,
     actions: [powerOff(host), { kind: 'move', host: host.name, to: successor, lost: true }, APPLY],
@@ -117,36 +130,52 @@ function giveUpByMove(facts: Facts, host: HostFacts, successor: string): GiveUpA
 }
 
 /**
- * The operator edits the inventory by hand, and applies it. `roleEdit` is the instruction that gives the host `role`.
- * It is omitted if the inventory has that role already.
+ * The operator edits the inventory by hand, and applies it. `roleEdit` is the instruction that gives the host `role`,
+ * such as "remove it from the inventory". It is omitted if the host has that role already.
  */
 function giveUpByEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', roleEdit?: string): GiveUpAdvice {
-  const { name } = host;
-  const declaresLost = canDeclareLost(facts, host);
-  const edits = roleEdit === undefined ? [] : [roleEdit];
-  if (declaresLost) {
-    // An entry in the list counts only in the edit that adds it.
-    const isListed = facts.state.desired.cluster.lostHosts?.includes(name);
-    edits.push(`add it to ${LOST_HOSTS}${isListed ? ' once more' : ''}`);
+  const condition = `Only if ${host.name} is permanently lost`;
+  const declareRole = { kind: 'declare', host: host.name, role } as const;
+
+  // The usual way is to declare the host lost in the same commit that changes its role.
+  if (canDeclareLost(facts, host)) {
+    const lostEdit = describeDeclaringLost(facts, host);
+    const edits = roleEdit === undefined ? lostEdit : `${roleEdit}, ${lostEdit}`;
+    return {
+      text: `${condition}, ${edits}, commit that and run ${quoteCommands(APPLY)}.`,
+      actions: [powerOff(host), { ...declareRole, lost: true }, APPLY],
+    };
   }
 
-  const isMemberDeclaredLost = facts.isAdopted && host.isDeclaredLost && host.isMember;
-  const needsForce = !declaresLost && !isMemberDeclaredLost;
-  const apply = needsForce ? { ...APPLY, forceUnreachable: true } : APPLY;
-  const run = `run ${quoteCommands(apply)}${needsForce ? inputHint('force-unreachable', true) : ''}`;
-
-  const condition = `Only if ${name} is permanently lost`;
-  if (edits.length === 0) return { text: `${condition}, ${run}.`, actions: [powerOff(host), apply] };
-  const declaration = { kind: 'declare', host: name, role } as const;
+  const apply = chooseApplyCommand(facts, host);
+  if (roleEdit === undefined)
+    return { text: `${condition}, run ${apply.text}.`, actions: [powerOff(host), apply.action] };
   return {
-    text: `${condition}, ${edits.join(', ')}, commit that and ${run}.`,
-    actions: [powerOff(host), declaresLost ? { ...declaration, lost: true } : declaration, apply],
+    text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
+    actions: [powerOff(host), declareRole, apply.action],
   };
 }
 
-/** A loss is declared in an edit, which needs a last applied commit as its base. The cluster must thus be adopted. */
+/**
+ * Whether adding the host to `fleet_role_lost_hosts` is still to be done, and would work. An apply looks for names that
+ * were added since the last applied commit, and only an adopted cluster has such a commit.
+ */
 function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
   return isAdopted && !host.isDeclaredLost;
+}
+
+/** A name that is still in the list from an earlier outage declares nothing, so it has to be listed a second time. */
+function describeDeclaringLost({ state }: Facts, { name }: HostFacts): string {
+  const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(name);
+  return `add it to ${LOST_HOSTS}${isListedFromEarlier ? ' once more' : ''}`;
+}
+
+/** The apply that gives up a host which is declared lost already, or which cannot be declared lost before adoption. */
+function chooseApplyCommand(facts: Facts, host: HostFacts): { readonly text: string; readonly action: RemedyAction } {
+  // A plain apply gives up a member that is declared lost, as soon as the other members hear nothing from it.
+  if (facts.isAdopted && host.isDeclaredLost && host.isMember) return { text: quoteCommands(APPLY), action: APPLY };
+  const forced = { ...APPLY, forceUnreachable: true };
+  return { text: `${quoteCommands(forced)}${inputHint('force-unreachable', true)}`, action: forced };
 }
 
 /** The condition under which to give the host up, such as `n3 stays off`. */

@@ -18,6 +18,12 @@ import { adviseOrphanedGuards } from './orphaned-guards.js';
 // Starting a stopped server loses nothing, whereas rebuilding the control plane can lose the latest writes. Every
 // harmless fix is therefore considered before a rebuild. For example, two of three servers are stopped and still have
 // their datastores, so the advice is to start them. Had both lost their disks, it would be to recover from the third.
+//
+// Without an API there is no member list, so `estimateMembership` gives three nested estimates of the voters:
+//
+// - `certain`: the hosts that were seen to hold the cluster's etcd datastore.
+// - `expected`: those and the other declared servers. Their number is taken as the size of the cluster.
+// - `possible`: every host that is not ruled out as a server, such as an unreachable agent.
 
 /** Returns null if the rule does not apply. */
 type OutageRule = (facts: Facts, evidence: StatusEvidence | undefined) => Advice | null;
@@ -44,33 +50,42 @@ export function adviseOutage(facts: Facts, evidence?: StatusEvidence): Advice {
   return adviseLostQuorum(facts, evidence);
 }
 
-/** After `docker compose down`, a possible server has no container, and it may not be safe simply to start one. */
+/**
+ * After `docker compose down`, a server has no container. Each such host needs one of three actions. This rule advises
+ * the two that are only preparations, and `adviseStartingServers` advises the third, which is to start k3s.
+ */
 function adviseRecreatingContainers(facts: Facts): Advice | null {
   const actions = estimateMembership(facts).possible.flatMap((host) => chooseActionForMissingContainer(host) ?? []);
+
+  // The inventory declares an agent on a host with a server's datastore, so Compose would start the wrong role.
   const declarations = actions.filter((action) => action.kind === 'declare');
   if (declarations.length > 0) {
     const names = declarations.map(({ host }) => host).join(', ');
     return advise(`Move ${names} back to the servers in the inventory, then run:`, ...declarations, STATUS);
   }
-  const creations = actions.filter(({ kind }) => kind !== 'start');
+
+  // A start is not known to be safe. A stopped container lets fleet-role inspect the host first.
+  const creations = actions.filter(({ kind }) => kind === 'create-container');
   if (creations.length === 0) return null;
   return advise('Create the missing containers without starting them, to get the next step:', ...creations, STATUS);
 }
 
 function adviseStartingServers(facts: Facts, evidence: StatusEvidence | undefined): Advice | null {
   const { expected, possible } = estimateMembership(facts);
-  const withoutContainer = possible.filter((host) => chooseActionForMissingContainer(host) !== null);
+  const withoutContainer = possible.filter((host) => chooseActionForMissingContainer(host)?.kind === 'start');
   const stoppedSqlite = listSqliteServers(facts).filter((host) => !host.isUp('server'));
   const stopped = [...new Set([...withoutContainer, ...listVotersWorthStarting(facts, evidence), ...stoppedSqlite])];
   if (stopped.length === 0) return null;
 
   const starts = startServers(stopped);
   const unobserved = expected.filter((host) => !isObserved(host) && !stopped.includes(host));
-  if (hasManagedHost(facts) || unobserved.length === 0)
-    return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
+  // A role file or a recorded cluster identity on any host shows an adoption, even without the API.
+  const isAdopted = hasManagedHost(facts);
+  if (isAdopted || unobserved.length === 0) return advise(`Start ${listOf(stopped)} to restore it:`, ...starts);
 
-  // Before adoption, the observed servers may have lost their datastores and bootstrapped a new cluster together. Only
-  // the declared servers that were not observed could show that, so the operator should reach those first.
+  // Before adoption, nothing records which datastore is the cluster's. For example, n1 and n2 may have lost theirs and
+  // bootstrapped a new cluster together. Only the unreachable n3 could show that, so the operator should reach it
+  // first.
   const text =
     `If you can, first ${describeHowToReach(unobserved)}: no host has recorded which datastore is the cluster's. ` +
     `Otherwise, start ${listOf(stopped)} to restore it:`;
@@ -78,14 +93,17 @@ function adviseStartingServers(facts: Facts, evidence: StatusEvidence | undefine
   return { text, shown: starts, remedy: { actions: [...reconnects, STATUS], fallback: starts } };
 }
 
-/** The stopped voters with an undamaged database. Empty if too few voters are undamaged to form a quorum. */
+/** The stopped voters whose database is intact. Empty if the intact voters are too few to form a quorum. */
 function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefined): readonly HostFacts[] {
   const { certain, expected } = estimateMembership(facts);
-  const damaged = listVotersWithFault('damaged', facts, evidence);
-  // After a recovery, the cluster may have fewer members than the inventory has servers.
-  const needed = facts.members.recoveries.lastReset === null ? quorumOf(expected.length) : 1;
-  if (certain.length - damaged.length < needed) return [];
-  return votersToStart(facts).filter((host) => !damaged.includes(host));
+  const corrupt = listVotersWithFault('damaged', facts, evidence);
+  const intactCount = certain.length - corrupt.length;
+  // A recovery resets etcd to one member, and the inventory may still list the servers that were lost. The size of the
+  // cluster is then unknown, so even a single voter is worth starting.
+  const wasRecovered = facts.members.recoveries.lastReset !== null;
+  const quorum = wasRecovered ? 1 : quorumOf(expected.length);
+  if (intactCount < quorum) return [];
+  return votersToStart(facts).filter((host) => !corrupt.includes(host));
 }
 
 /** The server of a SQLite cluster runs but does not respond. It needs no quorum, so its log has the cause. */

@@ -8,10 +8,10 @@ import { listOf } from '../../text/lists.js';
 import { readLog, startServers, stopService } from '../advice/host-commands.js';
 import { declareRole } from '../advice/manual-actions.js';
 
-/**
- * The hosts that hold the only datastores, although they are not among the cluster's known servers. That happens if the
- * inventory is edited before adoption, and a playbook then makes the old servers agents. Empty while the API responds.
- */
+// An outage in which the only datastores are on hosts that no longer count as servers. That happens if the inventory is
+// edited before adoption, and a playbook then makes the old servers agents.
+
+/** The hosts that hold the only datastores, although they are not known servers. Empty while the API responds. */
 export function listFormerServers(facts: Facts): readonly HostFacts[] {
   const { members, hosts } = facts;
   const knownServers = members.isSqlite ? findSqliteServers(facts) : estimateMembership(facts).certain;

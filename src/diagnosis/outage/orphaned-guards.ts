@@ -7,9 +7,12 @@ import { newestSnapshot, type StatusEvidence } from '../../state/observed/status
 import { releaseGuards } from '../advice/host-commands.js';
 import { adviseRebuild } from './recovery-source.js';
 
+// An outage in which no datastore is left, as after an uninstall of k3s. The guards are still on the hosts, and keep a
+// playbook from bootstrapping a new cluster there.
+
 /**
- * The hosts whose guards still belong to a cluster of which no datastore is left, as after an uninstall of k3s. Empty
- * unless every possible server was inspected, because any other host could still have a datastore.
+ * The hosts whose guards still belong to a cluster of which no datastore is left. Empty unless every possible server
+ * was inspected, because any other host could still have a datastore.
  */
 export function listHostsWithOrphanedGuards(facts: Facts): readonly HostFacts[] {
   const { hosts, members } = facts;

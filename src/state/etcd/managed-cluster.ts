@@ -7,13 +7,8 @@ import { valueOr } from '../observed/known.js';
 import type { Observation } from '../observed/observation.js';
 import type { RecoveryHistory } from '../recovery/history.js';
 import { rejoinTarget } from '../run-kind.js';
-import {
-  findConflictsWithStoppedCopy,
-  findMixedDatastoresInOutage,
-  findOtherClusterDatastores,
-  findServersMissingFromCopy,
-  hasSplitOff,
-} from './conflicting-datastores.js';
+import { findMixedDatastoresInOutage, findOtherClusterDatastores, hasSplitOff } from './conflicting-datastores.js';
+import { findConflictsWithStoppedCopy, findServersMissingFromCopy } from './restored-copies.js';
 
 // Decides which of the responding servers belong to the managed cluster. Servers are grouped by cluster identity and
 // member names. The group whose identity most declared servers have recorded in their files is the managed cluster. If

@@ -5,6 +5,11 @@ import { quorumOf } from './members.js';
 import { isCrashing } from './server-faults.js';
 import { estimateMembership } from './voters.js';
 
+// Decides whether the voters that still have a datastore are enough to regain quorum, so that no recovery is needed.
+//
+// For example, n1 and n2 are stopped, and n3 has lost its disk. n1 and n2 are two of three, so starting them is enough.
+// If their datastores had different CAs, they could not form a cluster together, and neither should be started.
+
 /** The hosts that seem to be voters and could form a cluster with this one, including itself. */
 function listPeers(facts: Facts, host: HostFacts): readonly HostFacts[] {
   return estimateMembership(facts).certain.filter(({ current }) => !haveDifferentCas(current, host.current));

@@ -3,13 +3,15 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { memoize } from '../memoize.js';
+import { NO_PENDING_WORK, type PendingWork } from '../observed/last-applied-record.js';
 import { isDriftCheck, runOf } from '../run-kind.js';
 import { isDeadVoter } from './dead-voters.js';
 import { wasServer } from './deferred-work.js';
 import { mayGiveUp } from './giving-up.js';
 
 // Answers one question for every command: may the run continue without a host that it cannot work with? The answer has
-// two parts. The reason says why the host is absent, and the treatment says what the run does about that.
+// two parts. The reason says why the host is absent, and the treatment says what the run does about that. *The edit* is
+// the change to the inventory that the run applies, and a host's `entry.before` is its declaration before that edit.
 //
 // For example, the server n3 dies. An apply of an unrelated edit needs n3, and is refused (`unexplained`, `required`).
 // The edit that declares n3 lost and makes it an agent has its member removed without it (`lost`, `removed`). The rest
@@ -19,7 +21,8 @@ export interface Absence {
   /**
    * - `taken-out`: `fleet-role drain` has handed the machine to the operator, whose work explains why it is down.
    * - `lost`: the operator has given the machine up, in the edit or with `force-unreachable`.
-   * - `unexplained`: the host is unreachable, or is a dead voter, and neither of the above applies.
+   * - `unexplained`: the host is unreachable, or is a voter that is down beyond what an apply can repair, and neither
+   *   of the above applies.
    */
   readonly reason: 'taken-out' | 'lost' | 'unexplained';
   /**
@@ -66,21 +69,32 @@ function findReason(facts: Facts, host: HostFacts): Absence['reason'] | null {
  * Whether to leave alone a node that is taken out and down. A start of k3s could interrupt the operator's work on it.
  */
 function isOfflineForMaintenance(facts: Facts, host: HostFacts): boolean {
-  const { state, members, nodeMapping } = facts;
-  if (host.isInService || host.wasStarted) return false;
-  if (!facts.isAdopted || state.desired.cluster.isEnabled !== true) return false;
-  if (!keepsRoleAndName(host) || nodeMapping.conflicts.has(host.name) || isTargetOfCommand(facts, host)) return false;
-  if (host.desiredRole === 'agent' || host.current === null || host.unknownState !== null) return true;
-  // A server without the cluster's datastore could start a second cluster, so it cannot be ignored.
-  return host.hasEtcdDatastore && !members.servesForeignCluster(host.name);
+  const isDown = !host.isInService && !host.wasStarted;
+  if (!isDown || hasWorkOnHost(facts, host)) return false;
+  // A server without the cluster's datastore could start a second cluster, so it is not left alone. Only an inspection
+  // can show that, and a machine under repair may not allow one.
+  const wasInspected = host.current !== null && host.unknownState === null;
+  if (host.desiredRole === 'agent' || !wasInspected) return true;
+  return host.hasEtcdDatastore && !facts.members.servesForeignCluster(host.name);
 }
 
-/** Whether the operator has named the host in a command that deals with it even while it is down. */
+/** Whether the run has to deal with the host even though it is taken out. */
+function hasWorkOnHost(facts: Facts, host: HostFacts): boolean {
+  // Adopting the cluster installs the guards on its hosts, and disabling fleet-role removes them.
+  const staysManaged = facts.isAdopted && facts.state.desired.cluster.isEnabled === true;
+  if (!staysManaged) return true;
+  const hasNodeNameConflict = facts.nodeMapping.conflicts.has(host.name);
+  return !keepsRoleAndName(host) || hasNodeNameConflict || isTargetOfCommand(facts, host);
+}
+
+/** Whether the operator has named the host in a command that deals with it even while k3s is down there. */
 function isTargetOfCommand({ state: { intent } }: Facts, host: HostFacts): boolean {
   if (intent.host !== host.name) return false;
   const { run } = COMMANDS[intent.mode];
-  if (run === 'drain') return host.service('server') !== null;
-  return run === 'rejoin' || run === 'uncordon';
+  if (run === 'rejoin' || run === 'uncordon') return true;
+  // Repeating `fleet-role drain` deals with the host only if its services could be inspected.
+  const areServicesKnown = host.current?.services.kind === 'known';
+  return run === 'drain' && areServicesKnown;
 }
 
 /** The host has its declared role in every respect, so no change of it is pending. */
@@ -102,7 +116,7 @@ function chooseTreatment(facts: Facts, host: HostFacts, reason: Absence['reason'
   const isLost = reason === 'lost';
   switch (host.desiredRole) {
     case 'server':
-      // Only a rejoin removes the member of a server that stays in the inventory.
+      // A server that stays in the inventory loses its member only if the command names it, as `rejoin n3` does.
       if (isLost && host.isMember && facts.state.intent.host === host.name) return 'removed';
       return mayStayDown(facts, host) ? 'left-down' : 'required';
     case 'agent':
@@ -113,66 +127,114 @@ function chooseTreatment(facts: Facts, host: HostFacts, reason: Absence['reason'
   }
 }
 
-/** For a host that has left the inventory. Unless it is given up, the cluster must show that nothing runs there. */
+/** For a host that has left the inventory. */
 function mayRemoveWithoutContact({ members }: Facts, host: HostFacts, isLost: boolean): boolean {
-  const hasNoMember = host.member === 'none' || (members.isSqlite && members.identity !== null);
-  if (isLost) return hasNoMember || host.cannotBeMember || host.isMember;
-  return hasNoMember && !host.node?.ready;
-}
-
-/** A declared agent can wait for a later run if it has no member, and no change has been left half done there. */
-function mayDeferAgent(facts: Facts, host: HostFacts, isLost: boolean): boolean {
-  if (!isListedWithoutMember(facts, host) || hasInventoryProblem(facts, host)) return false;
-  const { members, state } = facts;
-  const { node, entry, name } = host;
-  const pending = members.record?.pending;
-
-  // This run has given a former server up, or has found that it cannot be changed. That overrides the checks below.
-  if (wasServer(host) && (isLost || state.observed.stepFailures?.has(name))) return true;
-  // An earlier run has stopped or started k3s there, and has not seen the node work since.
-  if (pending?.unverified.includes(name)) return false;
-  // An earlier run has deferred the demotion already, and this edit does not demote the host anew.
-  if (node?.hasServerMetadata && pending?.deferred.includes(name) && entry.before?.role !== 'server') return true;
-  // A machine that is up but cannot be inspected will not get better by itself, so a drift check reports it.
-  if (isDriftCheck(state.intent) && host.answersSsh && !wasServer(host)) return false;
-  // Our cordon, or a server's Node that is still Ready, shows a change that is half done. Only a run that has given the
-  // server up may disregard that.
-  if (host.isCordonedByUs || (node?.hasServerMetadata && node.ready)) return false;
-  if (!host.isAffected) return true;
-
-  // The edit or this run concerns the host. It can still wait if it was added and has registered its Node, or if an
-  // earlier run has begun the role change and removed the member.
-  if (node === null || host.wasStarted) return false;
-  return entry.before === null || pending?.latest != null;
-}
-
-/** The cluster's own lists show that the host has no etcd member. */
-function isListedWithoutMember({ members }: Facts, { isMember, host }: HostFacts): boolean {
-  if (members.nodes === null || members.untrustedReason !== null || isMember) return false;
-  // Any unmatched member may belong to a host whose node name is unknown.
-  return host.nodeName !== null || members.areAllMatched;
-}
-
-/** The inventory has to be corrected, which the return of the host would not do. */
-function hasInventoryProblem({ state }: Facts, host: HostFacts): boolean {
-  // An offline plan may only lack the key to the host's connection settings.
-  const hasWrongSettings = state.observed.isLive && host.host.connectionProblem !== null;
-  return hasWrongSettings || host.entry.movedAcross !== null || isRenamed(host);
+  // A cluster that responds on SQLite has no etcd members at all.
+  const isRespondingSqlite = members.isSqlite && members.identity !== null;
+  const hasNoMember = host.member === 'none' || isRespondingSqlite;
+  // Without the operator's word that the host is lost, the cluster must show that nothing runs there.
+  if (!isLost) return hasNoMember && !host.node?.ready;
+  // With it, the run only has to know whether there is a member to remove.
+  const isKnownNonMember = hasNoMember || host.cannotBeMember;
+  return host.isMember || isKnownNonMember;
 }
 
 /**
- * A new machine must be an agent before it can replace a dead server, so the edit that adds it has to succeed while
- * that server is down. Its commit is then the base of the replacement.
+ * Whether an unreachable host that is declared an agent can wait for a later run. In general it can, like a laptop that
+ * sleeps, unless it has an etcd member or a change was left half done there.
+ *
+ * A lost server always looks half changed, because its demotion cannot be finished without it. The two rules that
+ * excuse such a host therefore come before the rules that would hold that against it.
+ */
+function mayDeferAgent(facts: Facts, host: HostFacts, isLost: boolean): boolean {
+  if (!isListedWithoutMember(facts, host) || hasInventoryProblem(facts, host)) return false;
+
+  if (isServerGivenUpInThisRun(facts, host, isLost)) return true;
+  if (wasLeftUnverified(facts, host)) return false;
+  if (wasDemotionDeferredEarlier(facts, host)) return true;
+  if (showsHalfDoneChange(host) || isFaultForDriftCheck(facts, host)) return false;
+
+  // An agent that neither the edit nor the run concerns can always wait.
+  return !host.isAffected || mayFinishChangeLater(facts, host);
+}
+
+/** The host is a former server, and this run has given it up, either from the start or after a step failed there. */
+function isServerGivenUpInThisRun({ state }: Facts, host: HostFacts, isLost: boolean): boolean {
+  const hasFailedStep = state.observed.stepFailures?.has(host.name) === true;
+  return wasServer(host) && (isLost || hasFailedStep);
+}
+
+/** What runs have left unfinished. They record it in the cluster, beside the last applied commit. */
+function pendingWorkOf({ members }: Facts): PendingWork {
+  return members.record?.pending ?? NO_PENDING_WORK;
+}
+
+/** A run has stopped or started k3s on the host, and has not seen the node work since. */
+function wasLeftUnverified(facts: Facts, { name }: HostFacts): boolean {
+  return pendingWorkOf(facts).unverified.includes(name);
+}
+
+/** The Node still has a server's labels because an earlier run deferred its demotion, not because of this edit. */
+function wasDemotionDeferredEarlier(facts: Facts, { name, node, entry }: HostFacts): boolean {
+  const isDemotedByThisEdit = entry.before?.role === 'server';
+  if (!node?.hasServerMetadata || isDemotedByThisEdit) return false;
+  return pendingWorkOf(facts).deferred.includes(name);
+}
+
+/** fleet-role has left the Node cordoned, or the Node is Ready and still has a server's labels. */
+function showsHalfDoneChange({ isCordonedByUs, node }: HostFacts): boolean {
+  if (isCordonedByUs) return true;
+  return node?.hasServerMetadata === true && node.ready;
+}
+
+/** An agent that is up but cannot be inspected will not get better by itself, so a drift check has to report it. */
+function isFaultForDriftCheck({ state }: Facts, host: HostFacts): boolean {
+  return isDriftCheck(state.intent) && host.answersSsh && !wasServer(host);
+}
+
+/** For an agent that the edit or the run concerns: whether its change is far enough along to leave the rest. */
+function mayFinishChangeLater(facts: Facts, host: HostFacts): boolean {
+  // A host without a Node has not joined the cluster, and one that this run has started must be seen to work.
+  if (host.node === null || host.wasStarted) return false;
+  // An added agent has registered its Node, so it has joined.
+  if (isAddedAgent(host)) return true;
+  // `latest` is set once an unfinished apply has begun to change roles. The host is known to have no member by now, so
+  // nothing in etcd waits for it.
+  const hasRoleChangeBegun = pendingWorkOf(facts).latest !== null;
+  return hasRoleChangeBegun;
+}
+
+/** The cluster's own lists of Nodes and members can be trusted, and show that the host has no etcd member. */
+function isListedWithoutMember({ members }: Facts, { isMember, host }: HostFacts): boolean {
+  const areListsTrusted = members.nodes !== null && members.untrustedReason === null;
+  if (!areListsTrusted || isMember) return false;
+  // If the host's node name is unknown, any member that matches no other host could be its own.
+  return host.nodeName !== null || members.areAllMatched;
+}
+
+/** Whether the host's entry in the inventory has to be corrected. Waiting for the host would not solve that. */
+function hasInventoryProblem({ state }: Facts, host: HostFacts): boolean {
+  // In an offline plan, the connection settings may be correct, and merely encrypted with a key that the plan lacks.
+  const hasWrongSettings = state.observed.isLive && host.host.connectionProblem !== null;
+  const movesBetweenClusters = host.entry.movedAcross !== null;
+  return hasWrongSettings || movesBetweenClusters || isRenamed(host);
+}
+
+/**
+ * A new machine must be an agent before it can replace a dead server. For example, n3 is dead, and one edit adds the
+ * agent n4. That edit has to be applied while n3 is down, so that the next one can move the server role to n4.
  */
 function mayStayDown(facts: Facts, server: HostFacts): boolean {
   const { host, node, entry } = server;
-  // If the Node is Ready, only the connection may have failed.
-  if (!isDeadVoter(facts, server) || host.connectionProblem !== null || node?.ready) return false;
+  if (!isDeadVoter(facts, server)) return false;
+  // With wrong connection settings or a Ready Node, the server may be alive, and only the connection may have failed.
+  if (host.connectionProblem !== null || node?.ready) return false;
   const { before } = entry;
-  const isEdited = before?.role !== 'server' || isRenamed(server) || before.joinUrlFile !== host.joinUrlFile;
-  return !isEdited && onlyAddsAgents(facts);
+  const isUnchanged = before?.role === 'server' && !isRenamed(server) && before.joinUrlFile === host.joinUrlFile;
+  return isUnchanged && onlyAddsAgents(facts);
 }
 
+/** Whether the run is an apply that adds an agent to a working, adopted cluster, and changes no etcd member. */
 const onlyAddsAgents = memoize(({ hosts, members, state, isAdopted }: Facts): boolean => {
   if (runOf(state).kind !== 'apply' || !isAdopted || !members.hasQuorum) return false;
   const keepsMembership = ({ desiredRole, member, isMember }: HostFacts): boolean =>

@@ -3,7 +3,9 @@ import type { NodeBeforeRestart } from '../../operations/restart-record.js';
 import type { Known } from './known.js';
 import type { LastAppliedRecord } from './last-applied-record.js';
 
-/** An etcd member. Its 64-bit ID is omitted because JavaScript would round it. */
+// What the API servers report about the cluster: its etcd members and its Nodes.
+
+/** An etcd member. */
 export interface Member {
   /** `NODENAME-8HEX`; "" while it has not started. */
   readonly name: string;

@@ -3,7 +3,18 @@ import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../../operations/
 import type { NodeStorage } from '../volumes.js';
 import { type Known, valueOr } from './known.js';
 
-/** A host that could not be inspected, or a lost host that answers but is planned as if it did not. */
+// What fleet-role finds on one host over SSH: a `ReachedHost`, or the reason why the host is `Unreachable`.
+//
+// Several fields concern *the collection*: exadev.github_runner, an Ansible collection that provisions k3s hosts. It
+// shares the role file with fleet-role, and has two optional features that change a host on their own:
+//
+// - Its *role controller* swaps the roles of a server and an agent.
+// - Its *memory regrading* runs only a part of k3s on a server that is short of memory.
+
+/**
+ * A host that could not be inspected. A host in `fleet_role_lost_hosts` also counts as unreachable if it answers SSH
+ * but cannot be changed, for example because its disk is read-only.
+ */
 export interface Unreachable {
   readonly kind: 'unreachable';
   /** The cause and the fix, in whole sentences. */
@@ -15,8 +26,8 @@ export interface Unreachable {
   /** sshd answers, but admits no user until the machine has booted. The wait for a reboot then continues. */
   readonly isBooting?: true;
   /**
-   * Set for a lost host that was inspected but cannot be changed: what could be read there. It shows whether the host
-   * is guarded, and whether it can still be fenced.
+   * What could be read on a lost host that answers SSH but cannot be changed. It shows whether the host is guarded, and
+   * whether it can still be fenced.
    */
   readonly inspected?: ReachedHost;
 }
@@ -65,7 +76,7 @@ export type SplitFlag = (typeof SPLIT_FLAGS)[number];
 const REGRADE_LEVELS = ['control-plane', 'etcd-only'] as const;
 export type RegradeLevel = (typeof REGRADE_LEVELS)[number];
 
-/** Any other content of the level file starts the whole server. */
+/** Parses the file in which memory regrading stores the level. With any other content, the whole server runs. */
 export function parseRegradeLevel(text: string | null | undefined): RegradeLevel | undefined {
   return REGRADE_LEVELS.find((level) => level === text?.trim());
 }
@@ -98,14 +109,20 @@ export interface ServiceObservation {
   readonly splitFlag?: SplitFlag | undefined;
   /** Set while the collection's memory regrading runs this server at a reduced level, and so has cordoned it. */
   readonly regradeLevel?: RegradeLevel | undefined;
-  /** The role taints in the service's `node-taint`; undefined if its configuration was not read. */
+  /**
+   * The taints in the service's `node-taint` that belong to the server role, such as `CriticalAddonsOnly`. Undefined if
+   * its configuration was not read.
+   */
   readonly taints?: readonly string[] | undefined;
 }
 
-/** Determined by etcd's write-ahead log, or else the SQLite file. Their directories alone prove nothing. */
+/** `etcd` if etcd's write-ahead log exists, or else `sqlite` if the SQLite file does. Directories do not count. */
 export type DatastoreObservation = 'none' | 'sqlite' | 'etcd';
 
-/** The files that a recovery writes on a host: a marker while it is in progress, and a record of the finished reset. */
+/**
+ * The files that `fleet-role recover` writes on a host: a marker while the recovery is in progress, and a record once
+ * it has reset etcd to a single member.
+ */
 export interface RecoveryFiles {
   readonly marker: RecoveryMarker | null;
   readonly record: RecoveryRecord | null;
@@ -120,8 +137,8 @@ export interface ClockOffset {
 /**
  * What an inspection over SSH found on one host, which runs k3s under systemd or under Docker Compose.
  *
- * An optional field is missing where it does not apply, as under the other runtime, and most are missing in an offline
- * plan. A missing flag counts as false.
+ * A field whose comment begins with "systemd:" or "Compose:" is set only on such a host. Most optional fields are also
+ * missing in an offline plan. A missing flag counts as false.
  */
 export interface ReachedHost {
   readonly kind: 'reached';
@@ -151,7 +168,10 @@ export interface ReachedHost {
 
   // --- Which node it is, and of which cluster
 
-  /** The node name that k3s uses; null if it cannot be determined. It is unchecked: `Facts` has the name to use. */
+  /**
+   * The node name that k3s uses; null if it cannot be determined. A cloned machine may report another host's name, so
+   * the planner uses the checked name in `HostFacts.host` instead.
+   */
   readonly nodeName: string | null;
   /**
    * systemd: `nodeName` is the hostname, because the configuration has no `node-name`. Advice on a name conflict then
@@ -184,8 +204,8 @@ export interface ReachedHost {
   /** k3s has recorded that its member was removed. The datastore must not be used again. */
   readonly tombstone: Known<boolean>;
   /**
-   * The stopped server's database lists no other etcd member, so it may be a restored copy of the cluster. It is read
-   * only in an outage.
+   * The stopped server's database lists no other etcd member, so it may be a restored copy of the cluster. The database
+   * is read only while no API server responds.
    */
   readonly isOnlyMember?: boolean;
   /** A recovery's marker and record. Undefined if the host has neither file; unknown if one is damaged. */
@@ -201,8 +221,8 @@ export interface ReachedHost {
   /** The role that the guards allow to start. */
   readonly roleFile: RoleFile;
   /**
-   * The role that fleet-role last wrote, on a host whose role the collection's controller may swap. The controller
-   * changes only the role file, so a difference shows such a swap.
+   * The role that fleet-role last wrote, on a host whose role the collection's role controller may swap. The controller
+   * changes `roleFile` but not this value, so a difference between the two shows such a swap.
    */
   readonly appliedRole?: string | undefined;
   /**
@@ -217,12 +237,12 @@ export interface ReachedHost {
   readonly hasGuards: boolean;
   /**
    * `hasGuards` is false only because the guards are those of an earlier release. They are intact, so an apply updates
-   * them, but they are no drift.
+   * them, and a drift check does not report them.
    */
   readonly hasEarlierGuards?: boolean | undefined;
   /**
-   * Compose: every container's entrypoint enforces the role file, and is not one of fleet-role's. Such an entrypoint is
-   * not replaced.
+   * Compose: every container has an entrypoint from another source that enforces the role file. fleet-role does not
+   * replace such an entrypoint with its own.
    */
   readonly hasForeignGuards?: boolean;
   /**
@@ -230,8 +250,8 @@ export interface ReachedHost {
    */
   readonly guardDifferences?: readonly string[] | undefined;
   /**
-   * What `remove-guards` would remove. `own`: files that only fleet-role writes. `shared`: only files that the
-   * collection writes as well.
+   * What the step `remove-guards` would remove when fleet-role is disabled. `own`: some files that only fleet-role
+   * writes. `shared`: only files that the collection writes as well.
    */
   readonly managedFiles: 'own' | 'shared' | 'none';
   /** The collection needs the role file, so `remove-guards` leaves it in place. */
@@ -242,14 +262,16 @@ export interface ReachedHost {
   /** The URL that k3s would join at its next start; empty if there is none. */
   readonly joinUrl: string;
   /**
-   * Compose: the URL that the container was created with, if a new `joinUrl` would leave it outdated. A plan compares
-   * the two to predict a rollout.
+   * Compose: the join URL that the container took from `.env` when it was created. For example, an apply rewrites the
+   * URL from n1 to n2, and this one still names n1. A plan then predicts that a rollout has to recreate the container.
+   * Undefined for a container that does not depend on the URL in `.env`.
    */
   readonly containerJoinUrl?: string | undefined;
   /** Compose: the running agent container has an older URL than `joinUrl`, and uses it until a rollout recreates it. */
   readonly hasStaleJoinUrl?: boolean;
   /**
-   * Compose: the server container has an outdated URL, so `remove-guards` keeps the join-url file that overrides it.
+   * Compose: the server container was created with a join URL that has changed since. The file `fleet-role.d/join-url`
+   * overrides that URL at every start, so `remove-guards` leaves the file in place.
    */
   readonly needsJoinUrlFile?: boolean;
   /** Whether a join token is configured. */
@@ -260,7 +282,8 @@ export interface ReachedHost {
   // --- The rest of its k3s configuration
 
   /**
-   * Compose: the variables of the running server container that a rollout, or the collection's playbook, would change.
+   * Compose: the environment variables, such as `K3S_TLS_SAN_LIST`, that are outdated in the running server container.
+   * A rollout, or the collection's playbook, would recreate the container with the new values.
    */
   readonly staleSettings?: readonly string[];
   /**
@@ -276,11 +299,11 @@ export interface ReachedHost {
   /** systemd: the host has no usable server configuration, so a promotion must derive one from another server. */
   readonly needsServerPeer?: boolean;
   /**
-   * systemd: digests of the commands in the agent's unit, except the stock ones; undefined without such a unit. The
-   * agents are compared by them before one serves as the template for another.
+   * systemd: digests of the custom commands in the agent's unit; undefined without such a unit. A demoted server
+   * gets its unit from an agent, and a command in that unit is trusted only if most agents have it.
    */
   readonly agentCommands?: readonly string[] | undefined;
-  /** systemd: the agent configuration from before a promotion is still saved. `write-identity` discards it. */
+  /** systemd: the agent configuration from before a promotion is still saved. A later cleanup step deletes it. */
   readonly hasAgentBackup?: boolean;
   /**
    * A server's settings and units on a host that is set up as an agent, such as "cluster-init in PATH". An apply
@@ -296,14 +319,15 @@ export interface ReachedHost {
   // --- The machine
 
   /**
-   * What the clock showed where k3s runs, such as in Docker's virtual machine. Milliseconds, rounded down to a second.
+   * The time on the clock that k3s uses, which may be that of Docker's virtual machine. It is in milliseconds since
+   * 1970, rounded down to a second.
    */
   readonly time?: number | undefined;
   /** `time` compared with the runner's clock. A host whose clock disagrees with most others is reported. */
   readonly clockOffset?: ClockOffset | undefined;
   /**
-   * fleet-role itself runs on this host. Observed only for a restart or an upgrade with an operator's command, which
-   * could reboot it.
+   * fleet-role itself runs on this host. Observed only if a restart or an upgrade runs a shell command that the
+   * operator has supplied, because that command could reboot the host.
    */
   readonly isOwnMachine?: Known<boolean>;
   /**
@@ -314,18 +338,21 @@ export interface ReachedHost {
 
 export type HostObservation = ReachedHost | Unreachable;
 
-/** Whether the provisioning tool's own files give a server a join URL (`joins`), and `cluster-init` (`initsEtcd`). */
+/** How the provisioning tool's own files tell a server to start. */
 export interface ServerForm {
+  /** They give it a join URL. */
   readonly joins: boolean;
+  /** They set `cluster-init`. */
   readonly initsEtcd: boolean;
 }
 
-// What a host is set up as, by its own files and services. The inventory may be ahead of it.
-
+/** Whether the host's role file or its running service makes it an agent, whatever the inventory declares. */
 export function isSetUpAsAgent({ services, roleFile }: ReachedHost): boolean {
-  const { agent, server } = valueOr(services, null) ?? {};
-  const runsOnlyAgent = ['running', 'starting'].includes(agent?.state ?? '') && server?.state !== 'running';
-  return roleFile === 'agent' || runsOnlyAgent;
+  if (roleFile === 'agent') return true;
+  if (services.kind === 'unknown') return false;
+  const { agent, server } = services.value;
+  const isAgentUp = agent.state === 'running' || agent.state === 'starting';
+  return isAgentUp && server.state !== 'running';
 }
 
 /** The host is not an agent, and has a datastore. `ifUnknown` is the answer if its data directory could not be read. */
@@ -333,14 +360,6 @@ export function holdsServerData(host: ReachedHost, ifUnknown: boolean): boolean 
   const hasData = host.datastore.kind === 'known' ? host.datastore.value !== 'none' : ifUnknown;
   return hasData && !isSetUpAsAgent(host);
 }
-
-// A recovery resets the cluster from one server, the survivor. It has no API to store its progress in, so it writes two
-// files on the hosts: a marker while it is in progress, and a record of the finished reset. This file decides which of
-// them to believe.
-//
-// For example, n1 has a record of the latest reset, and n2 was off at the time. n2 comes back without the record, so
-// its datastore is superseded, and an apply stops it. If only the agent n4 had the record, it would be ignored, because
-// n4 may merely have been used for a restore drill.
 
 const NO_FILES: RecoveryFiles = { marker: null, record: null };
 

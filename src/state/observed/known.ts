@@ -1,3 +1,5 @@
+// A probe can fail, so an observed value is either known, or unknown with a reason that reports can quote.
+
 /** A value that could not be observed. It never counts as healthy, absent or equal. */
 export interface Unknown {
   readonly kind: 'unknown';

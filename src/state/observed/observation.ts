@@ -3,6 +3,44 @@ import type { MemberActivity, ServerObservation } from './cluster.js';
 import type { HostObservation } from './host.js';
 import type { Known } from './known.js';
 
+/** The state of the hosts and the cluster at one moment. */
+export interface Observation {
+  /** False for an offline plan, whose state is assumed from the base commit. */
+  readonly isLive: boolean;
+  /** When a live observation began, in milliseconds since 1970. */
+  readonly time?: number;
+  /** By inventory name, including hosts that are leaving. */
+  readonly hosts: ReadonlyMap<string, HostObservation>;
+  /** By inventory name, for every host that runs a k3s server. */
+  readonly servers: ReadonlyMap<string, ServerObservation>;
+  /** By URL, for the hosts' join URLs that the inventory does not account for. */
+  readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
+  /** By member name. Measured only while a host that is declared lost may be a member. */
+  readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
+  /** By inventory name, why a step of this run has failed on a lost host. The run then continues without that host. */
+  readonly stepFailures?: ReadonlyMap<string, string> | undefined;
+  /**
+   * By the inventory name of each dead voter, the agent that advice proposes in its place. It is kept from a run's
+   * first observation.
+   */
+  readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
+  /**
+   * The inventory name of the etcd leader, which affects the order of the servers. Only a restart or an upgrade that
+   * has not begun looks it up.
+   */
+  readonly leader?: string | undefined;
+  /** Set only in a simulated state, which reuses the host-to-Node mapping of the observation that it began with. */
+  readonly nodeMapping?: NodeMapping;
+  /** The steps that this run has completed, in order. This list keeps the planner stateless. */
+  readonly done: readonly DoneStep[];
+}
+
+/** A step that this run has completed. */
+export interface DoneStep {
+  readonly action: Action;
+  readonly host: string;
+}
+
 /** The agent that can take a dead voter's place. */
 export type Replacement =
   | { readonly kind: 'found'; readonly host: string }
@@ -39,41 +77,4 @@ export interface NodeMapping {
   /** Null if the name is unknown or cannot be believed. */
   readonly names: ReadonlyMap<string, string | null>;
   readonly conflicts: ReadonlyMap<string, NameConflict>;
-}
-
-/** The state of the hosts and the cluster at one moment. */
-export interface Observation {
-  /** False for an offline plan, whose state is assumed from the base commit. */
-  readonly isLive: boolean;
-  /** When a live observation began, in milliseconds since 1970. */
-  readonly time?: number;
-  /** By inventory name, including hosts that are leaving. */
-  readonly hosts: ReadonlyMap<string, HostObservation>;
-  /** By inventory name, for every host that runs a k3s server. */
-  readonly servers: ReadonlyMap<string, ServerObservation>;
-  /** By URL, for the hosts' join URLs that the inventory does not account for. */
-  readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
-  /** By member name. Measured only while a host that is declared lost may be a member. */
-  readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
-  /** By inventory name, why a step of this run has failed on a lost host. The run then continues without that host. */
-  readonly stepFailures?: ReadonlyMap<string, string> | undefined;
-  /**
-   * By the inventory name of each dead voter, the agent that advice proposes in its place. It is kept from a run's
-   * first observation.
-   */
-  readonly replacements?: ReadonlyMap<string, Replacement> | undefined;
-  /**
-   * The inventory name of the etcd leader, which affects the order of the servers. Only a restart or an upgrade that
-   * has not begun looks it up.
-   */
-  readonly leader?: string | undefined;
-  /** Set only in a simulated state, which reuses the host-to-Node mapping of the observation that it began with. */
-  readonly nodeMapping?: NodeMapping;
-  /** The steps that this run has completed, in order. This list keeps the planner stateless. */
-  readonly done: readonly DoneStep[];
-}
-
-export interface DoneStep {
-  readonly action: Action;
-  readonly host: string;
 }

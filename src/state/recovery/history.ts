@@ -12,6 +12,14 @@ import {
 import { valueOr } from '../observed/known.js';
 import type { Observation } from '../observed/observation.js';
 
+// A recovery resets the cluster from one server, the survivor. It has no API to store its progress in, so it writes two
+// files on the hosts: a marker while it is in progress, and a record of the finished reset. This file decides which of
+// them to believe.
+//
+// For example, n1 has a record of the latest reset, and n2 was off at the time. n2 comes back without the record, so
+// its datastore is superseded, and an apply stops it. If only the agent n4 had the record, it would be ignored, because
+// n4 may merely have been used for a restore drill.
+
 /** A marker or a record, and the host that has it. */
 interface FileOnHost<File extends RecoveryRecord = RecoveryRecord> {
   readonly file: File;

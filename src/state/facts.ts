@@ -16,8 +16,9 @@ import {
 import type { NodeMapping } from './observed/observation.js';
 
 // `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read.
-// It settles two questions first, because all others depend on them: which node each host is, and which of the
-// responding servers form the managed cluster.
+// It answers two questions first, because all others depend on them: which node each host is, and which servers form
+// the managed cluster. That is the cluster which the inventory describes, as opposed to one that a server has started
+// by accident.
 //
 // For example, the inventory declares n4 as a server. The host reports the node name "mini-4" and runs an agent, and
 // the cluster has a Node of that name but no etcd member. `facts.host('n4')` then has that Node, and `needsJoin` is
@@ -36,8 +37,9 @@ export interface SafetyRules {
 
 /** The planner's view of one cluster. Host facts are built on demand, because a step needs only its own host. */
 export class Facts {
-  /** Unlike the constructor's argument, this has the final node names, and shows unusable lost hosts as unreachable. */
+  /** The constructor's argument, with the corrections of `resolveState`. Each host has its final node name here. */
   readonly state: ClusterState;
+  /** The managed cluster's etcd members and Nodes, and its record of the last apply. */
   readonly members: Members;
   /** Which node each host is, and the hosts whose reported name cannot be believed. */
   readonly nodeMapping: NodeMapping;
@@ -83,7 +85,7 @@ export class Facts {
     return findSqliteServer(this.hosts);
   }
 
-  /** Another host on which this host's running k3s process was also observed. */
+  /** Another inventory host that leads to the same machine: the same running k3s process was observed on both. */
   sameMachineAs(host: Host): HostFacts | undefined {
     const byInstance = indexInstances(this.hosts);
     if (byInstance.size === 0) return undefined;
@@ -115,16 +117,20 @@ const resolveOnce = memoize(resolveState);
 function resolveState(state: ClusterState): ResolvedState {
   // An offline plan has nothing to infer names from.
   if (!state.observed.isLive) return applyMapping(state, assumeMapping(state.desired));
-  // A simulated state reuses the mapping of the observation that it began with.
+  // A plan simulates the state after each of its steps. Those states reuse the mapping of the real observation.
   if (state.observed.nodeMapping !== undefined) return applyMapping(state, state.observed.nodeMapping);
-  // A lost host that answers but cannot be worked with counts as unreachable, so that its report causes no conflict.
-  return inferMapping(withoutUnusableHosts(state, inferMapping));
+
+  // The operator has declared n3 lost, but its address still answers: its disk is read-only, or another machine has the
+  // address. Such a host is treated as unreachable, so that its report causes no name conflict. To recognize one,
+  // `withoutUnusableHosts` must know which node the host is, so it calls `inferMapping` on a trial state of its own.
+  const correctedState = withoutUnusableHosts(state, inferMapping);
+  return inferMapping(correctedState);
 }
 
 /**
  * The names and the cluster depend on each other: only the managed cluster's Nodes and members are evidence for a name,
- * and names are needed to tell which cluster is the managed one. The cluster is therefore found with the unchecked
- * names first, and found again if the check has changed any of them.
+ * and names are needed to tell which cluster is the managed one. The cluster is therefore found first with the names
+ * that the hosts declare or report, and found again if checking those names has changed any of them.
  */
 function inferMapping(state: ClusterState): ResolvedState {
   const uncheckedNames = listUncheckedNames(state);

@@ -156,9 +156,9 @@ const TRUST: readonly Mutation[] = [
   },
   {
     name: 'trust: a silent host is taken for a server that works',
-    file: 'src/state/node-names/host-to-node-mapping.ts',
-    from: 'nodes.get(node)?.ready !== true',
-    to: 'true',
+    file: 'src/state/node-names/dead-server.ts',
+    from: 'sources.isReady(node)',
+    to: 'false',
     test: { file: 'test/model/wrong-hosts.test.ts', name: 'not taken for a working server' },
   },
   {

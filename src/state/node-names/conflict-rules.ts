@@ -1,17 +1,26 @@
 import type { DesiredHost } from '../desired.js';
 import { recoveryFilesOf } from '../observed/host.js';
 import type { NameConflict } from '../observed/observation.js';
+import { isNameConfirmed } from './confirmation.js';
+import { findStrongestContender } from './duplicates.js';
 import { hasAnyAddress, isNamedLike } from './evidence.js';
-import { findLikelierOwner, findStrongestContender, isNameConfirmed } from './ownership.js';
+import { findLikelierOwner } from './ownership.js';
 import type { NameSources } from './sources.js';
 
 // The rules that decide whether the node name that a host reports may be believed. Each rule looks for one way in which
-// the name can be wrong. The first rule that objects gives the host a name conflict, and if none does, the name is
-// believed. host-to-node-mapping.ts has the overview.
+// the name can be wrong. The first rule that objects gives the host a name conflict, of one of these kinds:
 //
-// For example, the agent n4 is cloned from n3, and both report the name n3. The Node n3 exists, so the rules for a
-// registered name apply. `checkDuplicate` finds that n3 has the better evidence, so n4 gets the conflict `duplicate`.
-// No rule objects to n3, which keeps its name.
+//   declared     The inventory declares another name for the host, and the reported one is in use.
+//   duplicate    Another host uses the same name, and has the better right to it.
+//   undecided    Another host uses the same name, and neither has the better right.
+//   taken        The name belongs to another host, although that host does not report it.
+//   renamed      The cluster knows the host by an earlier name.
+//   borrowed     The host's k3s runs as the node of another host, which is stopped.
+//   unconfirmed  Nothing but the host's own report supports the name.
+//
+// A host "uses" the name that the inventory declares for it, or else the one that it reports. Its "earlier name" is
+// that of a Node or etcd member which matches the host's inventory name, address or node password, but which no host
+// uses. A name is "registered" if a Node or an etcd member has it.
 
 /** One host, and the node name that it reports. */
 interface Report {
@@ -19,11 +28,12 @@ interface Report {
   readonly reported: string;
 }
 
-/** A rule's reason not to believe the name. `NameConflict` explains the fields. */
+/** A rule's reason not to believe the name. */
 interface Objection {
   readonly kind: NameConflict['kind'];
+  /** The other host that the conflict involves, if any. */
   readonly other?: DesiredHost | undefined;
-  /** Set by a rule that knows the right name. Otherwise, the name is looked up. */
+  /** The right name, if the rule knows it. It defaults to the host's declared name, or else its earlier name. */
   readonly expected?: string;
 }
 
@@ -33,10 +43,12 @@ type Rule = (sources: NameSources, report: Report) => Objection | null;
  * The order decides which conflict the operator is told about. A rule that can name the other host, or the right name,
  * comes before one that cannot.
  */
-function selectRules({ cluster, evidence }: NameSources, { entry, reported }: Report): readonly Rule[] {
-  if (entry.host.nodeName !== null) return [checkAgainstDeclaredName];
-  if (cluster.nodes === null) return [checkDuplicate, checkMixUpInOutage];
-  if (!evidence.registered.has(reported)) return [checkDuplicate, checkChangedHostname, checkBorrowedNode];
+function selectRules(sources: NameSources, { entry, reported }: Report): readonly Rule[] {
+  const hasDeclaredName = entry.host.nodeName !== null;
+  if (hasDeclaredName) return [checkAgainstDeclaredName];
+  const isOutage = sources.cluster.nodes === null;
+  if (isOutage) return [checkDuplicate, checkSwapInOutage];
+  if (!sources.isRegistered(reported)) return [checkDuplicate, checkChangedHostname, checkBorrowedNode];
   return [checkDuplicate, checkOtherOwner, checkRecoveryRecord, checkMemberName, checkConfirmation];
 }
 
@@ -53,7 +65,7 @@ export function findNameConflict(sources: NameSources, entry: DesiredHost): Name
       kind: objection.kind,
       reported,
       other: objection.other?.host.name ?? null,
-      expected: objection.expected ?? declared ?? sources.findAbandonedNode(entry) ?? null,
+      expected: objection.expected ?? declared ?? sources.findEarlierName(entry) ?? null,
     };
   }
   return null;
@@ -64,108 +76,137 @@ export function findNameConflict(sources: NameSources, entry: DesiredHost): Name
 /** The declared name is used in any case. The difference is a conflict only if the reported name is in use. */
 function checkAgainstDeclaredName(sources: NameSources, { entry, reported }: Report): Objection | null {
   const other = sources.hostsUsing(reported).find((each) => each !== entry);
-  const isInUse = sources.evidence.registered.has(reported) || other !== undefined;
+  const isInUse = sources.isRegistered(reported) || other !== undefined;
   return isInUse ? { kind: 'declared', other } : null;
 }
 
 // --- Any name that is not declared
 
-/** If several hosts use one name, a host keeps it only if its evidence is better than that of all the others. */
+/**
+ * The agent n4 is cloned from n3, and both report the name n3. A host keeps such a name only if it has a better right
+ * to it than every other, so n4 gets a conflict and n3 does not.
+ */
 function checkDuplicate(sources: NameSources, { entry, reported }: Report): Objection | null {
   const contender = findStrongestContender(sources, entry, reported);
   if (contender === undefined || contender.outcome === 'loses') return null;
   return { kind: contender.outcome === 'wins' ? 'duplicate' : 'undecided', other: contender.entry };
 }
 
-// --- The Nodes could not be listed
+// --- An outage: the Nodes could not be listed
 
 /**
- * In an outage, only the inventory can contradict a host. It does if another host is called by the reported name and
- * reports a different one, only one of the two has a datastore, and that does not fit their declared roles.
+ * The addresses of the server n3 and the agent n4 were swapped. The host n3 then reports the name n4 and lacks a
+ * datastore, while the host n4 has one. In an outage, those misplaced datastores are the only sign of the swap.
  */
-function checkMixUpInOutage(sources: NameSources, { entry, reported }: Report): Objection | null {
+function checkSwapInOutage(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (isNamedLike(entry, reported)) return null;
-  const { hosts } = sources.state.desired;
-  const other = hosts.find((each) => isNamedLike(each, reported) && sources.uncheckedNameOf(each) !== null);
-  if (other === undefined || sources.hasDatastore(entry) === sources.hasDatastore(other)) return null;
-  const fitsRole = (each: DesiredHost): boolean => sources.hasDatastore(each) === (each.host.role === 'server');
-  return fitsRole(entry) && fitsRole(other) ? null : { kind: 'taken', other };
+  // In the example, `entry` is n3 and `other` is n4.
+  const other = sources.hosts.find((each) => isNamedLike(each, reported) && sources.hasName(each));
+  if (other === undefined) return null;
+
+  // The names alone prove nothing, because an inventory may be numbered differently from the hostnames.
+  const hasOnlyOneDatastore = sources.hasDatastore(entry) !== sources.hasDatastore(other);
+  const contradictsRole = (each: DesiredHost): boolean => sources.hasDatastore(each) !== (each.host.role === 'server');
+  const seemsSwapped = hasOnlyOneDatastore && [entry, other].some(contradictsRole);
+  return seemsSwapped ? { kind: 'taken', other } : null;
 }
 
-// --- No Node or member has the reported name
+// --- The reported name is not registered
 
-/** The host seems to be new, but the cluster has it under an earlier name. */
+/** n4 has joined as the node n4, and its hostname is then changed to "other". It must not be taken for a new host. */
 function checkChangedHostname(sources: NameSources, { entry, reported }: Report): Objection | null {
-  if (!isKnownByEarlierName(sources, entry)) return null;
-  // The name of a host that has not joined yet suggests a wrong address rather than a new hostname.
-  const other = sources.state.desired.hosts.find((each) => each !== entry && isNamedLike(each, reported));
-  if (other !== undefined && !sources.hostsUsing(reported).includes(other)) return { kind: 'taken', other };
+  const earlierName = sources.findEarlierName(entry);
+  if (earlierName === undefined) return null;
+  const isRenamed = sources.isMember(earlierName)
+    ? isRenamedServer(sources, entry, earlierName)
+    : isRenamedAgent(sources, entry, earlierName);
+  if (!isRenamed) return null;
+
+  // If n4 reports "n6", and the inventory has a host n6 that does not use that name, then the likelier cause is that
+  // the address of n4 leads to the machine n6.
+  const other = sources.hosts.find((each) => each !== entry && isNamedLike(each, reported));
+  if (other !== undefined && sources.uncheckedNameOf(other) !== reported) return { kind: 'taken', other };
   return { kind: 'renamed' };
 }
 
-function isKnownByEarlierName(sources: NameSources, entry: DesiredHost): boolean {
-  const earlier = sources.findAbandonedNode(entry);
-  if (earlier === undefined) return false;
-  // A node runs under its old name until it restarts, so a drain of the new name would miss its pods.
-  if (!sources.isMember(earlier)) return sources.hasK3s(entry) && sources.isReady(earlier);
-
-  // A server keeps its member name when its hostname changes. It would then look like a host without a member, whose
-  // datastore an apply sets aside. If it serves the API, `Members` distrusts the whole member list instead.
-  if (sources.servesApi(entry)) return false;
-  // The address of a Node may have passed to another machine, so it is not enough on its own.
-  const { hasMemberAddress, hasNodeAddress, hasName } = sources.evidence.between(entry, earlier);
-  const hasOnlyNodeAddress = hasNodeAddress && !hasMemberAddress && !hasName;
-  return sources.hasDatastore(entry) || !hasOnlyNodeAddress;
+/** An agent runs under its earlier name until k3s restarts, so a drain of the new name would miss its pods. */
+function isRenamedAgent(sources: NameSources, entry: DesiredHost, earlierName: string): boolean {
+  return sources.hasK3s(entry) && sources.isReady(earlierName);
 }
 
 /**
- * A clone registers under the name of a host whose k3s is stopped, and is then renamed without a restart. The Node
- * seems to be the stopped host's, but it works at the clone's address, so draining or deleting it would hit the clone.
+ * A server's etcd member keeps the earlier name. Under the new name, the server would seem to have no member, and an
+ * apply would archive its datastore as stale.
+ */
+function isRenamedServer(sources: NameSources, entry: DesiredHost, earlierName: string): boolean {
+  // A working server needs no conflict: if its name is missing from the member list, the whole list is distrusted.
+  if (sources.servesApi(entry)) return false;
+  if (sources.hasDatastore(entry)) return true;
+
+  // A host without a datastore may be a different machine, which has merely been given the address of the Node.
+  const { hasMemberAddress, hasNodeAddress, hasName } = sources.evidence.between(entry, earlierName);
+  const hasOnlyNodeAddress = hasNodeAddress && !hasMemberAddress && !hasName;
+  return !hasOnlyNodeAddress;
+}
+
+/**
+ * While k3s is stopped on n5, its clone n4 starts as the node n5, and then gets a new hostname without a restart. The
+ * Node n5 still runs on n4, so draining or deleting it for the host n5 would hit the clone.
  */
 function checkBorrowedNode(sources: NameSources, { entry }: Report): Objection | null {
   const node = sources.likeliestNodeOf(entry);
-  if (node === undefined || !sources.runsK3s(entry) || !sources.isReady(node)) return null;
-  if (!hasAnyAddress(sources.evidence.between(entry, node))) return null;
+  if (node === undefined) return null;
+  const isAtHostsAddress = hasAnyAddress(sources.evidence.between(entry, node));
+  const runsOnThisHost = isAtHostsAddress && sources.isReady(node) && sources.runsK3s(entry) === true;
+  if (!runsOnThisHost) return null;
+
   const [other] = sources.hostsUsing(node);
-  const isStopped = other !== undefined && sources.runsK3s(other) === false;
-  return isStopped ? { kind: 'borrowed', other } : null;
+  const isOtherStopped = other !== undefined && sources.runsK3s(other) === false;
+  return isOtherStopped ? { kind: 'borrowed', other } : null;
 }
 
-// --- A Node or member has the reported name
+// --- The reported name is registered
 
-/** The evidence gives the node to a host that does not report the name, as when two addresses were swapped. */
+/** n4 reports the name n3, while the host n3 is unreachable or reports another name, as after a swap of addresses. */
 function checkOtherOwner(sources: NameSources, { entry, reported }: Report): Objection | null {
   const other = findLikelierOwner(sources, entry, reported);
   return other === undefined ? null : { kind: 'taken', other };
 }
 
 /**
- * A recovery record has the inventory name of the survivor, and its member. If only this machine has the record, it is
- * that survivor, even if it answers at another host's address. Without this rule, a restore drill on an agent could
- * pass for a declared server's recovery.
+ * `fleet-role recover HOST` rebuilds the cluster on one host, and writes a record there that names the host and its new
+ * etcd member. That record shows which machine this is.
+ *
+ * For example, an operator tries out a snapshot by recovering it on the agent n5, and n5 later gets the address of the
+ * server n3. Without this rule, the trial would pass for a real recovery of n3.
  */
 function checkRecoveryRecord(sources: NameSources, { entry, reported }: Report): Objection | null {
   const { record } = recoveryFilesOf(sources.observationOf(entry));
   if (record === null || record.host === entry.host.name) return null;
-  const { hosts } = sources.state.desired;
-  const withRecord = hosts.filter((each) => recoveryFilesOf(sources.observationOf(each)).record?.id === record.id);
-  const hasMember = sources.cluster.all.some(({ name, nodeName }) => name === record.member && nodeName === reported);
-  if (!hasMember || withRecord.length !== 1) return null;
-  const survivor = hosts.find(({ host }) => host.name === record.host);
-  return survivor === undefined ? null : { kind: 'taken', other: survivor };
-}
 
-/** A server that has started under a new name has a Node to confirm it, but its member has kept the old name. */
-function checkMemberName(sources: NameSources, { entry, reported }: Report): Objection | null {
-  if (!sources.hasDatastore(entry)) return null;
-  const earlier = sources.cluster.findMemberUnderOtherName(reported)?.nodeName;
-  return earlier && !sources.isUsedByAnyHost(earlier) ? { kind: 'renamed', expected: earlier } : null;
+  // The record identifies the machine only if no other host has a copy, and the machine reports that member's name.
+  const hasCopy = (each: DesiredHost): boolean => recoveryFilesOf(sources.observationOf(each)).record?.id === record.id;
+  const isOnlyCopy = sources.hosts.filter(hasCopy).length === 1;
+  const reportsMember = sources.members.some(({ name, nodeName }) => name === record.member && nodeName === reported);
+  if (!isOnlyCopy || !reportsMember) return null;
+
+  const recoveredHost = sources.hosts.find(({ host }) => host.name === record.host);
+  return recoveredHost === undefined ? null : { kind: 'taken', other: recoveredHost };
 }
 
 /**
- * Nothing contradicts the name, but it may be that of a machine outside the inventory, so a second source must agree.
+ * A server has restarted after its hostname changed from "old" to "new". It has registered the Node "new", which seems
+ * to confirm the name, but its etcd member still goes by "old".
  */
+function checkMemberName(sources: NameSources, { entry, reported }: Report): Objection | null {
+  if (!sources.hasDatastore(entry)) return null;
+  const nameInMember = sources.cluster.findMemberUnderOtherName(reported)?.nodeName;
+  if (!nameInMember || sources.isUsedByAnyHost(nameInMember)) return null;
+  return { kind: 'renamed', expected: nameInMember };
+}
+
+/** Nothing contradicts the name, but it may be that of a machine outside the inventory. A second source must agree. */
 function checkConfirmation(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (isNameConfirmed(sources, entry, reported)) return null;
-  return { kind: sources.findAbandonedNode(entry) === undefined ? 'unconfirmed' : 'renamed' };
+  return { kind: sources.findEarlierName(entry) === undefined ? 'unconfirmed' : 'renamed' };
 }

@@ -1,6 +1,5 @@
-import type { Host } from '../../fleet/fleet.js';
 import type { DesiredHost } from '../desired.js';
-import type { Member, NodeObservation } from '../observed/cluster.js';
+import { AddressIndex, type NodeLists } from './addresses.js';
 
 // Finds out which nodes a host may be without asking the host, by comparing its inventory name and address with the
 // cluster's Nodes and etcd members. host-to-node-mapping.ts has the overview.
@@ -20,7 +19,7 @@ export interface Evidence {
 
 const NO_EVIDENCE: Evidence = { hasMemberAddress: false, hasNodeAddress: false, hasName: false };
 
-/** A kubelet can change the address of its Node, but not that of an etcd member. */
+/** The member's address is the hardest to fake: a kubelet can change the address of its Node, but not that one. */
 const STRONGEST_FIRST: readonly (keyof Evidence)[] = ['hasMemberAddress', 'hasNodeAddress', 'hasName'];
 
 /** Positive if `one` is stronger, and negative if `other` is. The strongest kind that only one of them has decides. */
@@ -34,22 +33,13 @@ export function hasAnyAddress({ hasMemberAddress, hasNodeAddress }: Evidence): b
   return hasMemberAddress || hasNodeAddress;
 }
 
-/** The managed cluster's etcd members and Nodes. */
-export interface NodeLists {
-  readonly all: readonly Member[];
-  /** Null if the Nodes could not be listed. */
-  readonly nodes: ReadonlyMap<string, NodeObservation> | null;
-}
-
-/** k3s lowercases the hostname, and either name may include a domain. */
+/** k3s lowercases the hostname, and both an inventory name and a node name may include a domain. */
 const shortName = (name: string): string => name.toLowerCase().split('.')[0] ?? '';
 
 /** Whether the inventory calls the host by this node name, or did so before the edit. */
 export function isNamedLike({ host, before }: Pick<DesiredHost, 'host' | 'before'>, node: string): boolean {
-  return [host, before ?? host].some(({ name }) => {
-    const own = name.toLowerCase();
-    return own === node || shortName(own) === node || own === shortName(node);
-  });
+  const inventoryNames = [host.name, (before ?? host).name].map((name) => name.toLowerCase());
+  return inventoryNames.some((name) => name === node || shortName(name) === node || name === shortName(node));
 }
 
 /** The evidence for all pairs of a host and a node, indexed in both directions. */
@@ -61,21 +51,25 @@ export class NodeEvidence {
   readonly #hostsByNode = new Map<string, readonly DesiredHost[]>();
 
   constructor(hosts: readonly DesiredHost[], lists: NodeLists) {
-    const memberNames = lists.all.flatMap(({ nodeName }) => nodeName ?? []);
+    const memberNames = lists.members.flatMap(({ nodeName }) => nodeName ?? []);
     this.registered = new Set([...memberNames, ...(lists.nodes?.keys() ?? [])]);
-    const index = buildIndex(hosts, lists, this.registered);
+    const index: Index = {
+      addresses: new AddressIndex(hosts, lists),
+      nodesByShortName: Map.groupBy(this.registered, shortName),
+    };
     for (const entry of hosts) {
-      const byNode = collectEvidence(entry, lists, index);
+      const byNode = collectEvidence(entry, index);
       this.#byHost.set(entry.host.name, byNode);
       for (const node of byNode.keys()) this.#hostsByNode.set(node, [...this.hostsFor(node), entry]);
     }
   }
 
+  /** The evidence that this host is this node. */
   between({ host }: DesiredHost, node: string): Evidence {
     return this.#byHost.get(host.name)?.get(node) ?? NO_EVIDENCE;
   }
 
-  /** The registered names for which the host has any evidence, likeliest first. */
+  /** The names of the nodes for which the host has any evidence, likeliest first. */
   nodesFor({ host }: DesiredHost): readonly string[] {
     const candidates = [...(this.#byHost.get(host.name) ?? [])];
     return candidates.toSorted(([, a], [, b]) => compareEvidence(b, a)).map(([node]) => node);
@@ -89,79 +83,27 @@ export class NodeEvidence {
 
 /** Lookup tables, so that the work for one host does not grow with the number of hosts. */
 interface Index {
-  /** The hosts at each address after the edit, and before it. */
-  readonly hostsAt: ReadonlyMap<string, readonly DesiredHost[]>;
-  readonly formerHostsAt: ReadonlyMap<string, readonly DesiredHost[]>;
-  readonly nodeAt: ReadonlyMap<string, string>;
+  readonly addresses: AddressIndex;
   readonly nodesByShortName: ReadonlyMap<string, readonly string[]>;
 }
 
-const addressOf = ({ address }: Host): string => address.toLowerCase();
-
-function buildIndex(hosts: readonly DesiredHost[], { nodes }: NodeLists, registered: ReadonlySet<string>): Index {
-  const keepingAddress = hosts.filter(({ addressTakenBy }) => addressTakenBy === undefined);
-  return {
-    hostsAt: Map.groupBy(keepingAddress, ({ host }) => addressOf(host)),
-    formerHostsAt: Map.groupBy(hosts, ({ host, before }) => addressOf(before ?? host)),
-    nodeAt: indexNodesByAddress(nodes),
-    nodesByShortName: Map.groupBy(registered, shortName),
-  };
-}
-
-/**
- * If several Nodes report one address, a Node that is gone may have passed it on, so only the Ready ones count. If
- * several of those report it, it is the address of a NAT gateway, and identifies none of them.
- */
-function indexNodesByAddress(nodes: NodeLists['nodes']): ReadonlyMap<string, string> {
-  const reports = [...(nodes ?? [])].flatMap(([name, { addresses, ready }]) =>
-    [...new Set(addresses)].map((address) => ({ name, address, ready })),
-  );
-  const nodeAt = new Map<string, string>();
-  for (const [address, all] of Map.groupBy(reports, ({ address }) => address.toLowerCase())) {
-    const [owner, ...others] = all.length === 1 ? all : all.filter(({ ready }) => ready);
-    if (owner !== undefined && others.length === 0) nodeAt.set(address, owner.name);
-  }
-  return nodeAt;
-}
-
 /** The evidence of one host, by node name. */
-function collectEvidence(entry: DesiredHost, lists: NodeLists, index: Index): ReadonlyMap<string, Evidence> {
+function collectEvidence(entry: DesiredHost, index: Index): ReadonlyMap<string, Evidence> {
   const byNode = new Map<string, Evidence>();
-  const add = (node: string | null | undefined, kind: keyof Evidence): void => {
-    if (node) byNode.set(node, { ...(byNode.get(node) ?? NO_EVIDENCE), [kind]: true });
+  const add = (kind: keyof Evidence, nodes: readonly string[]): void => {
+    for (const node of nodes) {
+      if (node !== '') byNode.set(node, { ...(byNode.get(node) ?? NO_EVIDENCE), [kind]: true });
+    }
   };
-  const before = entry.before ?? entry.host;
-  const addresses = listIdentifyingAddresses(entry, index);
-
-  // After a renumbering, a member keeps its former address. An address that was another host's therefore does not
-  // count.
-  const peerAddresses = addresses.filter((each) => each === addressOf(before) || !index.formerHostsAt.has(each));
-  for (const member of lists.all) {
-    if (member.addresses.some((each) => peerAddresses.includes(each))) add(member.nodeName, 'hasMemberAddress');
-  }
-
-  for (const address of addresses) {
-    const node = index.nodeAt.get(address);
-    // If the address has passed to another host, a Ready Node at that address is the other host's.
-    const isSuccessorsNode = entry.addressTakenBy !== undefined && lists.nodes?.get(node ?? '')?.ready;
-    if (!isSuccessorsNode) add(node, 'hasNodeAddress');
-  }
-
-  for (const { name } of [entry.host, before]) {
-    const similar = index.nodesByShortName.get(shortName(name)) ?? [];
-    for (const node of similar) if (isNamedLike(entry, node)) add(node, 'hasName');
-  }
+  add('hasMemberAddress', index.addresses.listMembersAt(entry));
+  add('hasNodeAddress', index.addresses.listNodesAt(entry));
+  add('hasName', listNodesNamedLike(entry, index));
   return byNode;
 }
 
-/**
- * The host's address after the edit and before it. Hosts behind one NAT gateway share an address, which is left out.
- */
-function listIdentifyingAddresses(entry: DesiredHost, { hostsAt, formerHostsAt }: Index): readonly string[] {
-  const current = addressOf(entry.host);
-  const former = addressOf(entry.before ?? entry.host);
-  const addresses: string[] = [];
-  if (hostsAt.get(current)?.length === 1 && entry.addressTakenBy === undefined) addresses.push(current);
-  if (formerHostsAt.get(former)?.length === 1) addresses.push(former);
-  return addresses;
+/** The nodes that have the host's inventory name, from after the edit or before it. */
+function listNodesNamedLike(entry: DesiredHost, { nodesByShortName }: Index): readonly string[] {
+  const inventoryNames = [entry.host.name, (entry.before ?? entry.host).name];
+  const similarNodes = inventoryNames.flatMap((name) => nodesByShortName.get(shortName(name)) ?? []);
+  return similarNodes.filter((node) => isNamedLike(entry, node));
 }

@@ -1,9 +1,10 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { ClusterState } from '../cluster-state.js';
-import { type Desired, type DesiredHost, isOrWasServer } from '../desired.js';
+import type { Desired, DesiredHost } from '../desired.js';
 import { memoize } from '../memoize.js';
 import type { NameConflict, NodeMapping } from '../observed/observation.js';
 import { findNameConflict } from './conflict-rules.js';
+import { findDeadServerByElimination } from './dead-server.js';
 import { type ManagedCluster, NameSources } from './sources.js';
 
 // Maps each host to its Node and its etcd member, both of which go by the node name. No other code may decide that.
@@ -16,14 +17,15 @@ import { type ManagedCluster, NameSources } from './sources.js';
 // For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
 // an etcd member, and an apply would remove the member of the healthy n3.
 
-/** Kubernetes accepts no longer name, and a host may report any text. */
+/** The longest node name that Kubernetes accepts. A host may report any text, so messages cut it to this length. */
 export const MAX_NAME_LENGTH = 253;
 
+/** The node name of each host, by inventory name. It is null if it is unknown or cannot be believed. */
 type Names = NodeMapping['names'];
 
 // --- Live runs
 
-/** The names as declared or reported, before any check. They serve to find the managed cluster. */
+/** The names as declared or reported, before any check. */
 export function listUncheckedNames({ desired, observed }: ClusterState): Names {
   return new Map(
     desired.hosts.map(({ host }) => {
@@ -34,6 +36,7 @@ export function listUncheckedNames({ desired, observed }: ClusterState): Names {
   );
 }
 
+/** Checks every reported name, and then infers the names of the hosts that could not be asked. */
 export function mapHostsToNodes(state: ClusterState, cluster: ManagedCluster): NodeMapping {
   const sources = new NameSources(state, cluster, listUncheckedNames(state));
   const conflicts = new Map<string, NameConflict>();
@@ -45,6 +48,7 @@ export function mapHostsToNodes(state: ClusterState, cluster: ManagedCluster): N
   const checked = new Map<string, string | null>();
   for (const entry of state.desired.hosts) {
     const { name, nodeName: declared } = entry.host;
+    // A conflict discards only the host's report. A name that the inventory declares still holds.
     checked.set(name, conflicts.has(name) ? declared : sources.uncheckedNameOf(entry));
   }
 
@@ -52,71 +56,42 @@ export function mapHostsToNodes(state: ClusterState, cluster: ManagedCluster): N
   return { names: new Map([...checked, ...inferred]), conflicts };
 }
 
-/** The names of the hosts that could not be asked. A host gets one only if no other host has it or would get it too. */
+/** The names of the hosts that could not be asked. A host for which no name is safe to assume is left out. */
 function inferMissingNames(sources: NameSources, checked: NodeMapping): Names {
-  const { desired, observed } = sources.state;
-  const unasked = desired.hosts.filter((entry) => {
-    const observation = observed.hosts.get(entry.host.name);
-    // A host whose Docker engine is down may be as unable to report its name as one that does not answer.
-    const isUnavailable = observation?.kind === 'unreachable' || observation?.engine !== undefined;
-    return isUnavailable && sources.uncheckedNameOf(entry) === null;
-  });
+  const unasked = sources.hostsWithoutName().filter((entry) => isUnavailable(sources.state, entry));
   if (unasked.length === 0) return new Map();
 
   const usedNames = new Set(checked.names.values());
-  const areAllMembersMapped = sources.cluster.all.every(({ nodeName }) => usedNames.has(nodeName));
+  const areAllMembersMapped = sources.members.every(({ nodeName }) => usedNames.has(nodeName));
+  // Elimination relies on the names of all other hosts, so a single conflict rules it out.
   const deadServer = checked.conflicts.size === 0 ? findDeadServerByElimination(sources) : null;
+
   const guessName = (entry: DesiredHost): string | null => {
+    // 1. The host is the only server without a node, and one server node has no host.
     if (entry === deadServer?.entry) return deadServer.node;
-    const likeliest = sources.likeliestNodeOf(entry);
-    if (likeliest !== undefined) return likeliest;
-    // An etcd member that matches no host may belong to this one, whose assumed name is then uncertain.
+    // 2. The host's address or inventory name matches a node.
+    const matchingNode = sources.likeliestNodeOf(entry);
+    if (matchingNode !== undefined) return matchingNode;
+    // 3. Assume the inventory name, as an offline plan does. That is unsafe while an etcd member has no host, because
+    // the member may be this host's under another name.
     if (!areAllMembersMapped) return null;
-    return assumeMapping(desired).names.get(entry.host.name) ?? null;
+    return assumeMapping(sources.state.desired).names.get(entry.host.name) ?? null;
   };
 
   const inferred = new Map<string, string | null>();
-  for (const [node, [entry, ...others]] of Map.groupBy(unasked, guessName)) {
-    if (entry !== undefined && others.length === 0 && !usedNames.has(node)) inferred.set(entry.host.name, node);
+  for (const [guess, hosts] of Map.groupBy(unasked, guessName)) {
+    const isContested = hosts.length > 1 || usedNames.has(guess);
+    if (guess === null || isContested) continue;
+    for (const { host } of hosts) inferred.set(host.name, guess);
   }
   return inferred;
 }
 
-/**
- * On a mesh VPN, the inventory may have neither the name nor the address of a server that has died. It is still certain
- * which node that was, if the cluster has one server that is down and matches no host, and only one host may be that
- * one.
- */
-function findDeadServerByElimination(
-  sources: NameSources,
-): { readonly entry: DesiredHost; readonly node: string } | null {
-  const { hosts, cluster } = sources.state.desired;
-  const { all: members, nodes, record } = sources.cluster;
-  // An inventory without a bootstrap server lists only a part of the cluster.
-  if (nodes === null || cluster.bootstrap === null) return null;
-  const nodeOf = (entry: DesiredHost): string | undefined =>
-    sources.uncheckedNameOf(entry) ?? sources.likeliestNodeOf(entry);
-  const mapped = new Set(hosts.map(nodeOf));
-
-  let unmapped = members.flatMap(({ nodeName }) => nodeName ?? []).filter((name) => !mapped.has(name));
-  let deferred: readonly string[] = [];
-  if (unmapped.length === 0) {
-    // The member may have been removed already. Its Node outlasts it, and has to be deleted next.
-    unmapped = [...nodes].filter(([name, each]) => each.hasServerMetadata && !mapped.has(name)).map(([name]) => name);
-    // Once the replacement has been applied, only the apply record shows that the host was a server.
-    deferred = record?.pending?.deferred ?? [];
-  }
-  const [node, ...otherNodes] = unmapped;
-  if (node === undefined || otherNodes.length > 0) return null;
-
-  const isDeferred = ({ host }: DesiredHost): boolean => deferred.includes(host.name);
-  const mayBeThatServer = (each: DesiredHost): boolean =>
-    nodeOf(each) === undefined && (each.before === null || isOrWasServer(each) || isDeferred(each));
-  const [entry, ...otherHosts] = hosts.filter(mayBeThatServer);
-  if (entry === undefined || otherHosts.length > 0) return null;
-
-  const wasServer = (entry.before ?? entry.host).role === 'server' || isDeferred(entry);
-  return wasServer && nodes.get(node)?.ready !== true ? { entry, node } : null;
+/** The host does not answer, or its Docker engine is down, which can hide its node name just as well. */
+function isUnavailable({ observed }: ClusterState, { host }: DesiredHost): boolean {
+  const observation = observed.hosts.get(host.name);
+  const isEngineDown = observation?.kind === 'reached' && observation.engine !== undefined;
+  return observation?.kind === 'unreachable' || isEngineDown;
 }
 
 // --- Offline plans
@@ -128,12 +103,12 @@ export function assumedNodeName(host: Host): string {
 
 /** The names in an offline plan depend only on the inventory, so they are the same at every step. */
 export const assumeMapping = memoize(({ hosts }: Desired): NodeMapping => {
-  const namesAtBase = new Set(hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
+  const namesBeforeEdit = new Set(hosts.flatMap(({ before }) => (before === null ? [] : assumedNodeName(before))));
   const assumeName = ({ host, before }: DesiredHost): string => {
     if (host.nodeName !== null) return host.nodeName;
     if (before !== null) return assumedNodeName(before);
-    // An added host may reuse the inventory name of one that leaves.
-    return namesAtBase.has(host.name) ? `${host.name} (new)` : host.name;
+    // The edit adds this host. If an existing host has that node name, the suffix keeps the two apart.
+    return namesBeforeEdit.has(host.name) ? `${host.name} (new)` : host.name;
   };
   return { names: new Map(hosts.map((entry) => [entry.host.name, assumeName(entry)])), conflicts: new Map() };
 });

@@ -8,41 +8,65 @@ import { describeUnfinished } from './restart/maintenance/unfinished.js';
 import { beginRestart, recordNode } from './restart/node-restart.js';
 import { checkBeforeRestart, checkRestartable } from './restart/node-restart-checks.js';
 
-// Plans `fleet-role drain HOST`, which is the first half of a node restart. It runs the restart checks, drains the
-// node, marks the Node as taken out and leaves the machine to the operator. `fleet-role uncordon` is the second half.
+// Plans `fleet-role drain HOST`. It checks that the cluster can spare the node, drains it, and marks its Node as "taken
+// out": the operator may then turn the machine off, and only `fleet-role uncordon` returns the node to service.
 //
-// For example, a healthy server takes three rounds: the checks and the drain; the checks, the mark and a wait for the
-// evicted pods; and the checks alone.
+// fleet-role treats the two commands as the halves of one restart, which the operator carries out between them. This
+// file therefore uses the checks and the first steps of a restart, although it restarts nothing.
+//
+// `planDrain` is called again after each round of steps, and repeats its checks each time. A healthy node takes three:
+//
+//   1. Drain the node, and record its state for `fleet-role uncordon` to compare with.
+//   2. Mark the Node with the step `take-out`, and wait for the evicted pods.
+//   3. No step remains, and the command succeeds.
 
 const WHY = 'A drain was requested.';
+
+/** An answer without steps or refusals ends the run successfully. */
+const FINISHED: NextSteps = { steps: [], refused: [] };
 
 export function planDrain(facts: Facts, host: HostFacts): NextSteps {
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return stop(blockers);
-  // An unfinished restart or upgrade has a node in progress. That node has checks of its own, so only the same command
-  // may return it to service, and no other node is drained before that.
-  const record = currentMaintenance(facts);
-  if (record?.active) return stop([describeUnfinished(facts, record)]);
 
-  // A broken agent is out of service already, so it does not wait for the other nodes to be healthy. If it did, two
-  // broken agents would block each other.
-  const isRepair = host.desiredRole === 'agent' && !host.isInService;
-  const refused = isRepair ? checkRestartable(facts, host) : checkBeforeRestart(facts, host);
+  // An unfinished `restart` or `upgrade` may have left a node out of service. That command has to verify and return its
+  // node before any node is drained.
+  const maintenance = currentMaintenance(facts);
+  if (maintenance?.active) return stop([describeUnfinished(facts, maintenance)]);
+
+  // `checkRestartable` examines only this host. `checkBeforeRestart` also requires the other nodes to be healthy. A
+  // broken agent is exempt from that, because two broken agents would otherwise block each other.
+  const isBrokenAgent = host.desiredRole === 'agent' && !host.isInService;
+  const refused = isBrokenAgent ? checkRestartable(facts, host) : checkBeforeRestart(facts, host);
   if (refused.length > 0) return stop(refused);
 
-  // The operator turns the machine off when this run succeeds, so it ends only after the checks have passed once more.
-  const isFinished = host.isTakenOut && host.did('take-out');
-  if (isFinished) return stop([]);
+  // The operator turns the machine off when this run succeeds, so the run ends only here, after the checks. The Node
+  // must show the mark, and this run must have set it: repeating the command on a marked node drains it again.
+  if (host.isTakenOut && host.did('take-out')) return FINISHED;
+
+  // Without a Node, there is nothing to drain or mark. The check of the host's health supplies the refusal.
   if (host.node === null) return stop(checkHostEndStates(facts, [host]));
-  return planTakeOut(facts, host, isRepair);
+
+  return planTakeOut(facts, host, isBrokenAgent);
 }
 
-function planTakeOut(facts: Facts, host: HostFacts, isRepair: boolean): NextSteps {
-  const preparation = recordNode(host);
-  const next = beginRestart(facts, { host, why: WHY, isRepair, action: { action: 'take-out' }, preparation });
-  const marksDrainedNode = next.steps.at(-1)?.action === 'take-out' && host.did('drain');
-  if (!marksDrainedNode) return next;
+/** Plans rounds 1 and 2. */
+function planTakeOut(facts: Facts, host: HostFacts, isBrokenAgent: boolean): NextSteps {
+  // `beginRestart` returns the drain and the `preparation` as long as either is due. After that, it returns `action`.
+  const next = beginRestart(facts, {
+    host,
+    why: WHY,
+    isRepair: isBrokenAgent,
+    preparation: recordNode(host),
+    action: { action: 'take-out' },
+  });
+  const isMarkingRound = next.steps.at(-1)?.action === 'take-out';
+  if (!isMarkingRound) return next;
+
+  // The drain is skipped if k3s does not work on the node, or with `--drain none`. No pod was evicted in that case.
+  if (!host.did('drain')) return next;
+
   // The evicted pods get time to start elsewhere. Otherwise, the drain of the next machine could evict the last ready
-  // replica of a workload.
+  // replica of a workload. `takenOut` says that this node stays out, so pods that fit no other node are not awaited.
   return batch(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
 }

@@ -1,3 +1,4 @@
+import type { Refusal } from '../operations/refusal.js';
 import type { ClusterState } from '../state/cluster-state.js';
 import { hostsToContact } from '../state/desired.js';
 import { Facts, type SafetyRules } from '../state/facts.js';
@@ -15,7 +16,13 @@ import { checkCommandDeadline } from './restart/maintenance/unfinished.js';
 import { sortInFixOrder } from './rules/fix-order.js';
 import { planUncordon } from './uncordon.js';
 
-/** The steps that may run now. The function is pure and stateless, so any run can resume an interrupted one. */
+// The entry point of the planner. It derives the facts from the desired and the observed state, and passes them to the
+// planner for the kind of run, such as `planApply`.
+//
+// A run proceeds in rounds: it asks `nextSteps`, executes those steps, observes the hosts and asks again. It ends when
+// the answer has no steps. The planner keeps no state of its own, so any run can resume an interrupted one.
+
+/** The steps that may run now, and the changes that are refused. */
 export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const contacted = new Set(hostsToContact(state.desired).map(({ host }) => host.name));
   if (contacted.size === 0) return { steps: [], refused: [] };
@@ -24,22 +31,21 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   const run = runOf(state);
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
   const next = planRun(facts, hosts, run);
+  // The operator reads the refusals from the top, so the one that has to be fixed first comes first.
   return { ...next, refused: sortInFixOrder(facts, next.refused, ({ remedy }) => remedy) };
 }
 
 function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { kind: 'recovery' }>): NextSteps {
-  const { state } = facts;
-  const ofRecovery = checkRecoveries(facts);
-  if (ofRecovery.length > 0) {
-    // If superseded servers are the only problem, the stopped servers of the recovered cluster may still be started.
-    const isOnlySuperseded = ofRecovery.every(({ code }) => code === 'superseded');
-    const mayRestore = isOnlySuperseded && run.kind !== 'disable' && !isNodeOperation(state.intent);
-    return { steps: mayRestore ? restoreQuorum(facts) : [], refused: ofRecovery };
-  }
-  // A restart or an upgrade waits for the deadline of its own earlier run. Any other run is refused until then.
+  const recoveryRefusals = checkRecoveries(facts);
+  if (recoveryRefusals.length > 0) return planBlockedByRecovery(facts, run, recoveryRefusals);
+
+  // `restart` and `upgrade` can run a command of the operator on a host. If such a run is interrupted, that command may
+  // continue until its time limit, which is stored in the cluster as a deadline. Another `restart` or `upgrade` waits
+  // for the deadline itself. Every other run is refused until it has passed.
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
-  const inProgress = checkCommandDeadline(facts);
-  if (inProgress.length > 0) return stop(inProgress);
+  const deadlineRefusals = checkCommandDeadline(facts);
+  if (deadlineRefusals.length > 0) return stop(deadlineRefusals);
+
   switch (run.kind) {
     case 'apply':
       return planApply(facts, hosts);
@@ -56,12 +62,33 @@ function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { 
     case 'drift':
       return planDrift(facts, hosts);
     case 'disable':
+      // The inventory does not set `fleet_role_enabled: true` for this cluster.
       return planStopManaging(facts, hosts);
   }
 }
 
-/** Whether the whole cluster matches the inventory. A completed rejoin may leave changes to other hosts pending. */
+/**
+ * Plans a run that is refused because of an earlier `fleet-role recover`, such as one that has not finished.
+ *
+ * There is one case in which such a run still has steps. Suppose that the cluster was recovered from n1 while n2 and n3
+ * were off. n2 and n3 are then "superseded": their datastores date from before the recovery. If they come back while
+ * n1 is stopped, only the old cluster responds. Starting n1 brings the recovered cluster back.
+ */
+function planBlockedByRecovery(facts: Facts, run: Run, refused: readonly Refusal[]): NextSteps {
+  // Disabling fleet-role only removes files. The node operations (`restart`, `upgrade`, `drain` and `uncordon`) need a
+  // cluster that works. These runs leave the repair of any outage to an apply.
+  if (run.kind === 'disable' || isNodeOperation(facts.state.intent)) return stop(refused);
+
+  const concernsOnlySupersededServers = refused.every(({ code }) => code === 'superseded');
+  return concernsOnlySupersededServers ? { steps: restoreQuorum(facts), refused } : stop(refused);
+}
+
+/**
+ * Whether the whole cluster matches the inventory. It asks what an apply would do, whatever the actual command is,
+ * because a command such as `rejoin n2` can succeed while other hosts still await a change.
+ */
 export function isConverged(state: ClusterState): boolean {
-  const { steps, refused } = nextSteps({ ...state, intent: { ...state.intent, mode: 'apply', host: null } });
+  const asApply: ClusterState = { ...state, intent: { ...state.intent, mode: 'apply', host: null } };
+  const { steps, refused } = nextSteps(asApply);
   return steps.length === 0 && refused.length === 0;
 }

@@ -15,39 +15,48 @@ import { type RestartAction, verifyRestart } from './restart/node-restart.js';
 import { checkRole, refuse, refuseUntilApplied, runsVersion } from './restart/node-restart-checks.js';
 import { accessBlocker, hostBlocker, identityBlocker } from './rules/host-blockers.js';
 
-// Plans `fleet-role uncordon HOST`, which is the second half of the node restart that `fleet-role drain` began. It
-// removes the taken-out annotation, starts k3s if necessary, verifies the node and uncordons it.
+// Plans `fleet-role uncordon HOST`. Earlier, `fleet-role drain HOST` has drained the node, recorded its state and
+// marked it as "taken out", so that the operator could work on the machine. This command returns the node to service.
 //
-// The annotation is removed before the node is verified. For example, a server may come back with an empty disk.
-// Without the annotation, it is an ordinary broken node under fleet-role's cordon, so the usual advice repairs it, and
-// that repair uncordons it.
+// fleet-role treats the two commands as the halves of one restart, which the operator carries out between them. The
+// node is therefore verified by the same code as after any restart.
+//
+// `planUncordon` is called again after each round of steps, until it returns none. The rounds remove the mark, start
+// k3s if necessary, verify the node and uncordon it.
+//
+// The mark is removed first, because no run uncordons a marked node. For example, a server may come back with an
+// empty disk, and fail its verification. Without the mark, `fleet-role rejoin` can repair it, and then uncordons it.
 
 const WHY = 'An uncordon was requested.';
 
 export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   const blockers = checkBeforeAnyStep(facts, host);
   if (blockers.length > 0) return stop(blockers);
+  // The step `take-back` removes the mark, and leaves the cordon.
   if (host.isTakenOut) return batch(host.name, WHY, { action: 'take-back' });
 
   const faults = checkFitForService(facts, host);
   if (faults.length > 0) return stop(faults);
 
-  const isRestartOpen = host.isCordonedByUs || host.node?.beforeRestart !== undefined;
-  if (isRestartOpen) {
+  // The drain has left a cordon and a record of the node's state. The last steps of this command remove both.
+  const hasRecordFromDrain = host.node?.beforeRestart !== undefined;
+  if (host.isCordonedByUs || hasRecordFromDrain) {
     const next = planReturnToService(facts, host);
     if (next.steps.length > 0 || next.refused.length > 0) return next;
   }
+
+  // No step remains. The run succeeds if this last check has no refusal.
   return stop(checkInService(facts, host));
 }
 
-/** The cluster must allow a node operation, and the right machine must answer at the host's address. */
+/** The cluster must be adopted and respond, and the right machine must answer at the host's address. */
 function checkBeforeAnyStep(facts: Facts, host: HostFacts): readonly Refusal[] {
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return blockers;
-  // The node in progress of an unfinished restart or upgrade has checks of its own, so only that command may uncordon
-  // it.
-  const record = currentMaintenance(facts);
-  if (record?.active?.host === host.name) return [describeUnfinished(facts, record)];
+  // If an unfinished `restart` or `upgrade` was working on this host, only that command may uncordon it, because it has
+  // checks of its own to make first.
+  const maintenance = currentMaintenance(facts);
+  if (maintenance?.active?.host === host.name) return [describeUnfinished(facts, maintenance)];
   const blocker = accessBlocker(facts, host) ?? identityBlocker(facts, host);
   return blocker === null ? [] : [blocker];
 }
@@ -62,38 +71,62 @@ function checkFitForService(facts: Facts, host: HostFacts): readonly Refusal[] {
   return isDemotionUnfinished ? [refuseUntilApplied([host.name])] : [];
 }
 
-/** Applies have skipped the host while it was down, so it first gets what they would have done: files and a start. */
 function planReturnToService(facts: Facts, host: HostFacts): NextSteps {
+  // Applies have skipped the host while it was down, so files such as its guards or its join URL may be outdated.
   const files = planFileUpdates(facts, host);
   if (files.length > 0) return runSteps(files);
 
-  const { role } = host.host;
-  const needsRepair = !host.isUp(role) || host.hasOtherNodePassword || findAgentRepairReason(facts, host) !== null;
-  const verification = needsRepair ? null : verifyReturnedNode(facts, host);
-  if (verification !== null) return verification;
+  // An apply has the steps that start or repair k3s.
+  if (needsStartOrRepair(facts, host)) return planAsInApply(facts, host);
 
-  // An apply's planner has the steps for both cases that remain: the repair, and the uncordon of a verified node.
+  // If k3s keeps exiting, and this run has not just started it, a wait would only delay the refusal that says so.
+  const keepsExiting = host.service(host.host.role)?.isCrashLooping;
+  if (keepsExiting && !host.wasStarted) return stop(checkHostEndStates(facts, [host]));
+
+  const pendingVerification = planVerification(facts, host);
+  if (pendingVerification !== null) return pendingVerification;
+
+  // The node is verified. An apply uncordons such a node, and waits for its workloads.
+  return planAsInApply(facts, host);
+}
+
+function needsStartOrRepair(facts: Facts, host: HostFacts): boolean {
+  if (!host.isUp(host.host.role)) return true;
+  // If the machine was replaced, k3s rejects it until the node password of the earlier machine is deleted.
+  if (host.hasOtherNodePassword) return true;
+  return findAgentRepairReason(facts, host) !== null;
+}
+
+/** The next steps that an apply would take on this host. */
+function planAsInApply(facts: Facts, host: HostFacts): NextSteps {
   const { steps, refused } = planHost(facts, host);
   return { steps, refused: refused === null ? [] : [refused] };
 }
 
-/** Null once the node is back as expected. */
-function verifyReturnedNode(facts: Facts, host: HostFacts): NextSteps | null {
-  // If k3s keeps exiting, a wait would only delay the advice.
-  if (!host.wasStarted && host.service(host.host.role)?.isCrashLooping) return stop(checkHostEndStates(facts, [host]));
-  // The version must be the same as before, unless the operator's playbook has installed the declared release.
-  const version = targetVersionOf(host);
-  const action: RestartAction =
-    version && runsVersion(host, version) ? { action: 'take-out', version } : { action: 'take-out' };
-  return verifyRestart(facts, { host, why: WHY, action }, host.node?.beforeRestart ?? {});
+/** Waits until the node is Ready, and then compares it with the drain's record. Null once it has passed. */
+function planVerification(facts: Facts, host: HostFacts): NextSteps | null {
+  // `verifyRestart` is told how the node was restarted: by the operator, while it was taken out. This action only
+  // describes that, and is not executed.
+  let action: RestartAction = { action: 'take-out' };
+  // The node must have the same k3s version as before, unless the operator has installed the one in the inventory.
+  const declaredVersion = targetVersionOf(host);
+  if (declaredVersion && runsVersion(host, declaredVersion)) action = { ...action, version: declaredVersion };
+
+  const recordFromDrain = host.node?.beforeRestart ?? {};
+  return verifyRestart(facts, { host, why: WHY, action }, recordFromDrain);
 }
 
-/** The final check, once no step remains. */
+/** Why the command has not succeeded, although no step remains; empty if it has. */
 function checkInService(facts: Facts, host: HostFacts): readonly Refusal[] {
   const unhealthy = checkHostEndStates(facts, [host]);
   if (unhealthy.length > 0) return unhealthy;
-  // A cordon that is not fleet-role's always stays. That is a refusal only if this run had no restart to finish.
-  if (!host.node?.unschedulable || host.did('await-workloads')) return [];
+  if (!host.node?.unschedulable) return [];
+
+  // A person or another tool has cordoned the node, and fleet-role never lifts such a cordon. If this run has brought
+  // the node back from a drain, it has still done its job. The wait for the workloads is the last step of that job.
+  const hasReturnedNode = host.did('await-workloads');
+  if (hasReturnedNode) return [];
+  // Otherwise the command has had no effect, so it tells the operator why.
   const message = `${host.name} has a cordon that is not fleet-role's. If no other tool needs it, run ${quoteWords('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`;
   return refuse('foreign-cordon', host, message);
 }

@@ -281,7 +281,7 @@ const LOST_HOSTS: readonly Mutation[] = [
   {
     name: 'lost: the member is removed before the drain',
     file: 'src/plan/apply/schedule.ts',
-    from: 'first === undefined || first.isDrained',
+    from: 'replacement === undefined || replacement.isDrained',
     to: 'true',
     test: deadTest('a failed drain'),
   },

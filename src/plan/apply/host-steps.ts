@@ -17,6 +17,9 @@ import { planCompletion } from './completion.js';
 //
 // For example, a demotion takes five calls: the drain; the fence; the removal of the member; everything from the stop
 // to a Ready agent; and the uncordon. A run that finds a fenced server without a member begins with the fourth.
+//
+// Two special cases precede the role change: the reset of a replaced machine's node password, and the migration of a
+// server from SQLite to etcd.
 
 export function planHost(facts: Facts, host: HostFacts): HostPlan {
   const next = planNextPart(facts, host);

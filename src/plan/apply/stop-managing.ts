@@ -4,29 +4,44 @@ import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import type { ReachedHost } from '../../state/observed/host.js';
 import { type HostPlan, type NextSteps, NO_STEPS, proceed, refuseHost, step, stop } from '../host-plan.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import { accessBlocker } from '../rules/host-blockers.js';
 import { storedWork } from './pending-work.js';
 
+// Plans the run that follows `fleet_role_enabled: false`. It removes the guards and the role files from the hosts, and
+// deletes what fleet-role has stored in the cluster. Nothing restarts.
+//
+// The run is refused if a host still depends on those files. For example, the demotion of n3 was interrupted after its
+// etcd member had been removed. Without its guards, the server on n3 could start at the next reboot as a second
+// cluster.
+//
+// "The collection" is the Ansible collection exadev.github_runner, which provisions some clusters. It uses role files
+// too, so on some hosts the role file stays: see `keepsRoleFile` below.
+
 const WHY = 'fleet-role is disabled for this cluster.';
 
-/**
- * Plans the run that follows `fleet_role_enabled: false`, which removes fleet-role's files from the hosts. Nothing
- * restarts. The run is refused where only those files keep k3s from starting in the wrong role, or as a second cluster.
- */
 export function planStopManaging(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
-  // Of the cluster's blockers, only one applies: this commit must not be older than the last applied one.
+  // Of the problems that block an apply, only one applies here: the commit is older than the last applied one. Its code
+  // is `rollback`, because applying it would roll the inventory back.
   const olderCommit = clusterBlockers(facts).filter(({ code }) => code === 'rollback');
   if (olderCommit.length > 0) return stop(olderCommit);
-  const removals = hosts.map((host) => planFileRemoval(facts, host));
-  const refused = [...removals.flatMap((removal) => removal.refused ?? []), ...checkPendingRemovals(facts)];
-  // A pending role change still needs the guards on every host.
-  const isBlocked = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
-  return { steps: isBlocked ? [] : removals.flatMap(({ steps }) => steps), refused };
+
+  const hostPlans = hosts.map((host) => planFileRemoval(facts, host));
+  const refused = [...hostPlans.flatMap((plan) => plan.refused ?? []), ...checkPendingRemovals(facts)];
+
+  // A change that is unfinished on one host still needs the guards on all hosts. Any other refusal, such as that of an
+  // unreachable host, concerns only its own host.
+  const hasUnfinishedChange = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
+  if (hasUnfinishedChange) return stop(refused);
+  return { steps: hostPlans.flatMap(({ steps }) => steps), refused };
 }
 
-/** Disabling deletes the record, which is all that remembers a host that was unreachable when it was removed. */
+/**
+ * If a host is unreachable when it leaves the inventory, fleet-role stores its name in the cluster, so that a later
+ * apply stops its k3s. Disabling would delete that list, so it is refused unless the operator forces it.
+ */
 function checkPendingRemovals(facts: Facts): readonly Refusal[] {
   const names = storedWork(facts).removed.map(({ host }) => host);
   if (names.length === 0 || facts.state.intent.forceUnreachable) return [];
@@ -36,43 +51,75 @@ function checkPendingRemovals(facts: Facts): readonly Refusal[] {
   return [{ code: 'pending-change', message, hosts: names, remedy }];
 }
 
-/** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */
-function checkGuardsUnneeded({ hosts }: Facts, host: HostFacts): Refusal | null {
-  const { name, current } = host;
-  const isLeaving = host.isMember && host.node?.removalRequested === true;
-  const hasOwnDatastore = host.isOnSqlite || (host.hasEtcdDatastore && host.member !== 'none' && !host.isSuperseded);
-  const isStoppedServer = host.runningRole === null && host.service('server')?.state !== 'absent';
-  const isFencedOrServer = current?.roleFile !== 'agent' && current?.roleFile !== null;
-  const isHeldBack = isStoppedServer && isFencedOrServer && !hasOwnDatastore;
-  if (!isLeaving && !isHeldBack) return null;
-  const hasOtherServers = hosts.some((other) => other !== host && other.hasEtcdDatastore);
-  if (!hasOtherServers) return null;
-  const cause = isLeaving ? 'is being removed from etcd' : 'has no usable datastore';
-  const message = `The server on ${name} ${cause}, and only its guards keep it from starting a second cluster. Commit fleet_role_enabled: true and run ${quoteCommands(APPLY)}. Disable fleet-role once that has succeeded.`;
-  return { code: 'pending-change', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) };
-}
-
 function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
-  const { current, runningRole, desiredRole, name } = host;
-  if (current === null || current.services.kind === 'unknown')
+  const { current, runningRole } = host;
+  // The host was not reached, or its services could not be read.
+  if (current === null || current.services.kind === 'unknown') {
     return { steps: [], refused: accessBlocker(facts, host) };
-  // The collection writes the override and the role file too, also in clusters that fleet-role has never managed.
-  const wasManaged = facts.isAdopted || facts.hosts.some((other) => other.current?.managedFiles === 'own');
-  if (!wasManaged || current.managedFiles === 'none') return NO_STEPS;
-  // The collection keeps its own role file on an eligible host, and starts the role that the file names.
-  const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
-  if (runningRole !== null && runningRole !== desiredRole && !followsRoleFile) {
-    const message = `${name} runs as ${withArticle(runningRole)} but is declared ${withArticle(host.host.role)}, and would start in the declared role without its role file. Declare it ${withArticle(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
-    return refuseHost({ code: 'running-role', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) });
   }
-  const refused = checkGuardsUnneeded(facts, host);
+  // In a cluster that fleet-role has never managed, any guards and role files are the collection's, so they stay.
+  const wasManaged = facts.isAdopted || facts.hosts.some(hasFilesOnlyFleetRoleWrites);
+  if (!wasManaged || current.managedFiles === 'none') return NO_STEPS;
+
+  const refused = checkRoleWouldStay(host, current) ?? checkGuardsUnneeded(facts, host);
   if (refused !== null) return refuseHost(refused);
 
   const steps: Step[] = [];
-  // A role file that stays must not keep the fence of an interrupted role change.
+  // An interrupted role change may have left a fence. In a role file that stays, it would block the next start of k3s.
   if (current.keepsRoleFile === true && host.hasFenceFile && runningRole !== null) {
     steps.push(step(host, { action: 'write-role', role: runningRole }, WHY));
   }
   steps.push(step(host, { action: 'remove-guards' }, WHY));
   return proceed(steps);
+}
+
+function hasFilesOnlyFleetRoleWrites(host: HostFacts): boolean {
+  return host.current?.managedFiles === 'own';
+}
+
+/** Refuses a host that runs in another role than the inventory declares, and would switch without its role file. */
+function checkRoleWouldStay(host: HostFacts, current: ReachedHost): Refusal | null {
+  const { runningRole, desiredRole, name } = host;
+  if (runningRole === null || runningRole === desiredRole) return null;
+  // A host is "eligible" if the inventory lets the collection make it a server (`voter_eligible`). The collection
+  // starts such a host in the role that its role file names, whatever the inventory declares.
+  const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
+  if (followsRoleFile) return null;
+  const message = `${name} runs as ${withArticle(runningRole)} but is declared ${withArticle(host.host.role)}, and would start in the declared role without its role file. Declare it ${withArticle(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
+  return { code: 'running-role', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) };
+}
+
+/** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */
+function checkGuardsUnneeded({ hosts }: Facts, host: HostFacts): Refusal | null {
+  const { name } = host;
+  const isLeavingEtcd = host.isMember && host.node?.removalRequested === true;
+  const needsGuards = isLeavingEtcd || isHeldOnlyByGuards(host);
+  if (!needsGuards) return null;
+  // If no other host has an etcd datastore, there is no first cluster for a second one to conflict with.
+  const hasOtherServers = hosts.some((other) => other !== host && other.hasEtcdDatastore);
+  if (!hasOtherServers) return null;
+  const cause = isLeavingEtcd ? 'is being removed from etcd' : 'has no usable datastore';
+  const message = `The server on ${name} ${cause}, and only its guards keep it from starting a second cluster. Commit fleet_role_enabled: true and run ${quoteCommands(APPLY)}. Disable fleet-role once that has succeeded.`;
+  return { code: 'pending-change', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) };
+}
+
+/**
+ * Whether the host has a stopped server that must not start. Examples are a fenced server whose member was removed, and
+ * a server whose datastore was wiped.
+ */
+function isHeldOnlyByGuards(host: HostFacts): boolean {
+  const hasServerInstalled = host.service('server')?.state !== 'absent';
+  const isStoppedServer = hasServerInstalled && host.runningRole === null;
+  // If the role file says "agent", the host has become one. If there is none, fleet-role has given the host no role.
+  const isServerOrFenced = host.current?.roleFile === 'server' || host.hasFenceFile;
+  return isStoppedServer && isServerOrFenced && !hasUsableDatastore(host);
+}
+
+/** Whether the server would return to its own cluster if it started. */
+function hasUsableDatastore(host: HostFacts): boolean {
+  if (host.isOnSqlite) return true;
+  // An etcd datastore is of no use once its member is gone, or once `fleet-role recover` has superseded it by
+  // rebuilding the cluster from another server.
+  if (host.member === 'none' || host.isSuperseded) return false;
+  return host.hasEtcdDatastore;
 }

@@ -6,27 +6,39 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isAddedAgent, isGivenUp, listServersLeftDown } from '../../state/lost-hosts/absence.js';
 import { namesOf } from '../../text/lists.js';
 
-/** What the names that an edit adds to `fleet_role_lost_hosts` mean for its plan. `facts` precedes the steps. */
+// The notes of a plan about hosts that are down. There are two kinds:
+//
+//   lostHostNotes       The operator has declared a host lost, by adding it to `fleet_role_lost_hosts`.
+//   skippedServerNotes  A server is down without such a declaration, and the apply continues without it.
+
+/** Says what the plan does with each host that its commit declares lost. `facts` is the state before the steps. */
 export function lostHostNotes(facts: Facts): readonly Note[] {
-  // If the fleet branch has withdrawn the declaration, or could not be checked for that, these notes may not hold.
-  if (facts.state.intent.withdrawal !== undefined) return [];
-  return facts.hosts.flatMap((host) => {
-    const message = host.isDeclaredLost ? describeLoss(facts, host) : null;
-    return message === null ? [] : { code: 'lost-host', message, hosts: [host.name] };
-  });
+  // A later commit on the fleet branch may have taken the declaration back. The notes would then be wrong.
+  const mayBeWithdrawn = facts.state.intent.withdrawal !== undefined;
+  if (mayBeWithdrawn) return [];
+
+  const notes: Note[] = [];
+  for (const host of facts.hosts.filter((each) => each.isDeclaredLost)) {
+    const message = describeLoss(facts, host);
+    if (message !== null) notes.push({ code: 'lost-host', message, hosts: [host.name] });
+  }
+  return notes;
 }
 
 function describeLoss(facts: Facts, host: HostFacts): string | null {
   const { name } = host;
+  // A lost host is "given up" once the run has found that it cannot work with the host, and continues without it.
   if (host.isMember && isGivenUp(facts, host)) {
     const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
     return host.answersSsh ? order : `${order} If it is off, keep it off until the apply has finished.`;
   }
   if (facts.state.observed.isLive) {
+    // An obstacle is anything that keeps fleet-role from changing the services of a host that it has reached.
     const isBack = host.isHealthyVoter && host.current?.obstacle === null;
     return isBack ? `${name} is declared lost, but is back, so it leaves etcd as usual.` : null;
   }
-  // An offline plan leaves a lost server out of its assumed members only if the remaining ones are no majority.
+  // The plan is offline. It assumes that a lost server is still a member, which is the first case above, unless too few
+  // servers remain for quorum. So if this host was a server, quorum is lost.
   if (host.entry.before?.role === 'server') {
     return `${name} is one of too many lost servers for etcd to have quorum. This plan assumes that you have recovered the cluster: run ${quoteCommands(STATUS)} first.`;
   }
@@ -35,16 +47,19 @@ function describeLoss(facts: Facts, host: HostFacts): string | null {
 
 /**
  * An apply that only adds agents may leave a dead server down. This warns of such servers, and offers to replace each
- * with one of the added agents. `facts` is the state at the end.
+ * with one of the added agents. `facts` is the state after the steps.
  */
 export function skippedServerNotes(facts: Facts): readonly Note[] {
   const leftDown = listServersLeftDown(facts);
-  const warning = leftDown.length === 0 ? null : summarizeFailedVoters(facts);
+  if (leftDown.length === 0) return [];
+  const warning = summarizeFailedVoters(facts);
   if (warning === null) return [];
-  const rollout = facts.hosts.some((host) => host.pendingActivation !== null) ? ' The rollout has to wait.' : '';
+  const isRolloutPending = facts.hosts.some((host) => host.pendingActivation !== null);
+  const rollout = isRolloutPending ? ' The rollout has to wait.' : '';
   const notes: Note[] = [{ code: 'unreachable', message: warning.text + rollout, hosts: namesOf(leftDown) }];
 
   const addedAgents = facts.hosts.filter((host) => isAddedAgent(host) && host.isInService);
+  // A server that `fleet-role drain` has taken out is down on purpose, and is expected back.
   const replaceable = leftDown.filter((host) => !host.isTakenOut);
   for (const [index, server] of replaceable.entries()) {
     const agent = addedAgents[index];
@@ -53,6 +68,7 @@ export function skippedServerNotes(facts: Facts): readonly Note[] {
   return notes;
 }
 
+/** Suggests the `fleet-role move` that gives the role of the dead server `host` to the agent `to`. */
 function offerMove(host: string, to: string): Note {
   const move = { kind: 'move', host, to, lost: true } as const;
   return {

@@ -1,19 +1,12 @@
+// Everything through which this layer reaches the outside world. A command supplies the real clients, and a test
+// supplies fakes.
+
 import pLimit, { type LimitFunction } from 'p-limit';
 import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { WaitOptions } from '../system/wait.js';
-
-/** One run of the operator's command. */
-export interface CommandRequest {
-  readonly host: Host;
-  /** The target of an upgrade. */
-  readonly version: string | null;
-  readonly timeoutSeconds: number;
-  /** Stops the command. */
-  readonly signal: AbortSignal;
-}
 
 /** A run's access to the hosts, the cluster and the clock. */
 export interface Clients extends WaitOptions {
@@ -27,6 +20,16 @@ export interface Clients extends WaitOptions {
   readonly onWait?: (text: string, limitSeconds?: number) => void;
   /** Writes a line to the debug log. */
   readonly debug?: (text: string) => void;
+}
+
+/** A request to run the operator's own restart or upgrade command for one host. */
+export interface CommandRequest {
+  readonly host: Host;
+  /** The k3s version that an upgrade must install. Null in a restart. */
+  readonly version: string | null;
+  readonly timeoutSeconds: number;
+  /** Stops the command. */
+  readonly signal: AbortSignal;
 }
 
 /** Runs tasks on at most `parallelism` hosts at a time. */

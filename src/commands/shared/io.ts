@@ -1,26 +1,20 @@
+// The Action and the CLI run the same commands. Each passes them an `Io`, through which a command reads its
+// environment, logs, shows progress and asks for confirmation.
+
 import type { Workstation } from '../../hosts/ssh/options.js';
 import type { Audience } from '../../loading/secrets/confidential.js';
 import type { Logger } from '../../messages/logger.js';
 import type { RunReport } from '../../report/run-report.js';
 import type { Review } from '../../state/cluster-state.js';
 
-/** What a user at a command line adds to a run. */
-export interface Operator {
-  /** The operator's own SSH setup. Absent in the Action, so other code also tests it to tell the two apart. */
-  readonly workstation?: Workstation;
-  /** The absolute path from which the Vault password was read. The operator's command gets it too. */
-  readonly vaultPasswordFile?: string | undefined;
-  /** The command was started from a terminal. */
-  readonly isInteractive?: boolean;
-  /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
-  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
-}
+/** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
+export const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** The process environment and callbacks available to a command. */
 export interface Io extends Operator {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger;
-  /** Aborted by SIGINT, SIGTERM and SIGHUP. */
+  /** Aborted when the process receives one of the `INTERRUPTS`. */
   readonly signal: AbortSignal;
   /** The directory for temporary files. */
   readonly temp: string;
@@ -38,6 +32,18 @@ export interface Io extends Operator {
   readonly progress: (report: RunReport) => void;
 }
 
+/** What a user at a command line adds to a run. */
+export interface Operator {
+  /** The operator's own SSH setup. Absent in the Action, so other code also tests it to tell the two apart. */
+  readonly workstation?: Workstation;
+  /** The absolute path from which the Vault password was read. The operator's command gets it too. */
+  readonly vaultPasswordFile?: string | undefined;
+  /** The command was started from a terminal. */
+  readonly isInteractive?: boolean;
+  /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
+  readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
+}
+
 /**
  * Who may read the output. Only an operator at a terminal is its sole reader. A CI service keeps the output even if it
  * gives its job a terminal, and so may any program that runs fleet-role without one.
@@ -45,6 +51,3 @@ export interface Io extends Operator {
 export function audienceOf({ isInteractive, env }: Io): Audience {
   return isInteractive && !env.CI && !env.GITHUB_ACTIONS ? 'operator' : 'others';
 }
-
-/** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
-export const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -1,3 +1,7 @@
+// Shows a run's progress as plain log lines, which are never redrawn. `createStepLog` logs every step. `createWaitLog`
+// logs only the waits, and other views use it too. During a long step, it repeats what is in progress, so that the run
+// does not look stuck.
+
 import type { Logger } from '../../messages/logger.js';
 import { wrap } from '../../report/formats/paragraph.js';
 import { describeStep } from '../../report/step-descriptions.js';
@@ -6,6 +10,19 @@ import type { ProgressView } from './progress.js';
 /** The longest that a log stays silent while something is in progress. */
 const SILENCE_MILLISECONDS = 25_000;
 const WAIT_INDENT = '      ';
+
+/** The view that logs every step, for the Action and for --verbose. */
+export function createStepLog(logger: Logger, columns?: number): ProgressView {
+  const { print, wait, tick } = createWaitLog(logger, columns);
+  return {
+    wait,
+    tick,
+    step(step, total) {
+      const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
+      print(() => logger.group(`${prefix} ${describeStep(step)}`));
+    },
+  };
+}
 
 /** The part of a view that shows waits as plain lines. */
 interface WaitLog extends Required<Pick<ProgressView, 'wait' | 'tick'>> {
@@ -35,19 +52,6 @@ export function createWaitLog(logger: Logger, columns?: number): WaitLog {
       }
       silentSince ??= Date.now();
       if (Date.now() - silentSince >= SILENCE_MILLISECONDS) printIndented(`[${activity.time}] ${activity.text}`);
-    },
-  };
-}
-
-/** The view that logs every step, for the Action and for --verbose. */
-export function createStepLog(logger: Logger, columns?: number): ProgressView {
-  const { print, wait, tick } = createWaitLog(logger, columns);
-  return {
-    wait,
-    tick,
-    step(step, total) {
-      const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
-      print(() => logger.group(`${prefix} ${describeStep(step)}`));
     },
   };
 }

@@ -27,7 +27,10 @@ export interface FleetOptions extends Pick<Clients, 'runCommand'> {
   readonly advice: string;
   /** Set if the advice is to run the command with other options. The report then does not offer the same command. */
   readonly needsOtherOptions?: boolean;
-  /** Set by restart and upgrade: a refusal in any cluster holds back all of them. */
+  /**
+   * Set by restart and upgrade: no cluster is changed if the plan of any is refused. That does not apply to a run that
+   * resumes an unfinished one, or to a refusal that only `defers` some hosts, which means leaving them for a later run.
+   */
   readonly isAllOrNothing?: boolean;
   /** Set by upgrade: a cluster whose refusals only defer some hosts does not hold back the next one. */
   readonly continuesAfterDeferral?: boolean;

@@ -108,7 +108,7 @@ const TRUST: readonly Mutation[] = [
   {
     name: 'observation: a server with other members keeps its identity',
     file: 'src/reconcile/observe/observe-servers.ts',
-    from: '&& memberNames(server) === memberNames(reference)',
+    from: '&& memberListKey(server) === memberListKey(reference)',
     to: '',
     test: { file: 'test/reconcile/observe/observe-servers.test.ts', name: 'the questions are' },
   },
@@ -129,7 +129,7 @@ const TRUST: readonly Mutation[] = [
   {
     name: 'mandate: a declared server may lose its member',
     file: MANDATE,
-    from: 'staysServer(entry) && !isRejoining(evidence) && !undoesPromotion',
+    from: '!isRemovalRequested(evidence)',
     to: 'false',
     test: mandateTest('refuses the member of a declared server'),
   },

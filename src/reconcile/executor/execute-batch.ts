@@ -120,7 +120,7 @@ async function authorizeOrAbort({ view, outcome, options }: ClusterRun, step: St
   if (outcome.hasFailure('no-mandate')) return false;
   if (!needsAuthorization(step)) return true;
   const facts = view.facts();
-  const target = { node: facts.host(step.host)?.host.nodeName ?? null, through: facts.members.apiServers };
+  const target = { node: facts.host(step.host)?.host.nodeName ?? null, apiServers: facts.members.apiServers };
   // The check gets the declared roles, and not those that a rollback has put in their place.
   const { input, intent, observed } = view.assessment;
   const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollbackHosts ?? [] }, observed };

@@ -7,6 +7,14 @@
 // For example, a promotion of n4 begins with the step "drain n4". The loop first acquires the lock and observes again,
 // because another run may have changed the cluster meanwhile. It then runs the preflight checks and drains n4. The next
 // observation shows a drained node, so the planner answers with the steps that start the server.
+//
+// A host on which a step fails is skipped from then on. What else follows depends on the kind of run, and is stated in
+// its `policy.afterFailure`:
+//
+//   halts       No host gets a further step (restart, upgrade, drain and uncordon).
+//   ends        The other hosts take the steps that are permitted now, and then the run ends (for example, rejoin).
+//   rolls-back  Like `ends`, but unfinished role changes are then rolled back (apply).
+//   waits       Like `ends`, but the run also waits for refusals that may clear by themselves (recover).
 
 import { describeWait } from '../../diagnosis/views/waits.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -24,14 +32,12 @@ import { recordOutcome } from './run-record.js';
 
 const REFUSAL_POLL_MILLISECONDS = 5000;
 
-/**
- * Brings one cluster to its desired state, starting from the observation `first`. A host whose step fails is skipped
- * from then on, and the other hosts continue. Failed role changes are rolled back at the end.
- */
+/** Brings one cluster to its desired state, starting from the observation in `first`. */
 export async function applyCluster(first: Assessment, options: ApplyOptions): Promise<ApplyResult> {
   const run = createRun(first, options);
   let plan: ApplyResult['plan'];
   try {
+    // A rollback needs to know which hosts were agents before the first step.
     const formerAgents = listRunningAgents(run);
     run.outcome.refusals = await converge(run);
     await finish(run, formerAgents);
@@ -42,18 +48,21 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
   return { plan, failures: run.outcome.failures };
 }
 
-/** Plans, executes and observes until no step is permitted, and returns the refusals that remain. */
+/**
+ * Plans, executes and observes until no step is permitted, and returns the refusals that remain.
+ *
+ * To save time, the observation after a batch is partial. It copies the hosts that the batch did not touch from the
+ * previous observation, and may copy the health of the servers too. Parts 1 and 3 replace those copies when it matters.
+ */
 async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
   const { view, observer, outcome, lock } = run;
   const { clock, sleep, retryTimeoutSeconds } = run.options;
   let next = nextSteps(view.state);
-  /** When the current wait for a refusal to clear ends. Null while the run is not waiting. */
+  /** The time at which the run stops waiting for a refusal to clear. Null while the run is not waiting. */
   let retryDeadline: number | null = null;
 
-  while (outcome.allowed.continues) {
-    if (outcome.hasSkippedHosts && view.policy.afterFailure === 'halts') break;
-
-    // 1. Plan. If the steps depend on answers that the last observation only reused, ask the servers and plan again.
+  while (mayTakeSteps(run)) {
+    // 1. Plan. A step such as a drain needs the servers' current health. If that was copied, read it and plan again.
     next = nextSteps(view.state);
     if (!observer.isFreshEnoughFor(next.steps)) {
       await observer.observeServers();
@@ -61,48 +70,75 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
     }
     next = await holdBackForPreflight(run, next);
 
-    // 2. Execute. Acquiring the lock gives a new observation, so the first batch is planned once more under the lock.
+    // 2. Execute the steps, and observe their effect.
     const batch = next.steps.filter(({ host }) => !outcome.isSkipped(host));
     if (batch.length > 0) {
       retryDeadline = null;
-      // The lock needs the API. While the API is down, the plan only has steps that restore it.
+      // The lock needs the API. While the API is down, the plan only has steps that restore it, which run unlocked.
       const isApiDown = view.facts().members.identity === null;
-      if (lock.isHeld || isApiDown) await executeBatch(run, batch, isApiDown);
-      else if (!(await acquireLock(run))) break;
+      if (lock.isHeld || isApiDown) {
+        await executeBatch(run, batch, isApiDown);
+      } else {
+        // This also observes the cluster again, so the next pass plans the batch anew under the lock.
+        const isAcquired = await acquireLock(run);
+        if (!isAcquired) break;
+      }
       continue;
     }
 
-    // 3. No step is left. A host that was not observed again may have failed meanwhile, so look before ending.
-    if (outcome.hasSkippedHosts && view.policy.afterFailure !== 'waits') break;
+    // 3. No step is left. A host whose observation was copied may have broken meanwhile, so look before ending.
+    if (endsWithoutWaiting(run)) break;
     if (observer.hasReusedHosts) {
+      // This leaves out the hosts that were unreachable ("asleep"), since each would only cost another timeout.
       await observer.observeAwakeHosts();
       continue;
     }
 
     // 4. Wait, if a refusal may clear by itself, as when a server is still starting.
-    const wasWaiting = retryDeadline !== null;
+    const isNewWait = retryDeadline === null;
     retryDeadline ??= clock() + retryTimeoutSeconds * 1000;
-    if (!next.refused.some(({ retryable }) => retryable) || clock() >= retryDeadline) break;
-    // Each progress report ends the wait that is shown and restarts its timer, so only the first pass sends one.
-    if (!wasWaiting) reportProgress(run);
-    run.options.onWait?.(describeWait(view.facts(), next.refused), retryTimeoutSeconds);
+    const mayClear = next.refused.some(({ retryable }) => retryable);
+    if (!mayClear || clock() >= retryDeadline) break;
+    announceWait(run, next.refused, isNewWait);
     await sleep(REFUSAL_POLL_MILLISECONDS);
     await observer.observeEverything();
   }
   return next.refused;
 }
 
+/** Whether any host may get a further step. */
+function mayTakeSteps({ outcome, view }: ClusterRun): boolean {
+  // A cancellation, or a failure that concerns the whole cluster such as a lost lock, ends every kind of run.
+  if (!outcome.allowed.continues) return false;
+  if (outcome.hasSkippedHosts && view.policy.afterFailure === 'halts') return false;
+  return true;
+}
+
+/** A host whose step has failed may be out of service, so most runs then go straight to their cleanup. */
+function endsWithoutWaiting({ outcome, view }: ClusterRun): boolean {
+  return outcome.hasSkippedHosts && view.policy.afterFailure !== 'waits';
+}
+
+/** Shows the user which refusals the run is waiting for. */
+function announceWait(run: ClusterRun, refusals: readonly Refusal[], isNewWait: boolean): void {
+  // A progress report resets the elapsed time that the user sees, so it is sent only when the wait begins.
+  if (isNewWait) reportProgress(run);
+  run.options.onWait?.(describeWait(run.view.facts(), refusals), run.options.retryTimeoutSeconds);
+}
+
 /** Leaves out the steps that the preflight checks block. The checks run only under the lock, and need the API. */
 async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun, next: NextSteps): Promise<NextSteps> {
   if (!lock.isHeld || !view.policy.runsPreflight || next.steps.length === 0) return next;
   const scope = new Scope(view.state, steps.remaining);
-  if (scope.facts.members.identity === null) return next;
+  const isApiDown = scope.facts.members.identity === null;
+  if (isApiDown) return next;
   return preflight.admit(scope, next);
 }
 
 /**
- * Cleans up and records the outcome. Each phase can fail or be cancelled, which changes what the later ones may do, so
- * each condition reads the outcome anew.
+ * Cleans up and records the outcome. `outcome.allowed` and `outcome.ending` are getters, which follow the failures so
+ * far. For example, if the lock is lost during the rollback, `allowed.uncordons` turns false, because the cordons may
+ * then belong to another run.
  */
 async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise<void> {
   const { outcome, view } = run;

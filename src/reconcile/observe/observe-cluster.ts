@@ -1,13 +1,16 @@
+import type { Host } from '../../fleet/fleet.js';
+import type { Hosts } from '../../hosts/hosts.js';
 import { type Desired, type DesiredHost, hostsToContact, observationIfAddressTaken } from '../../state/desired.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 import type { Observation } from '../../state/observed/observation.js';
+import { isInQuorum } from '../../state/observed/status-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
 import { observeEndpoints } from '../join-urls/endpoints.js';
 import { observeMemberActivity } from '../lost-hosts/member-activity.js';
 import { observeUntilStable } from './crash-loops.js';
-import { type EarlierAnswers, memberNames, observeServers, withEtcdLeaders } from './observe-servers.js';
+import { type EarlierAnswers, memberListKey, observeServers } from './observe-servers.js';
 import { detectOnlyMembers } from './only-members.js';
 
 /** Enough time for a membership change to reach every server. */
@@ -42,7 +45,7 @@ export async function observe(
   const contacted = entries.map(({ host }) => host);
   const serving = contacted.filter(({ name }) => runsServer(hosts.get(name)));
   const queryServers = (): Promise<Observation['servers']> =>
-    observeServers(serving, desired, clients.cluster, limit, done.length === 0, hosts, earlier);
+    observeServers(serving, { desired, hosts, cluster: clients.cluster, limit, isFirst: done.length === 0, earlier });
   let servers = await queryServers();
   if (memberListsDiffer(servers)) {
     // A membership change in progress can look like two separate clusters.
@@ -65,8 +68,31 @@ function runsServer(observation: HostObservation | undefined): boolean {
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {
-  const lists = [...servers.values()].filter(({ members }) => members.kind === 'known').map(memberNames);
+  const lists = [...servers.values()].filter(({ members }) => members.kind === 'known').map(memberListKey);
   return new Set(lists).size > 1;
+}
+
+/**
+ * If no API server answers, only etcd itself shows whether they are busy or the cluster has lost quorum. This asks etcd
+ * on each server whose API has timed out, and sets `hasEtcdLeader` if that member is part of a quorum.
+ */
+async function withEtcdLeaders(
+  serving: readonly Host[],
+  servers: Observation['servers'],
+  hosts: Pick<Hosts, 'probeDatastore'>,
+): Promise<Observation['servers']> {
+  const isAnyApiUp = [...servers.values()].some(({ identity }) => identity.kind === 'known');
+  if (isAnyApiUp) return servers;
+  const probed = new Map(servers);
+  await Promise.all(
+    serving.map(async (host) => {
+      const server = servers.get(host.name);
+      const hasTimedOut = server?.ready.kind === 'unknown' && server.kubectlError === undefined;
+      if (!hasTimedOut) return;
+      if (isInQuorum(await hosts.probeDatastore(host))) probed.set(host.name, { ...server, hasEtcdLeader: true });
+    }),
+  );
+  return probed;
 }
 
 /**

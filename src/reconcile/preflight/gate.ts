@@ -1,9 +1,13 @@
-// A run checks its whole plan before the first step, so that it does not stop halfway through a change. If a check
-// blocks the plan, the run may still repair hosts that are broken, but nothing more, even if the check passes later.
+// A run checks its whole plan before the first step, so that it does not stop halfway through a change. While a check
+// blocks the plan, this gate lets only repairs through: the steps that return a broken host to service.
 //
-// For example, the plan starts the stopped server n2 and promotes n4, which has too little disk space. The gate lets
-// the start of n2 through. Even if n4 has enough space by then, its promotion is refused: a dry run showed it as
-// blocked, so the operator has to run the apply again.
+// A run that has been blocked stays limited to those repairs, even if the checks pass later. The operator may have seen
+// a dry run that announced only the repairs, and an apply must not do more than its dry run shows. For example, a plan
+// starts the stopped server n2 and promotes n4, which has too little disk space. The gate lets the start of n2 through.
+// Even if n4 has enough space by then, its promotion is refused, and the operator has to run the apply again.
+//
+// There is one exception. If the plan has a retryable refusal, such as a server that is still starting, the run waits
+// for that to clear. It may then carry out its whole plan, provided that the checks pass.
 
 import type { Refusal } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';
@@ -12,6 +16,7 @@ import type { NextSteps } from '../../plan/host-plan.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../../preflight/check.js';
 import type { Scope } from '../../preflight/scope.js';
 
+/** The functions that run the preflight checks. */
 interface Checks {
   /** Runs every check. */
   readonly all: (scope: Scope) => Promise<Preflight>;
@@ -22,8 +27,9 @@ interface Checks {
 /** The results of the checks, and the plan that they were run for. */
 interface CheckedPlan {
   readonly preflight: Preflight;
+  /** The hosts that the plan drains, stops, starts or removes. */
   readonly changingHosts: ReadonlySet<string>;
-  /** The restart command had already restarted a server. */
+  /** The checks ran during a `fleet-role restart` of all nodes, after it had restarted at least one server. */
   readonly followsServerRestart: boolean;
 }
 
@@ -32,18 +38,19 @@ export class PreflightGate {
   readonly #checks: Checks;
   /** Null until the checks have run. */
   #checked: CheckedPlan | null = null;
-  /** Once a check has blocked the run: the only hosts that it may still change. Null until then. */
-  #repairOnly: readonly string[] | null = null;
+  /** Null until the run is limited to repairs. From then on, the only hosts that it may repair. It is set once. */
+  #repairableHosts: readonly string[] | null = null;
 
   constructor(checks: Checks) {
     this.#checks = checks;
   }
 
+  /** The most recent results of the checks. */
   get latest(): Preflight {
     return this.#checked?.preflight ?? NOT_RUN;
   }
 
-  /** Brings `latest` up to date for this plan, and repeats no check whose result still holds. */
+  /** Runs the checks for the plan in `scope`, unless their earlier results still hold. */
   async check(scope: Scope): Promise<void> {
     const changingHosts = new Set(scope.changing.map(({ name }) => name));
     const followsServerRestart = scope.restartedServers.length > 0;
@@ -52,7 +59,8 @@ export class PreflightGate {
     if (earlier === null || !hasPassedFor(earlier, changingHosts)) {
       preflight = await this.#checks.all(scope);
     } else if (followsServerRestart && !earlier.followsServerRestart) {
-      // `rotate-ca` changes only the datastore, so a token with the old CA looks right until a server has restarted.
+      // The operator may be restarting the cluster after `k3s certificate rotate-ca`. A node whose join token names the
+      // old CA would then fail to come back. The check can see the new CA only once a server has restarted with it.
       preflight = await this.#checks.tokens(scope, earlier.preflight);
     } else {
       return;
@@ -60,36 +68,43 @@ export class PreflightGate {
     this.#checked = { preflight, changingHosts, followsServerRestart };
   }
 
-  /** Those of the `next` steps that may run, and the refusals that keep back the others. */
+  /** Returns those of the `next` steps that may run, and the refusals that keep back the others. */
   async admit(scope: Scope, next: NextSteps): Promise<NextSteps> {
     await this.check(scope);
     if (isBlocked(this.latest)) return this.#admitWhileBlocked(scope, next);
-    if (this.#repairOnly === null) return next;
+    if (this.#repairableHosts === null) return next;
 
-    // The checks pass now, but they have blocked this run before.
-    const repairs = selectRepairSteps(next.steps, this.#repairOnly);
+    // The checks pass now, but an earlier result has limited this run to repairs.
+    const repairs = selectRepairSteps(next.steps, this.#repairableHosts);
     if (repairs.length > 0) return { ...next, steps: repairs };
     return { steps: [], refused: [...next.refused, refuseRemainingSteps(next.steps)] };
   }
 
   #admitWhileBlocked(scope: Scope, next: NextSteps): NextSteps {
-    let hosts = scope.repairedHosts;
-    // With a retryable refusal, a dry run says that the apply waits and then continues, so the run is not limited yet.
-    const mayClear = scope.refusals.some(({ retryable }) => retryable);
-    if (!mayClear) this.#repairOnly ??= hosts;
-    // A dry run shows the hosts that needed a repair at first, so a host that breaks later is left alone.
-    const repairOnly = this.#repairOnly;
-    if (repairOnly !== null) hosts = hosts.filter((name) => repairOnly.includes(name));
-    return { steps: selectRepairSteps(next.steps, hosts), refused: scope.refusals };
+    const brokenHosts = scope.repairedHosts;
+    const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
+    // The first block without a retryable refusal limits the run to the hosts that are broken at that moment.
+    if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;
+
+    const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name));
+    return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
+  }
+
+  /** A host that breaks after the run was limited is left alone, because the dry run did not show its repair. */
+  #mayRepair(host: string): boolean {
+    return this.#repairableHosts === null || this.#repairableHosts.includes(host);
   }
 }
 
-/** False if a check failed, or if the plan has grown since, as when a host comes back. */
+/** Whether the earlier checks passed, and covered all these hosts. A plan can gain a host that was unreachable. */
 function hasPassedFor({ preflight, changingHosts }: CheckedPlan, hosts: ReadonlySet<string>): boolean {
   return !isBlocked(preflight) && [...hosts].every((name) => changingHosts.has(name));
 }
 
-/** The steps of these hosts, and those that the planner takes before any other. */
+/**
+ * The steps of the hosts to repair, and the prerequisites on any host, such as installing the guards or saving a
+ * snapshot. The planner takes prerequisites before all other steps, so a repair could not start without them.
+ */
 function selectRepairSteps(steps: readonly Step[], hosts: readonly string[]): readonly Step[] {
   if (hosts.length === 0) return [];
   return steps.filter((step) => hosts.includes(step.host) || isPrerequisite(step));

@@ -1,13 +1,20 @@
-// A restart or an upgrade stores its progress in the cluster, so that the next run can continue it. The planner has
-// steps that record each finished host. The checkpoints here record what happens within the restart of one host, as the
-// record's `active` host.
+// The commands `restart` and `upgrade` store their progress in a ConfigMap, so that the next run can continue them. A
+// step of the plan, `record-maintenance`, stores which hosts are finished. This file stores the checkpoints in between:
+// how far the restart of the current host has come. They are the field `active` of the record:
 //
-// For example, before k3s restarts on n2, the record names n2, its current k3s process and a deadline. If the run is
+//   `active`          Meaning                                  What the next run normally does
+//   null              k3s is untouched on the next host.       It begins that host's restart.
+//   with `deadline`   The restart is under way.                It waits for the deadline, then checks the node.
+//   with `isLate`     The node was not back in time.           It repeats the restart, unless the node is back by then.
+//   with `failed`     The restart has failed.                  It repeats the restart.
+//   without these     The restart has returned successfully.   It checks the node.
+//
+// For example, before k3s restarts on n2, `active` names n2, its current k3s process and a deadline. If the run is
 // killed, the next one waits for that deadline, and then sees from the process whether n2 has restarted.
 
 import type { ActiveHost, MaintenanceRecord } from '../../operations/restart-record.js';
 import type { Step } from '../../operations/step.js';
-import { expectsRunningService, stopsService } from '../../operations/step-properties.js';
+import { expectsRunningService, restartsService } from '../../operations/step-properties.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../../plan/etcd/watched-servers.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -15,12 +22,12 @@ import { valueOr } from '../../state/observed/known.js';
 import { currentMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
 
-/** fleet-role's own restart allows k3s two minutes to stop. */
+/** The time that the step `restart-service` may take. It includes the two minutes that k3s is allowed for stopping. */
 const RESTART_SECONDS = 180;
 
 type Execute = () => Promise<StepResult>;
 
-/** Executes a step with the checkpoints that it needs. Outside a restart or an upgrade, it needs none. */
+/** Calls `execute` to perform the step. In a restart or an upgrade, it also writes the step's checkpoints. */
 export async function withCheckpoints(
   step: Step,
   host: HostFacts,
@@ -28,25 +35,41 @@ export async function withCheckpoints(
   execute: Execute,
 ): Promise<StepResult> {
   const record = currentMaintenance(context.facts);
-  if (context.facts.state.intent.maintenance === undefined || record === null) return execute();
-  if (step.action === 'record-maintenance') expireObservations(step.record, context);
-  if (!expectsRunningService(step)) return execute();
-  if (stopsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
+  const isRestartOrUpgrade = context.facts.state.intent.maintenance !== undefined;
+  if (!isRestartOrUpgrade || record === null) return execute();
 
-  // The step starts k3s or waits for it. After a failure, the next run checks whether the node has come back since.
-  const result = await execute();
-  if (!result.ok && !createInterruptSignal(context).aborted && record.active !== null)
-    await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);
-  return result;
+  if (step.action === 'record-maintenance') discardStaleObservations(step.record, context);
+  if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
+  // The remaining steps of this kind start k3s, or wait until the node is up.
+  if (expectsRunningService(step)) return markLateOnFailure(host, record, context, execute);
+  return execute();
 }
 
-/** The next host may have fallen asleep, so it is observed again. The checks after the last host need every host. */
-function expireObservations({ pending: [nextHost] }: MaintenanceRecord, { observations }: StepContext): void {
+/**
+ * A run observes only the hosts that it has changed, unless it has no observation of a host. So when the run moves on
+ * to the next host, this discards that host's observation: the machine may have become unreachable since. After the
+ * last host it discards them all, because the final checks cover every host.
+ */
+function discardStaleObservations({ pending }: MaintenanceRecord, { observations }: StepContext): void {
+  const [nextHost] = pending;
   if (nextHost === undefined) observations.clear();
   else observations.delete(nextHost);
 }
 
-/** Records a host's restart before it begins, because a killed run stores nothing afterwards, and then its outcome. */
+/** Executes a step that starts k3s or waits for the node, and sets `isLate` if the node does not come up. */
+async function markLateOnFailure(
+  host: HostFacts,
+  record: MaintenanceRecord,
+  context: StepContext,
+  execute: Execute,
+): Promise<StepResult> {
+  const result = await execute();
+  if (result.ok || isInterrupted(context) || record.active === null) return result;
+  await storeMaintenance({ ...record, active: { ...record.active, isLate: true } }, host, context);
+  return result;
+}
+
+/** Executes `restart-service`, or `run-command`, in which the operator's own command restarts k3s. */
 async function restartWithCheckpoints(
   step: Step,
   host: HostFacts,
@@ -58,40 +81,51 @@ async function restartWithCheckpoints(
   const checkpoint = (active: ActiveHost | null): Promise<StepResult> =>
     storeMaintenance({ ...record, active }, host, context);
 
-  const through = apiServersFor(facts, host.name);
-  const reachesKubelet = await clients.cluster.reachesKubelet(through, host.host.nodeName ?? '');
-  const before = { reachesKubelet, ...stateBeforeRestart(facts, host) };
-  const seconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
-  const begun = await checkpoint({ ...before, deadline: clients.clock() + seconds * 1000 });
-  if (!begun.ok) return begun;
+  // 1. Store the node's present state, for comparison afterwards, and a deadline. A killed run could not do so later.
+  const reachesKubelet = await clients.cluster.reachesKubelet(
+    apiServersFor(facts, host.name),
+    host.host.nodeName ?? '',
+  );
+  const before: ActiveHost = { reachesKubelet, ...stateBeforeRestart(facts, host) };
+  const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
+  const stored = await checkpoint({ ...before, deadline: clients.clock() + timeoutSeconds * 1000 });
+  if (!stored.ok) return stored;
 
+  // 2. Restart. If the run is interrupted, the restart may still be under way, so the deadline stays.
   const result = await execute();
-  if (createInterruptSignal(context).aborted) return result;
+  if (isInterrupted(context)) return result;
   if (!result.ok) {
-    // If this write fails too, the deadline stays, and the next run waits for it.
+    // An error of this write is ignored: the deadline then stays, and the next run waits for it.
     await checkpoint(await classifyFailedRestart(before, result.hasTimedOut === true, host, context));
     return result;
   }
 
-  // The check of the lock also waits for the API of a cluster's only server.
-  const [held] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
-  if (!held.ok) return held;
-  // `before` has no deadline, which tells the next run that the restart has returned.
-  return checkpoint(before);
+  // 3. Clear the deadline. If the host is the cluster's only server, the API is down now and could not store that.
+  // `verifyLock` blocks until the API answers again.
+  const [lockCheck] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
+  if (!lockCheck.ok) return lockCheck;
+  return checkpoint({ ...before, deadline: null });
+}
+
+/** The run has been cancelled, or has lost the cluster lock. */
+function isInterrupted(context: StepContext): boolean {
+  return createInterruptSignal(context).aborted;
 }
 
 /**
- * Begins to gather the evidence for the wait steps that follow. An operator's command may return while the previous k3s
- * process still runs, so only fleet-role's own restart does this.
+ * Starts to watch the Node's heartbeat and the voters' health in the background. The steps after a restart wait for
+ * both, and finish sooner if the watch has a head start.
  */
 async function beginWatch(step: Step, { name, host }: HostFacts, { facts, clients }: StepContext): Promise<void> {
+  // An operator's command may return while the old k3s process still runs, whose heartbeat would prove nothing.
   if (step.action !== 'restart-service' || host.nodeName === null) return;
+  // Watch the same servers that the coming step `await-ready` will check.
   const awaitReady: Step = { action: 'await-ready', role: step.role, host: name, why: step.why };
   const voters = watchedServers(facts, awaitReady).map((server) => server.host);
   await clients.cluster.beginWatch(apiServersFor(facts, name), name, host.nodeName, voters);
 }
 
-/** What the next run is to know about a host whose restart has failed. Null if the node is as it was. */
+/** Inspects a host whose restart has failed, and returns the value to store as `active`. */
 async function classifyFailedRestart(
   before: ActiveHost,
   hasTimedOut: boolean,
@@ -99,22 +133,27 @@ async function classifyFailedRestart(
   { facts, clients }: StepContext,
 ): Promise<ActiveHost | null> {
   const observed = await clients.hosts.observe(host);
-  const service = observed.kind === 'reached' ? valueOr(observed.services, null)?.[host.role] : undefined;
-  // A command that waits for a reboot fails if the machine or its Docker engine is slow to return.
+  const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
+  const service = services?.[host.role];
+  // The operator's command may have rebooted the machine, and failed only because the machine or its Docker engine is
+  // slow to return.
   if (service === undefined || hasTimedOut) return { ...before, isLate: true };
-  const isUntouched = service.state === 'running' && service.instance === before.instance;
+
+  // If the old k3s process still runs and no earlier run has tried this host, there is nothing to resume.
+  const runsSameProcess = service.state === 'running' && service.instance === before.instance;
   const isFirstAttempt = currentMaintenance(facts)?.active?.host !== name;
-  if (isUntouched && isFirstAttempt) return null;
+  if (runsSameProcess && isFirstAttempt) return null;
+
   return { ...before, failed: true };
 }
 
-/** Writes the progress of the restart or upgrade. Null ends it. */
+/** Writes the record to the ConfigMap. Null removes the record, which marks the restart or upgrade as over. */
 export async function storeMaintenance(
   record: MaintenanceRecord | null,
   host: HostFacts,
   { facts, clients }: StepContext,
 ): Promise<StepResult> {
-  // The step's host may be restarting, so it is asked last.
+  // Any API server can write it. The step's host may be restarting, so it is tried last.
   const { apiServers } = facts.members;
   const others = apiServers.filter(({ name }) => name !== host.name);
   const own = apiServers.filter(({ name }) => name === host.name);

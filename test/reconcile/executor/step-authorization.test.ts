@@ -133,5 +133,12 @@ test('the check imports nothing from the planner or its facts', () => {
   const imported = [...source.matchAll(/from '\.\.\/\.\.\/((?:plan|diagnosis|preflight|state)\/.+)\.js'/g)].map(
     ([, path]) => path,
   );
-  expect(imported).toEqual(['state/observation', 'state/state']);
+  // These files hold only the types of the desired and the observed state, and their helpers.
+  expect(imported).toEqual([
+    'state/cluster-state',
+    'state/desired',
+    'state/observed/cluster',
+    'state/observed/host',
+    'state/observed/known',
+  ]);
 });

@@ -18,15 +18,8 @@ async function observeWith(isFirst: boolean, patches: Record<string, object> = {
     queries.push(`${name} ${topics ?? 'all'}`);
     return limitTo(topics, { ...observeServer(state, name), ...patches[name] });
   };
-  const servers = await observeServers(
-    desired.cluster.hosts,
-    desired,
-    { observe },
-    pLimit(3),
-    isFirst,
-    new Map(),
-    earlier,
-  );
+  const context = { desired, hosts: new Map(), cluster: { observe }, limit: pLimit(3), isFirst, earlier };
+  const servers = await observeServers(desired.cluster.hosts, context);
   return { queries: queries.sort(), servers };
 }
 

@@ -39,14 +39,14 @@ export interface Output extends Pick<FrontEnd, 'terminal'> {
 export function createOutput(options: Options, logger: Logger, retry: Retry): Output {
   // A workflow's log has everything, as with --verbose. So does a run that was asked to measure the hosts.
   const isVerbose = options.verbose === 'true' || options.measure === 'true' || isOnRunner();
-  const briefOptions = { host: options.host ?? null, retry, wasShown: createRepeatDetector() };
+  const reportOptions = { host: options.host ?? null, retry, checkAndMarkShown: createRepeatDetector() };
 
   // The prelude is the plan as it is shown before the first change: at the prompt, or else when the run begins.
   let isPreludeShown = false;
   const renderPrelude = (report: RunReport): string => {
     isPreludeShown = true;
     const plan = { ...report, dryRun: true, isFinished: true };
-    const blocks = isVerbose ? buildDocument(plan) : buildTerminalReport(plan, { ...briefOptions, isPrelude: true });
+    const blocks = isVerbose ? buildDocument(plan) : buildTerminalReport(plan, { ...reportOptions, precedesRun: true });
     return `\n${render(blocks)}\n`;
   };
 
@@ -74,7 +74,7 @@ export function createOutput(options: Options, logger: Logger, retry: Retry): Ou
   const blocksOf = (report: RunReport): readonly Block[] => {
     // A blank line separates the phases from the report.
     if (hasShownPhase) logger.info('');
-    return buildTerminalReport(report, briefOptions);
+    return buildTerminalReport(report, reportOptions);
   };
   return { confirm, terminal: { progress, blocksOf } };
 }

@@ -1,22 +1,28 @@
+// Sorts a plan's errors, refusals, warnings and notes into the groups that a report shows besides its summary. The
+// terminal and Markdown differ only in where they put each group. Each note belongs to one group, so a note with a new
+// code reaches both.
+//
+// A refusal says why a change will not be made, and a note is information that affects no step. `Notice` is either.
+//
+// A report should offer one fix for one cause. For example, a drift check may find that an apply was interrupted while
+// it changed n4. That circumstance, which explains other findings, is the *situation*, and is shown with its fix. The
+// notices about n4 are its *symptoms*, and are shown without their own fixes.
+
 import { findCausingRefusal, type Note, type NoteCode, type Notice, withNewMessage } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './group-findings.js';
 import type { Failure, RunReport } from './run-report.js';
 
-// Sorts a plan's errors, refusals, warnings and notes into the groups that a report shows besides its summary. The
-// terminal and Markdown differ only in where they put each group. Each note belongs to one group, so a note with a new
-// code reaches both.
-
 export interface Findings {
-  /** The one circumstance, such as a stale commit, that a drift check states before anything else. */
+  /** The note that states the situation. Only a drift check has one. */
   readonly situation: readonly Item[];
-  /** The refusals and notes that another one explains. */
+  /** The refusals and notes whose fixes are omitted, because another problem has to be fixed first. */
   readonly symptoms: readonly Item[];
   /** The errors of the inventory. */
   readonly errors: readonly Item[];
   readonly refusals: readonly Item[];
-  /** `Pending` if the refused hosts are only left for a later run. */
+  /** The title of `refusals`. It is `Pending` if all of them only leave their hosts for a later run. */
   readonly refusalLabel: 'Refused' | 'Pending';
   /** The most urgent come first, because a summary shows only one. */
   readonly warnings: readonly Item[];
@@ -28,7 +34,7 @@ export interface Findings {
   readonly remarks: readonly Item[];
   /** The note, after every demotion, that the former server still has the cluster's keys. */
   readonly leftoverKeys: readonly Item[];
-  /** The state in which an incomplete run leaves its nodes. These have a short form for the terminal. */
+  /** The state in which an incomplete run leaves its nodes. They stay notes, as the terminal needs their short form. */
   readonly nodeStates: readonly Note[];
 }
 
@@ -37,7 +43,7 @@ type NoteGroup = Exclude<keyof Findings, 'errors' | 'refusals' | 'refusalLabel'>
 /** Notes about a host that does not match the inventory, although the run may succeed. */
 const HOST_NOTES: readonly NoteCode[] = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change', 'taken-out'];
 /** The notes whose group follows from their code. */
-const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
+const GROUP_BY_CODE: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'readable-secret': 'warnings',
   'secrets-remain': 'warnings',
   'workloads-not-ready': 'warnings',
@@ -49,7 +55,7 @@ const GROUPS: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'leftover-keys': 'leftoverKeys',
   'node-state': 'nodeStates',
 };
-/** Warnings that a node is about to be stopped unexpectedly, or that the next playbook run would fail. */
+/** Inventory warnings that a node is about to be stopped unexpectedly, or that a playbook run would fail. */
 const URGENT_WARNINGS: readonly string[] = [
   'removed-still-listed',
   'pin-differs',
@@ -65,18 +71,20 @@ export function selectFindings(plan: ClusterPlan): Findings {
   const refusals = plan.refusals.filter((refusal) => !isSymptom(refusal, plan));
   const shownNotes = plan.notes.filter((note) => !repeatsRefusal(note, plan));
   const notes = Object.groupBy(shownNotes, (note): NoteGroup => {
-    if (isSymptom(note, plan) || hasPrematureFix(note, plan)) return 'symptoms';
+    if (isSymptom(note, plan) || hasFixThatMustWait(note, plan)) return 'symptoms';
     return classifyNote(note);
   });
   const itemsOf = (group: NoteGroup): readonly Item[] => groupFindings(notes[group] ?? [], cluster);
   const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
   const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
+  const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
+  const areAllDeferred = refusals.length > 0 && refusals.every(({ defers }) => defers);
   return {
     situation: itemsOf('situation'),
-    symptoms: groupFindings([...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix), cluster),
+    symptoms: groupFindings(symptoms, cluster),
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
-    refusalLabel: refusals.every(({ defers }) => defers) ? 'Pending' : 'Refused',
+    refusalLabel: areAllDeferred ? 'Pending' : 'Refused',
     warnings: groupFindings([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
@@ -86,26 +94,40 @@ export function selectFindings(plan: ClusterPlan): Findings {
   };
 }
 
-/** A notice is a symptom if it is marked as one, or if its host only waits for another host that is refused. */
+/** A notice is a symptom if a drift check has marked it as one, or if its host only waits for a refused host. */
 function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
   return notice.isSymptom === true || findCausingRefusal(notice, plan.refusals) !== undefined;
 }
 
-/** While the commit is stale or the API is slow, the fix of a note would be refused for the same reason. */
-function hasPrematureFix(note: Note, { refusals }: ClusterPlan): boolean {
-  const asksForCommand = note.remedy !== undefined || note.code === 'base-unreadable' || isHostNote(note);
-  return asksForCommand && refusals.some(({ situation }) => situation !== undefined);
+/** While the whole run is refused, a command that a note recommends would be refused for the same reason. */
+function hasFixThatMustWait(note: Note, plan: ClusterPlan): boolean {
+  // The last two kinds of note may give their fix only in words, without a `remedy`.
+  const hasFix = note.remedy !== undefined || note.code === 'base-unreadable' || isHostNote(note);
+  return hasFix && isWholeRunRefused(plan);
 }
 
+/**
+ * A refusal names a situation in two cases, which both stop every command: the run's commit does not descend from the
+ * last applied one, or the Kubernetes API is too slow.
+ */
+function isWholeRunRefused({ refusals }: ClusterPlan): boolean {
+  return refusals.some(({ situation }) => situation !== undefined);
+}
+
+/**
+ * A message consists of what was observed and how to fix it. `advice.cause` is the first part alone, and becomes the
+ * new message. A notice that does not have the parts separately keeps its whole message.
+ */
 function withoutFix<T extends Notice>(notice: T): Omit<T, 'advice'> {
-  return withNewMessage(notice, notice.advice?.cause ?? notice.message);
+  const observation = notice.advice?.cause ?? notice.message;
+  return withNewMessage(notice, observation);
 }
 
 /** The group of a note that is not a symptom. */
 export function classifyNote(note: Note): NoteGroup {
   if (note.isSituation) return 'situation';
   if (isHostNote(note)) return 'warnings';
-  const group = GROUPS[note.code];
+  const group = GROUP_BY_CODE[note.code];
   if (group !== undefined) return group;
   return note.remedy === undefined ? 'remarks' : 'remedies';
 }
@@ -114,20 +136,23 @@ export function isHostNote({ code }: Note): boolean {
   return HOST_NOTES.includes(code);
 }
 
-/** If refusals leave the rest of a restart pending, they say how to continue, so a note about that is omitted. */
+/**
+ * An unfinished restart or upgrade has a note that says how to continue it. If each host of that note also has a
+ * refusal that leaves it for a later run, those refusals say the same, so the note is omitted.
+ */
 function repeatsRefusal({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
-  const deferred = refusals.flatMap((refusal) => (refusal.defers ? refusal.hosts : []));
-  return code === 'maintenance-pending' && hosts.length > 0 && hosts.every((name) => deferred.includes(name));
+  if (code !== 'maintenance-pending' || hosts.length === 0) return false;
+  const deferredHosts = refusals.filter(({ defers }) => defers).flatMap((refusal) => refusal.hosts);
+  return hosts.every((name) => deferredHosts.includes(name));
 }
 
 /** Whether a cluster's report has nothing for a reviewer. */
 export function isUnchanged(plan: ClusterPlan): boolean {
   const { situation, warnings, remedies } = selectFindings(plan);
-  return (
-    plan.cluster.valid &&
-    !plan.drift?.headline &&
-    [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies].every(({ length }) => length === 0)
-  );
+  const hasDriftHeadline = Boolean(plan.drift?.headline);
+  if (!plan.cluster.valid || hasDriftHeadline) return false;
+  const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies];
+  return lists.every((list) => list.length === 0);
 }
 
 /**

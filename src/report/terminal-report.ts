@@ -1,29 +1,21 @@
 // The terminal's report. The check run is a document to review, and has everything. This report only says what will
 // happen or has happened, and ends with what the operator has to do next.
 //
+// A command that changes hosts prints two reports: its plan before the run, and its result afterwards. The second one
+// omits the warnings and notes that the first has shown.
+//
 // `buildSection` chooses one of five layouts for each cluster. For example, a plan with steps is laid out as the body
 // of its summary, the changed nodes, the warnings, the number of steps, and last the summary's "Merge to apply".
 
+import type { Situation } from '../diagnosis/situation.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import { shellWords } from '../operations/remedy.js';
 import { hasGoal } from '../plan/outline/goals.js';
-import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
 import { isBlocked } from '../preflight/check.js';
 import { formatList } from '../text/lists.js';
-import { count, sentence } from '../text/sentences.js';
-import {
-  type Block,
-  type Item,
-  type Line,
-  listBlocks,
-  omitShownItems,
-  type Retry,
-  retryBlock,
-  textBlocks,
-} from './block.js';
-import { describeIncompleteDrain } from './commands/drain-and-uncordon.js';
+import { count } from '../text/sentences.js';
+import { type Block, type Item, type Line, listBlocks, omitShownItems, type Retry, textBlocks } from './block.js';
 import { purgedPathBlocks } from './commands/purge-keys.js';
-import { describeRestartedHosts } from './commands/restart-and-upgrade.js';
 import { statusBlocks } from './commands/status.js';
 import { buildClusterSections, buildDocument, describeMovedBase } from './document.js';
 import { withLegend } from './formats/legend.js';
@@ -32,29 +24,24 @@ import { listCauses } from './sections/causes.js';
 import { nodeDiffBlocks } from './sections/node-diff.js';
 import { listPreflightWarnings } from './sections/preflight.js';
 import { timelineBlocks } from './sections/timeline.js';
-import { listReportedFailures, selectFindings } from './select-findings.js';
+import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { joinSummary, type Summary } from './summary/parts.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary/summary.js';
-import {
-  countDoneSteps,
-  formatDoneSteps,
-  hasEndedMaintenance,
-  isInterrupted,
-  NOTHING_TO_RESUME,
-} from './summary/unfinished-run.js';
+import { isInterrupted } from './summary/unfinished-run.js';
+import { describeNodesOutOfService, interruptionBlocks } from './terminal-interruption.js';
 import { executesSteps } from './verdict.js';
 
-export interface BriefOptions {
+export interface TerminalReportOptions {
   /** The HOST argument, which the command that resumes an interrupted run repeats. */
   readonly host: string | null;
   /** The operator's options, which that command repeats too. */
   readonly retry?: Retry;
-  /** Whether an item has been shown before, as at the prompt. Calling this function marks the item as shown. */
-  readonly wasShown: (text: string) => boolean;
+  /** Records that a text has been shown, and returns whether it had been before. Both reports of a run share it. */
+  readonly checkAndMarkShown: (text: string) => boolean;
   /** Set for the plan that precedes a prompt or the run's steps. It omits the advice on what to do next. */
-  readonly isPrelude?: boolean;
+  readonly precedesRun?: boolean;
 }
 
 /** The lists of a cluster's findings, which the layouts arrange in different orders. */
@@ -69,17 +56,17 @@ interface FindingBlocks {
 const MAX_NAMED_HOSTS = 10;
 
 /** Builds the report of a run that has ended, or the plan that precedes a run. */
-export function buildTerminalReport(report: RunReport, options: BriefOptions): readonly Block[] {
+export function buildTerminalReport(report: RunReport, options: TerminalReportOptions): readonly Block[] {
   const { clusters } = report.plan;
   if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
   if (report.explanation !== null || clusters.length === 0) return buildDocument(report);
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
   const introduction = textBlocks([...describeUnchangedClusters(report, unchanged), ...describeMovedBase(report)]);
-  const ending = isInterrupted(report) ? interruptionBlocks(report, options) : [];
+  const ending = isInterrupted(report) ? interruptionBlocks(report, options.host, options.retry) : [];
   return withLegend([...introduction, ...sections, ...ending], report.legend);
 }
 
-function buildSection(report: RunReport, plan: ClusterPlan, options: BriefOptions): readonly Block[] {
+function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalReportOptions): readonly Block[] {
   if (!plan.cluster.valid) {
     return [...textBlocks([describeInvalidInventory(plan)]), ...listBlocks('Errors', selectFindings(plan).errors)];
   }
@@ -92,9 +79,11 @@ function buildSection(report: RunReport, plan: ClusterPlan, options: BriefOption
   const lines = joinSummary(summary);
   const findings = buildFindingBlocks(report, plan, lines, options);
   if (plan.situation !== undefined) return layOutSituation(plan, plan.situation, lines, findings);
-  // The summary of a blocked or refused plan has one line at most, and its steps are not worth presenting.
-  const presentsSteps = !executesSteps(report) && plan.steps.length > 0 && lines.length > 1;
-  if (presentsSteps) return layOutPlan(report, plan, summary, findings, options);
+  // A summary that presents steps has a line each for their purpose, their impact and how to apply them. If refusals
+  // stop the plan, its summary has one line at most, and the steps are not worth presenting.
+  const summaryPresentsSteps = lines.length > 1;
+  const hasStepsAhead = !executesSteps(report) && plan.steps.length > 0;
+  if (hasStepsAhead && summaryPresentsSteps) return layOutPlan(report, plan, summary, findings, options);
   return layOutResult(report, plan, lines, findings, options);
 }
 
@@ -102,43 +91,58 @@ function buildFindingBlocks(
   report: RunReport,
   plan: ClusterPlan,
   summary: readonly Line[],
-  options: BriefOptions,
+  options: TerminalReportOptions,
 ): FindingBlocks {
   const findings = selectFindings(plan);
-  // The summary of a recovery includes its risks.
-  const risks = omitShownItems(takeNewItems(findings.risks, options), summary);
-  const warnings = takeNewItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
-  const notes = takeNewItems(findings.remarks, options);
+  const { remarks: informativeNotes, remedies: notesWithFix } = findings;
+  // The summary of a recovery includes its risks, such as lost writes, so the list does not repeat them.
+  const risks = omitShownItems(takeUnshownItems(findings.risks, options), summary);
+  const warnings = takeUnshownItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
+  const notes = takeUnshownItems(informativeNotes, options);
   const hasCompleted = executesSteps(report) && !isInterrupted(report);
   const toDoTitle = hasCompleted ? 'Next' : 'To do';
   return {
     warningsAndNotes: [...listBlocks('Warnings', [...risks, ...warnings]), ...listBlocks('Notes', notes)],
-    toDo: options.isPrelude ? [] : listBlocks(toDoTitle, findings.remedies),
+    toDo: options.precedesRun ? [] : listBlocks(toDoTitle, notesWithFix),
     refusals: listBlocks(findings.refusalLabel, findings.refusals),
   };
 }
 
 /** Returns the items that have not been shown before, and marks them as shown. */
-function takeNewItems(items: readonly Item[], options: BriefOptions): readonly Item[] {
-  return items.filter(({ text }) => !options.wasShown(text));
+function takeUnshownItems(items: readonly Item[], options: TerminalReportOptions): readonly Item[] {
+  return items.filter(({ text }) => !options.checkAndMarkShown(text));
 }
 
-/** Every demotion has a note about leftover keys, so it is a line of the summary instead of a list of its own. */
-function takeLeftoverKeyLines(plan: ClusterPlan, options: BriefOptions): readonly string[] {
-  return takeNewItems(selectFindings(plan).leftoverKeys, options).map(({ text }) => text);
+/**
+ * Every demotion has a note that the former server still has the cluster's keys. As it is routine, it is a line of the
+ * summary instead of a list of its own. This marks the note as shown.
+ */
+function takeLeftoverKeyLines(plan: ClusterPlan, options: TerminalReportOptions): readonly string[] {
+  return takeUnshownItems(selectFindings(plan).leftoverKeys, options).map(({ text }) => text);
 }
 
-/** A drift check that one situation explains. The summary states that situation and its fix, so it comes last. */
+/**
+ * A drift check whose findings have one explanation, its *situation*, such as an apply that was interrupted or a commit
+ * that has not been applied. The summary states that situation and its fix, so it comes last.
+ */
 function layOutSituation(
-  { base, changes }: ClusterPlan,
-  situation: NonNullable<ClusterPlan['situation']>,
+  plan: ClusterPlan,
+  situation: Situation,
   summary: readonly Line[],
   { warningsAndNotes, toDo, refusals }: FindingBlocks,
 ): readonly Block[] {
-  const unexplained = changes.filter(({ kind, host }) => kind !== 'join-url' && !situation.hosts.includes(host));
-  // The steps that remain of an interrupted change reach other hosts too, and are not drift.
-  const differences = base === null || situation.kind === 'interrupted' ? [] : listCauses(unexplained, base);
+  const differences = listUnexplainedDifferences(plan, situation);
   return [...listBlocks('Differences', differences), ...refusals, ...warningsAndNotes, ...toDo, ...textBlocks(summary)];
+}
+
+/** The differences on hosts that the situation does not involve, apart from their join URLs. */
+function listUnexplainedDifferences({ base, changes }: ClusterPlan, situation: Situation): readonly Item[] {
+  // Without an earlier commit, there is nothing to compare with.
+  if (base === null) return [];
+  // The steps that remain of an interrupted change reach other hosts too, and are not drift.
+  if (situation.kind === 'interrupted') return [];
+  const unexplained = changes.filter(({ kind, host }) => kind !== 'join-url' && !situation.hosts.includes(host));
+  return listCauses(unexplained, base);
 }
 
 /** Steps that have not been executed. What they do comes first, and what the operator does next comes last. */
@@ -147,16 +151,16 @@ function layOutPlan(
   plan: ClusterPlan,
   summary: Summary,
   { warningsAndNotes, toDo, refusals }: FindingBlocks,
-  options: BriefOptions,
+  options: TerminalReportOptions,
 ): readonly Block[] {
   const { closing = [], ...opening } = summary;
   const overview = [...joinSummary(opening), ...describeNewJoinUrls(plan), ...takeLeftoverKeyLines(plan, options)];
-  const timeline = COMMANDS[report.plan.mode].report === 'proposal' ? timelineBlocks(plan) : [];
+  const timeline = isProposal(report) ? timelineBlocks(plan) : [];
   const repairs = plan.changes.filter(({ kind }) => kind === 'repaired');
   const differences = plan.base === null ? [] : listCauses(repairs, plan.base);
-  const notices = plan.preflight.results.flatMap(({ notice }) => notice ?? []);
-  const extent = [...notices, describeExtent(plan, options)].join(' ');
-  const lastLines = options.isPrelude ? [extent] : [...describeGuessedGroups(report, plan), extent, ...closing];
+  const preflightNotices = plan.preflight.results.flatMap(({ notice }) => notice ?? []);
+  const stepCount = [...preflightNotices, describeStepCount(plan, options)].join(' ');
+  const lastLines = options.precedesRun ? [stepCount] : [...describeGuessedGroups(report, plan), stepCount, ...closing];
   return [
     ...textBlocks(overview),
     ...nodeDiffBlocks(plan, { withCounts: false }),
@@ -176,13 +180,14 @@ function layOutResult(
   plan: ClusterPlan,
   summary: readonly Line[],
   { warningsAndNotes, toDo, refusals }: FindingBlocks,
-  options: BriefOptions,
+  options: TerminalReportOptions,
 ): readonly Block[] {
-  // The note about leftover keys is printed only after executed steps, but is marked as shown in any case.
+  // This layout prints the note about a former server's keys only after a run that has executed its steps. The note is
+  // marked as shown in either case, so if this layout precedes a run, the report after that run omits it too.
   const leftoverKeys = takeLeftoverKeyLines(plan, options);
   const introduction = executesSteps(report) ? leftoverKeys : describeGuessedGroups(report, plan);
   const lines: Line[] = [...introduction, ...summary];
-  if (options.isPrelude && plan.steps.length > 0) lines.push(describeExtent(plan, options));
+  if (options.precedesRun && plan.steps.length > 0) lines.push(describeStepCount(plan, options));
   lines.push(...describeNodesOutOfService(plan));
   // A restart that was stopped can continue only once the cause of the refusal is gone, so the refusal comes first.
   const actions = hasGoal(plan, 'restart') ? [...refusals, ...toDo] : [...toDo, ...refusals];
@@ -190,9 +195,9 @@ function layOutResult(
 }
 
 /** The number of steps. Before a prompt, it adds their hosts and their duration. */
-function describeExtent(plan: ClusterPlan, { isPrelude }: BriefOptions): string {
+function describeStepCount(plan: ClusterPlan, { precedesRun }: TerminalReportOptions): string {
   const stepCount = count(plan.steps.length, 'step');
-  if (!isPrelude) return `${stepCount}. --verbose lists them.`;
+  if (!precedesRun) return `${stepCount}. --verbose lists them.`;
   const lead = isBlocked(plan.preflight) ? 'The whole plan has ' : '';
   const duration = formatTypicalDuration(plan.steps);
   return `${lead}${stepCount} on ${formatHostsWithSteps(plan)}, about ${duration}. --verbose lists them.`;
@@ -215,52 +220,14 @@ function describeNewJoinUrls({ impact }: ClusterPlan): readonly string[] {
   return [`Join URLs change ${phrases.join(', and ')}.`];
 }
 
-/** Unless the cluster's groups are set explicitly, fleet-role has guessed them, so a plan shows that guess. */
-function describeGuessedGroups({ plan, outside }: RunReport, { cluster }: ClusterPlan): readonly string[] {
-  if (COMMANDS[plan.mode].report !== 'proposal' || cluster.hasExplicitGroups) return [];
-  if (outside.length === 0) return [cluster.discoverySummary];
-  return [`${cluster.discoverySummary} Other hosts: ${formatList(outside)}.`];
+/** Whether the report is for someone who reviews an edit, as that of `fleet-role plan` is. */
+function isProposal({ plan }: RunReport): boolean {
+  return COMMANDS[plan.mode].report === 'proposal';
 }
 
-/** The state in which an incomplete run has left its nodes. A note whose `brief` is null says that all is well. */
-function describeNodesOutOfService(plan: ClusterPlan): readonly string[] {
-  const notes = selectFindings(plan).nodeStates.filter(({ brief }) => brief !== null);
-  return notes.map(({ brief, message }) => brief ?? message);
-}
-
-/** The ending of a run that has failed or was cancelled: how far it came, why it stopped, and how to continue. */
-function interruptionBlocks(report: RunReport, { host, retry }: BriefOptions): readonly Block[] {
-  const { mode, clusters } = report.plan;
-  const failures = listReportedFailures(report);
-  const hasFailed = failures.length > 0;
-  const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
-  const nodesOutOfService = clusters.flatMap(describeNodesOutOfService);
-  const lines = [
-    describeStop(report, steps, hasFailed),
-    ...failures.map(({ cause }) => sentence(cause)),
-    ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeRestartedHosts(goal) : [])),
-    ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? describeIncompleteDrain(goal) : [])),
-    ...nodesOutOfService,
-  ];
-  if (!executesSteps(report)) return textBlocks(lines);
-  if (hasEndedMaintenance(steps)) return textBlocks([...lines, NOTHING_TO_RESUME]);
-  if (hasFailed && COMMANDS[mode].upgrades && nodesOutOfService.length > 0) {
-    lines.push('If the new release is at fault, see docs/maintenance.md#go-back.');
-  }
-
-  // Repeating the command does not fix a final failure, so that failure's advice takes the place of the command.
-  const finalFailure = failures.find(({ isFinal }) => isFinal);
-  if (finalFailure !== undefined) {
-    if (finalFailure.fix !== null) lines.push(finalFailure.fix);
-    return textBlocks(lines);
-  }
-  const command = shellWords(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);
-  return [...textBlocks(lines), retryBlock(hasFailed ? 'Fix the cause, then' : 'To continue,', command, retry)];
-}
-
-/** Such as `Cancelled after 3 of 8 steps.` */
-function describeStop(report: RunReport, steps: readonly PlannedStep[], hasFailed: boolean): string {
-  const outcome = report.cancelled ? 'Cancelled' : 'Failed';
-  if (!executesSteps(report) || countDoneSteps(steps) === 0) return `${outcome}.`;
-  return `${outcome} after ${formatDoneSteps(steps, hasFailed)}.`;
+/** Unless the inventory groups of the servers and agents are set, fleet-role guesses them. A plan shows that guess. */
+function describeGuessedGroups(report: RunReport, { cluster }: ClusterPlan): readonly string[] {
+  if (!isProposal(report) || cluster.hasExplicitGroups) return [];
+  if (report.outside.length === 0) return [cluster.discoverySummary];
+  return [`${cluster.discoverySummary} Other hosts: ${formatList(report.outside)}.`];
 }

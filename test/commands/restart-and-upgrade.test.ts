@@ -40,7 +40,7 @@ async function simulatedFleet(variables = 'fleet_role_enabled=true token=abc', f
   vi.spyOn(clusterModule, 'createClusterApi').mockReturnValue(cluster);
   const run = async (inputs: Record<string, string>) => {
     const { verdict, json, report } = await runHere({ repository: folder, ref: commit, ...KNOWN_HOSTS, ...inputs });
-    const brief = toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false }), {
+    const brief = toTerminal(buildTerminalReport(report, { host: null, checkAndMarkShown: () => false }), {
       columns: 200,
       colours: false,
     });
@@ -256,7 +256,7 @@ test.each(['true', 'false'])('with dry-run %s, an http mirror is a warning in bo
     'dry-run': dryRun,
   });
   expect(verdict.exitCode).toBe(0);
-  const brief = buildTerminalReport(report, { host: null, wasShown: () => false });
+  const brief = buildTerminalReport(report, { host: null, checkAndMarkShown: () => false });
   expect(toTerminal(brief, { columns: 200, colours: false }).match(/uses plain http/g)).toHaveLength(1);
   expect(toMarkdown(buildDocument(report), 60_000, null)).toContain('uses plain http');
 });

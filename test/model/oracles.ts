@@ -256,9 +256,9 @@ export function checkAnnounced(dryRun: ClusterPlan, effects: readonly Effect[]):
 }
 
 /** What the terminal says about a plan, without the lists of findings, which may name a host for another reason. */
-function screenOf(mode: Mode, plan: ClusterPlan, isPrelude: boolean): string {
-  const report = reportOf(planOf({ mode, observed: true, clusters: [plan] }), { dryRun: isPrelude });
-  const blocks = buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude });
+function screenOf(mode: Mode, plan: ClusterPlan, precedesRun: boolean): string {
+  const report = reportOf(planOf({ mode, observed: true, clusters: [plan] }), { dryRun: precedesRun });
+  const blocks = buildTerminalReport(report, { host: null, checkAndMarkShown: () => false, precedesRun });
   return toTerminal(
     blocks.filter(({ kind }) => kind !== 'list'),
     { columns: 9999, colours: false },

@@ -25,7 +25,7 @@ const failures = ['First fault', 'Second fault'].map((cause) => ({
 }));
 
 function expectInBoth(report: RunReport, texts: readonly string[]): void {
-  const terminal = toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false }), {
+  const terminal = toTerminal(buildTerminalReport(report, { host: null, checkAndMarkShown: () => false }), {
     columns: 999,
     colours: false,
   });

@@ -18,8 +18,8 @@ function reportOf(plan: ClusterPlan, more: object = {}) {
   return { plan: whole, isFinished: true, dryRun: false, ...defaults, ...more } as unknown as RunReport;
 }
 
-const render = (report: RunReport, isPrelude = false) =>
-  toTerminal(buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude }), {
+const render = (report: RunReport, precedesRun = false) =>
+  toTerminal(buildTerminalReport(report, { host: null, checkAndMarkShown: () => false, precedesRun }), {
     columns: 80,
     colours: false,
   });

@@ -1,8 +1,9 @@
 import { type Block, lineText, type TableBlock } from '../block.js';
 import { escapeForLog, escapeInvisible } from '../formats/escape.js';
 import { renderItem } from '../formats/item-lines.js';
-import { hasUnbreakableText, layOutParagraph } from '../formats/paragraph.js';
+import { layOutParagraph } from '../formats/paragraph.js';
 import type { TerminalOptions } from '../formats/terminal.js';
+import { hasUnbreakableText } from '../formats/unbreakable-text.js';
 
 const MAX_COLUMNS = 80;
 const MIN_COLUMNS = 20;

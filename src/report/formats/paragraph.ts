@@ -12,67 +12,20 @@ import type { Remedy } from '../../operations/remedy.js';
 import { wrapCommand } from './command-lines.js';
 import { escapeForLog } from './escape.js';
 import { findCommand } from './find-commands.js';
+import { hasUnbreakableText, splitIntoWords } from './unbreakable-text.js';
 
 const MAX_INLINE_COMMAND_LENGTH = 50;
 /** The punctuation that may surround a command in a sentence, and has to fit on the command's line. */
 const PUNCTUATION_WIDTH = '("").'.length;
-
-// Some text could not be pasted if it were wrapped. These parts of a regular expression recognize it. A false match
-// only keeps text on one line, so they need not tell our own commands from those that a host has printed.
-
-const PROGRAMS = [
-  'ansible-[a-z]+',
-  'cd',
-  'colima',
-  'docker',
-  'etcdctl',
-  'fleet-regrade',
-  'fleet-role',
-  'git',
-  'headscale',
-  'hostnamectl',
-  'journalctl',
-  'k3s',
-  'kubectl',
-  'mkdir',
-  'ssh-[a-z]+',
-  'sudo',
-  'systemctl',
-].join('|');
-/** A program with an optional directory, or an option that a message advises together with its value. */
-const FIRST_WORD = String.raw`(?:[\w./~-]*/)?(?:${PROGRAMS}|--command|--limit)`;
-/** A double quote after a space or `=` opens a quoted argument, so neither it nor its partner ends the command. */
-const ARGUMENTS = String.raw`(?:(?<=[ =])"[^"\n]*"|(?<![ =])"|[^"\n])*?`;
-/** A double quote or a backtick (`\x60`), which may follow a parenthesis. */
-const OPENING_QUOTE = String.raw`\(?(["\x60])`;
-/** The same kind of quote, unless it opens an argument or is part of the shell's `"'"`. */
-const CLOSING_QUOTE = String.raw`(?<![ =])\1(?!')`;
-/** Such as `("docker start k3s").`, including the punctuation that follows. */
-const QUOTED_COMMAND = String.raw`${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSING_QUOTE}\S*`;
-/** Such as `ansible_host: "{{ address }}"`. */
-const TEMPLATE_SETTING = String.raw`\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`;
-/** Such as `"n1 ssh-ed25519 AAAAC3Nz"`. */
-const KNOWN_HOSTS_LINE = String.raw`"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
-
-const UNBREAKABLE = new RegExp(`${QUOTED_COMMAND}|${TEMPLATE_SETTING}|${KNOWN_HOSTS_LINE}`);
-const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
-
-/** Whether the line has text that could not be pasted with a line break in it. */
-export function hasUnbreakableText(line: string): boolean {
-  return UNBREAKABLE.test(line);
-}
-
-/** Splits text at the spaces where a line may break. Unbreakable text counts as one word. */
-export function splitIntoWords(text: string): readonly string[] {
-  return text.match(WORDS) ?? [];
-}
 
 /** Wraps text between words at `columns` characters. Continuation lines start with `indent`. */
 export function wrap(text: string, columns: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of splitIntoWords(escapeForLog(text))) {
-    if (line.trim() !== '' && line.length + 1 + word.length > columns) {
+    const hasWords = line.trim() !== '';
+    const isTooLong = `${line} ${word}`.length > columns;
+    if (hasWords && isTooLong) {
       lines.push(line);
       line = indent + word;
     } else {
@@ -83,8 +36,15 @@ export function wrap(text: string, columns: number, indent: string): string[] {
 }
 
 /**
- * Like `wrap`, with our commands ready to paste. `remedy` identifies the commands besides calls of fleet-role that are
- * ours. Every line starts with `margin`, and all but the first continue with `indent`.
+ * Like `wrap`, but a long command gets lines of its own, ready to paste. With the margin `mm` and the indent `iii`:
+ *
+ *     mmThe first line of the text, which
+ *     mmiiicontinues here. Then run:
+ *     mmiii  fleet-role apply --ssh-user deploy
+ *     mmiiiThe text after the command.
+ *
+ * Calls of fleet-role are always recognized as commands. `remedy`, which is the message's fix as data, identifies the
+ * others, such as `docker start k3s`.
  */
 export function layOutParagraph(
   text: string,
@@ -94,11 +54,14 @@ export function layOutParagraph(
   margin = '',
 ): readonly string[] {
   const continuation = margin + indent;
-  const parts = splitAtLongCommands(text, columns - continuation.length, remedy);
-  return parts.flatMap((part, index) => {
+  const columnsAfterMargin = columns - margin.length;
+  const columnsAfterIndent = columns - continuation.length;
+  return splitAtLongCommands(text, columnsAfterIndent, remedy).flatMap((part, index) => {
+    // `wrapCommand` adds the prefix itself, so it gets the whole width.
     if (typeof part !== 'string') return wrapCommand(part.command, columns, `${continuation}  `);
-    if (index === 0) return wrap(part, columns - margin.length, indent).map((line) => margin + line);
-    return wrap(part, columns - continuation.length, '').map((line) => continuation + line);
+    const opensParagraph = index === 0;
+    if (opensParagraph) return wrap(part, columnsAfterMargin, indent).map((line) => margin + line);
+    return wrap(part, columnsAfterIndent, '').map((line) => continuation + line);
   });
 }
 
@@ -112,11 +75,15 @@ export function layOutWithoutWrapping(text: string, columns: number): string {
 /** Prose, or a command that gets lines of its own. */
 type Part = string | { readonly command: string };
 
-/** Adds the operator's options to each of our commands, and splits the text around those that are then too long. */
+/**
+ * Splits the text around its long commands. A call of fleet-role first gets the options of the current run, such as
+ * `-i hosts.yml`, so that it works when it is pasted. Those options count towards its length.
+ */
 function splitAtLongCommands(text: string, columns: number, remedy?: Remedy): readonly Part[] {
   const parts: Part[] = [];
-  // `prose` is the searched text that belongs to no part yet, and `rest` has yet to be searched.
+  // The text since the last long command, up to where the search has come.
   let prose = '';
+  // The text that has yet to be searched.
   let rest = text;
   for (let found = findCommand(rest, remedy); found !== null; found = findCommand(rest, remedy)) {
     const command = withGivenOptions(found.command);
@@ -131,6 +98,7 @@ function splitAtLongCommands(text: string, columns: number, remedy?: Remedy): re
     }
   }
   if (parts.length === 0) return [prose + rest];
+  // A command at the start or the end of the text leaves empty prose beside it.
   return [...parts, prose + rest].filter((part) => part !== '');
 }
 

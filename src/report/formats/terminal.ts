@@ -2,7 +2,8 @@ import type { Block, PreformattedBlock, TableBlock, TextBlock } from '../block.j
 import { wrapCommand } from './command-lines.js';
 import { escapeForLog } from './escape.js';
 import { renderItem } from './item-lines.js';
-import { layOutParagraph, layOutWithoutWrapping, splitIntoWords, wrap } from './paragraph.js';
+import { layOutParagraph, layOutWithoutWrapping, wrap } from './paragraph.js';
+import { splitIntoWords } from './unbreakable-text.js';
 
 export interface TerminalOptions {
   readonly columns: number;

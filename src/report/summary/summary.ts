@@ -7,10 +7,15 @@
 //            Both nodes are drained, one at a time. Running GitHub Actions jobs finish first.
 //            etcd members: 3 → 4 → 3. The cluster tolerates one server failure throughout.
 //   closing  Merge to apply. The apply takes about 4 minutes, plus any wait for running jobs.
+//
+// Two things take the place of such a summary, in this order:
+//
+// 1. An invalid inventory, for which nothing is planned.
+// 2. A *situation*: one circumstance that explains what a drift check has found, such as an interrupted apply.
 
 import type { ClusterPlan } from '../../plan/plan.js';
 import { count } from '../../text/sentences.js';
-import { type Line, lineText } from '../block.js';
+import { type Item, type Line, lineText } from '../block.js';
 import { summarizeApply } from '../commands/apply.js';
 import { summarizeDrainOrUncordon } from '../commands/drain-and-uncordon.js';
 import { summarizePurge } from '../commands/purge-keys.js';
@@ -32,14 +37,15 @@ export function summarizeWithoutFindings(report: RunReport, plan: ClusterPlan): 
   return summarize(report, plan, { firstFinding: [], preflight: [] });
 }
 
-/** One line that states a cluster's result, or its first inventory error. */
+/** One line that states a cluster's result, for a title. */
 export function describeResult(report: RunReport, plan: ClusterPlan): string {
+  // A drift check may have put its worst finding into one line already, such as "The Kubernetes API is down."
   if (plan.drift?.headline) return plan.drift.headline;
-  if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   if (!plan.cluster.valid) {
     const [firstError] = selectFindings(plan).errors;
     return lineText(firstError ?? describeInvalidInventory(plan));
   }
+  if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   const { previewNotice, body } = summarizeWithFindings(report, plan);
   const firstLine = lineText(body[0] ?? '');
   return previewNotice === undefined ? firstLine : `Preview: ${firstLine}`;
@@ -57,16 +63,23 @@ function summarizeWithFindings(report: RunReport, plan: ClusterPlan): Summary {
   return summarize(report, plan, findings);
 }
 
-/** An invalid inventory has no plan, and a situation explains the whole plan, so both take precedence over it. */
 function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines): Summary {
   if (!plan.cluster.valid) return summarizeInvalidInventory(plan);
-  const { situation } = selectFindings(plan);
-  if (situation.length === 0) return summarizeByGoal(report, plan, findings);
-  if (isStaleWithoutDrift(plan)) return { body: [explainNoSteps(report, plan), ...situation] };
-  return { body: situation };
+  // These lines state `plan.situation` and its fix. There are none if a refusal states that situation already.
+  const situationLines = selectFindings(plan).situation;
+  if (situationLines.length > 0) return summarizeSituation(report, plan, situationLines);
+  return summarizeByGoal(report, plan, findings);
 }
 
-/** Each command that has a summary of its own has exactly one goal, so the first goal identifies it. */
+function summarizeSituation(report: RunReport, plan: ClusterPlan, situationLines: readonly Line[]): Summary {
+  if (isStaleWithoutDrift(plan)) return { body: [explainNoSteps(report, plan), ...situationLines] };
+  return { body: situationLines };
+}
+
+/**
+ * `plan.purpose` lists the goals of the run. An apply can have many, such as a promotion and a demotion. The commands
+ * below have exactly one, so the first goal identifies them.
+ */
 function summarizeByGoal(report: RunReport, plan: ClusterPlan, findings: FindingLines): Summary {
   const [goal] = plan.purpose;
   switch (goal?.kind) {
@@ -94,17 +107,26 @@ function summarizeInvalidInventory(plan: ClusterPlan): Summary {
   return { body };
 }
 
-/** A drift check in a stale clone can still find that nothing has drifted. */
+/**
+ * A commit is stale if it does not descend from the last applied one, as in a clone that has not been pulled. A drift
+ * check compares the hosts with the applied commit, so it can still find that nothing has drifted. That result then
+ * comes first, and the stale commit second.
+ */
 function isStaleWithoutDrift({ situation, steps, refusals }: ClusterPlan): boolean {
   return situation?.kind === 'stale-commit' && steps.length === 0 && refusals.length === 0;
 }
 
+/** The first refusal or, if there is none, the first warning. */
 function describeFirstFinding(plan: ClusterPlan): readonly Line[] {
   const { refusals, refusalLabel, warnings } = selectFindings(plan);
-  const isRefused = refusals.length > 0;
-  const [first, ...others] = isRefused ? refusals : warnings;
+  if (refusals.length > 0) return showFirstAndCountOthers(refusals, refusalLabel, 'more refusal');
+  return showFirstAndCountOthers(warnings, 'Warning', 'more warning');
+}
+
+function showFirstAndCountOthers(items: readonly Item[], label: string, noun: string): readonly Line[] {
+  const [first, ...others] = items;
   if (first === undefined) return [];
-  const lines: Line[] = [{ ...first, label: isRefused ? refusalLabel : 'Warning' }];
-  if (others.length > 0) lines.push(`See ${count(others.length, isRefused ? 'more refusal' : 'more warning')} below.`);
+  const lines: Line[] = [{ ...first, label }];
+  if (others.length > 0) lines.push(`See ${count(others.length, noun)} below.`);
   return lines;
 }

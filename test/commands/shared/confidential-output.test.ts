@@ -85,7 +85,7 @@ async function outputsOf(commits, inputs = {}, hostSays = '', operator = {}) {
   if (report.name === 'UserError') return { text: report.message };
   if (report instanceof Error) throw report;
   const json = validPlan(planToJson(report.plan));
-  const brief = buildTerminalReport(report, { host: null, wasShown: () => false });
+  const brief = buildTerminalReport(report, { host: null, checkAndMarkShown: () => false });
   const all = [json, buildDocument(report), brief, checkRunOutput(report, null), buildAnnotations(report.plan), logger];
   return { text: JSON.stringify(all), cluster: json.clusters[0], masked };
 }

@@ -53,7 +53,7 @@ test.each([
 ])('with the commands %j, a dry run follows %s and warns of %j', async (agents, peer, warned) => {
   const { templates, report } = await dryRun(agents);
   expect(templates).toEqual([peer]);
-  const brief = buildTerminalReport(report, { host: null, wasShown: () => false, isPrelude: false });
+  const brief = buildTerminalReport(report, { host: null, checkAndMarkShown: () => false, precedesRun: false });
   for (const text of [
     toTerminal(brief, { columns: 80, colours: false }),
     toMarkdown(buildDocument(report), 65_000, null),

@@ -1,0 +1,63 @@
+// The ending of the terminal's report for a run that has failed or was cancelled. It says how far the run came, why it
+// stopped, which nodes it has left out of service, and how to continue.
+
+import { COMMANDS } from '../operations/command-properties.js';
+import { shellWords } from '../operations/remedy.js';
+import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import { sentence } from '../text/sentences.js';
+import { type Block, type Retry, retryBlock, textBlocks } from './block.js';
+import { describeIncompleteDrain } from './commands/drain-and-uncordon.js';
+import { describeRestartedHosts } from './commands/restart-and-upgrade.js';
+import type { RunReport } from './run-report.js';
+import { listReportedFailures, selectFindings } from './select-findings.js';
+import { countDoneSteps, formatDoneSteps, hasEndedMaintenance, NOTHING_TO_RESUME } from './summary/unfinished-run.js';
+import { executesSteps } from './verdict.js';
+
+/** `host` and `retry` are the HOST argument and the options of this run, which the command to continue repeats. */
+export function interruptionBlocks(report: RunReport, host: string | null, retry?: Retry): readonly Block[] {
+  const { mode, clusters } = report.plan;
+  const failures = listReportedFailures(report);
+  const hasFailed = failures.length > 0;
+  const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
+  const nodesOutOfService = clusters.flatMap(describeNodesOutOfService);
+  const lines = [
+    describeStop(report, steps, hasFailed),
+    ...failures.map(({ cause }) => sentence(cause)),
+    ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeRestartedHosts(goal) : [])),
+    ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? describeIncompleteDrain(goal) : [])),
+    ...nodesOutOfService,
+  ];
+  if (!executesSteps(report)) return textBlocks(lines);
+  // Once a restart or an upgrade has deleted its record of progress, the same command would begin anew.
+  if (hasEndedMaintenance(steps)) return textBlocks([...lines, NOTHING_TO_RESUME]);
+  if (hasFailed && COMMANDS[mode].upgrades && nodesOutOfService.length > 0) {
+    lines.push('If the new release is at fault, see docs/maintenance.md#go-back.');
+  }
+
+  // Repeating the command does not fix a final failure, so that failure's advice takes the place of the command.
+  const finalFailure = failures.find(({ isFinal }) => isFinal);
+  if (finalFailure !== undefined) {
+    if (finalFailure.fix !== null) lines.push(finalFailure.fix);
+    return textBlocks(lines);
+  }
+  const command = shellWords(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);
+  return [...textBlocks(lines), retryBlock(hasFailed ? 'Fix the cause, then' : 'To continue,', command, retry)];
+}
+
+/** Such as `Cancelled after 3 of 8 steps.` */
+function describeStop(report: RunReport, steps: readonly PlannedStep[], hasFailed: boolean): string {
+  const outcome = report.cancelled ? 'Cancelled' : 'Failed';
+  if (!executesSteps(report) || countDoneSteps(steps) === 0) return `${outcome}.`;
+  return `${outcome} after ${formatDoneSteps(steps, hasFailed)}.`;
+}
+
+/** One line for each node that an incomplete run has left in need of repair. */
+export function describeNodesOutOfService(plan: ClusterPlan): readonly string[] {
+  const lines: string[] = [];
+  for (const { brief, message } of selectFindings(plan).nodeStates) {
+    // `brief` is the note's short form for a terminal. It is null for a healthy node, and absent if there is none.
+    const needsRepair = brief !== null;
+    if (needsRepair) lines.push(brief ?? message);
+  }
+  return lines;
+}

@@ -1,10 +1,13 @@
 // The entry point for everything that fleet-role does on a host. It keeps one connection per host, detects whether k3s
 // runs under systemd or Docker Compose, and passes each operation to that runtime (systemd/ or compose/).
+//
+// `observeHost` detects the runtime, and `HostCache` remembers it. An operation on a host that has not been observed
+// uses the runtime that the inventory declares.
 
 import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
-import type { HostObservation, ReachedHost, ServiceObservation } from '../state/observed/host.js';
-import { type Known, valueOr } from '../state/observed/known.js';
+import type { HostObservation, ReachedHost, ServiceState } from '../state/observed/host.js';
+import type { Known } from '../state/observed/known.js';
 import type { UrlProbe } from '../state/observed/observation.js';
 import type { HostEvidence, StartEvidence } from '../state/observed/preflight-evidence.js';
 import type { DatastoreEvidence } from '../state/observed/status-evidence.js';
@@ -14,12 +17,12 @@ import type { ConfigProblem } from '../state/role-change/config-problem.js';
 import type { LeftoverVolumes, StorageEvidence, StorageRequest } from '../state/volumes.js';
 import { composeWithEntrypoint } from './compose/entrypoint.js';
 import { compose } from './compose/runtime.js';
-import { Inspections } from './inspections.js';
+import { HostCache } from './host-cache.js';
+import { observeHost, type Runtimes } from './observe-host.js';
 import { readEtcdStatus } from './probes/etcd-status.js';
 import { reachUrl } from './probes/join-urls.js';
 import { readLog } from './probes/logs.js';
 import { readMetrics } from './probes/metrics.js';
-import { isOwnMachine } from './probes/own-machine.js';
 import { type ProbeRequest, probeHost } from './probes/preflight.js';
 import { listSnapshotFiles } from './probes/snapshot-files.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
@@ -33,7 +36,7 @@ export interface Hosts {
   observe(host: Host): Promise<HostObservation>;
   /**
    * `observed` is the state that the step was planned from: a service that was started since then is left alone.
-   * `template` is the peer from which the host derives its configuration.
+   * `template` is another host, from whose configuration this host derives its own for the new role.
    */
   executeStep(host: Host, step: HostStep, observed: ReachedHost, template: Host | null): Promise<StepResult>;
   /** What would go wrong in this step. Writes nothing. */
@@ -48,18 +51,21 @@ export interface Hosts {
   probe(host: Host, request: ProbeRequest): Promise<Known<HostEvidence>>;
   /** Reads the etcd state and the snapshots of an observed server, without the API. Writes nothing. */
   probeDatastore(host: Host): Promise<DatastoreEvidence>;
-  /** Connects to a join URL from a host that runs k3s in `role`. Absent for hosts that have no network. */
+  /** Connects to a join URL from a host that runs k3s in `role`. The simulated hosts of tests may lack it. */
   reach?(host: Host, url: string, role: Role): Promise<UrlProbe>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
-  /** Raw metrics for `fitness/`. `role` is the host's current role. `runDiskTest` allows a one-second write test. */
+  /**
+   * Raw metrics, from which `fitness/` rates the machine as a server. `role` is the host's current role. `runDiskTest`
+   * allows a one-second write test.
+   */
   metrics(host: Host, role: Role, runDiskTest: boolean): Promise<Known<string>>;
   /** The relevant recent log lines of a unit or container, with secrets masked. */
   log(host: Host, service: string): Promise<readonly string[]>;
   /** Checks the data that a recovery would start from. Writes nothing. */
   inspectDatastore(host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
-  /** Lists what a former server has left on an observed agent. Writes nothing. */
+  /** Lists the keys and other files that an observed agent has kept from its time as a server. Writes nothing. */
   listKeys(host: Host): Promise<Known<LeftoverKeys>>;
   /** What a new container does to the local-path volumes, the requested paths and the images. Writes nothing. */
   inspectStorage(host: Host, request: StorageRequest): Promise<Known<StorageEvidence>>;
@@ -81,15 +87,13 @@ export interface K3sCommands {
 export interface HostsOptions {
   /** For `install-guards: always`: a Compose service whose entrypoint has no guards gets fleet-role's entrypoint. */
   readonly replaceEntrypoint?: boolean;
-  /** The run changes nothing, so its checks may reuse what it has observed. See `Inspections`. */
+  /** Set for `status`. It changes nothing, so its checks may reuse what it has observed. See `Inspections`. */
   readonly isStatus?: boolean;
   /** Where an upgrade gets its binaries. The default is GitHub. */
   readonly releases?: Releases;
   /** Each observation says whether fleet-role itself runs on the host. */
   readonly findsOwnMachine?: boolean;
 }
-
-type Contact = Required<Omit<ConnectedHost, 'host'>>;
 
 /** Keeps one connection per host. Closing the result also closes `connector`. */
 export function createHosts(
@@ -101,125 +105,83 @@ export function createHosts(
     findsOwnMachine = false,
   }: HostsOptions = {},
 ): Hosts {
-  const runtimes = {
-    compose: replaceEntrypoint ? composeWithEntrypoint : compose,
-    native: systemd,
-  };
-  const contacts = new Map<string, Contact>();
-  // The inventory is read several times, so different Host objects can describe the same machine.
-  const keyOf = (host: Host): string => JSON.stringify([host.name, host.connection]);
-  const contactOf = (host: Host): Contact => {
-    const contact = contacts.get(keyOf(host)) ?? {
-      connection: connector.connect(host.name, host.connection),
-      inspections: new Inspections({ isStatus }),
-    };
-    contacts.set(keyOf(host), contact);
-    return contact;
-  };
-  const connection = (host: Host): Connection => contactOf(host).connection;
-  // The runtime and the data directory are detected, because the inventory may omit them.
-  const detected = new Map<string, { readonly runtime: Host['runtime']; readonly observed: HostObservation }>();
-  const withDetected = (host: Host): Host => {
-    const { runtime, observed } = detected.get(keyOf(host)) ?? { runtime: host.runtime, observed: null };
-    return { ...host, runtime, dataDir: observed?.kind === 'reached' ? observed.dataDir : host.dataDir };
-  };
-  const runtimeOf = (host: Host): Runtime => runtimes[withDetected(host).runtime];
-  const serviceOf = (host: Host, role: Role): ServiceObservation | undefined => {
-    const observed = detected.get(keyOf(host))?.observed;
-    return observed?.kind === 'reached' ? valueOr(observed.services, null)?.[role] : undefined;
-  };
+  // `native` is the name of the runtime in which k3s runs directly on the machine, as a systemd unit.
+  const runtimes: Runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native: systemd };
+  const cache = new HostCache(connector, { isStatus });
+
+  const runtimeOf = (host: Host): Runtime => runtimes[cache.withDetectedSettings(host).runtime];
+  const connectTemplate = (template: Host | null): ConnectedHost | null => template && cache.connect(template);
+  /** The words that run a command where k3s runs in this role: `docker exec …` under Compose, and none otherwise. */
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
-    runtimeOf(host).execPrefix(host, serviceOf(host, role)?.name ?? '');
-  const peerOf = (host: Host): ConnectedHost => ({ host: withDetected(host), ...contactOf(host) });
-  const ownMachines = new Map<string, Known<boolean>>();
-  const locate = async (host: Host): Promise<Pick<ReachedHost, 'isOwnMachine'>> => {
-    if (!findsOwnMachine) return {};
-    const answer = ownMachines.get(keyOf(host)) ?? (await isOwnMachine(connection(host)));
-    if (answer.kind === 'known') ownMachines.set(keyOf(host), answer);
-    return { isOwnMachine: answer };
-  };
+    runtimeOf(host).execPrefix(host, cache.observedService(host, role)?.name ?? '');
+
   return {
-    connection,
-    async observe(host) {
-      const { connectionProblem } = host;
-      // The inventory's connection settings are unusable, or could reach the wrong machine.
-      if (connectionProblem !== null) return { kind: 'unreachable', message: connectionProblem.message };
-      const { inspections } = contactOf(host);
-      const sent = Date.now();
-      let { runtime } = withDetected(host);
-      let observed = await runtimes[runtime].observe(connection(host), withDetected(host), inspections);
-      // A host without a k3s unit may run k3s in Docker, although the inventory does not say so.
-      if (runtime === 'native' && runsK3s(observed) === false) {
-        const other = await runtimes.compose.observe(connection(host), host, inspections);
-        // A project with fleet-role's files has had a node, even if Docker shows none now.
-        const wasAdopted = other.kind === 'reached' && other.managedFiles !== 'none';
-        if (runsK3s(other) === true || wasAdopted) [runtime, observed] = ['compose', other];
-      }
-      if (runsK3s(observed) !== null) detected.set(keyOf(host), { runtime, observed });
-      if (observed.kind !== 'reached') return observed;
-      const { time } = observed;
-      if (time === undefined) return { ...observed, ...(await locate(host)) };
-      // The host read its clock at some moment since `sent`, and rounded it down to a second.
-      const clockOffset = { min: time - Date.now(), max: time + 1000 - sent };
-      return { ...observed, clockOffset, ...(await locate(host)) };
-    },
+    connection: (host) => cache.connection(host),
+    observe: (host) => observeHost(host, { cache, runtimes, findsOwnMachine }),
     executeStep(host, step, observed, template) {
-      return runtimeOf(host).executeStep(
-        connection(host),
-        withDetected(host),
-        step,
-        observed,
-        template && peerOf(template),
-        contactOf(host).inspections,
-      );
+      const { connection, host: detected, inspections } = cache.connect(host);
+      return runtimeOf(host).executeStep(connection, detected, step, observed, connectTemplate(template), inspections);
     },
-    checkConfig: (host, step, template) =>
-      runtimeOf(host).checkConfig(peerOf(host), step, template && peerOf(template)),
-    inspectStart: (host, request, template) =>
-      runtimeOf(host).inspectStart(peerOf(host), { ...request, releases }, template && peerOf(template)),
+    checkConfig(host, step, template) {
+      return runtimeOf(host).checkConfig(cache.connect(host), step, connectTemplate(template));
+    },
+    inspectStart(host, request, template) {
+      return runtimeOf(host).inspectStart(cache.connect(host), { ...request, releases }, connectTemplate(template));
+    },
     probe(host, request) {
-      // The probe runs in the role whose service is most likely to be up.
-      const [role = 'server'] = ['running', 'held', 'starting', 'stopped'].flatMap((state) =>
-        ROLES.filter((each) => serviceOf(host, each)?.state === state),
-      );
-      const { dataDir } = withDetected(host);
-      const program = serviceOf(host, role)?.program ?? 'k3s';
-      return probeHost(
-        { connection: connection(host), execPrefix: execPrefixOf(host, role), program, dataDir },
-        request,
-      );
+      const role = chooseProbeRole(cache, host);
+      const { dataDir } = cache.withDetectedSettings(host);
+      const program = cache.observedService(host, role)?.program ?? 'k3s';
+      const connection = cache.connection(host);
+      return probeHost({ connection, execPrefix: execPrefixOf(host, role), program, dataDir }, request);
     },
     async probeDatastore(host) {
-      const { dataDir } = withDetected(host);
+      const { connection, host: detected } = cache.connect(host);
       const [etcd, { snapshots, missingSnapshotDir }] = await Promise.all([
-        readEtcdStatus({ connection: connection(host), execPrefix: execPrefixOf(host, 'server'), dataDir }),
-        listSnapshotFiles(connection(host), withDetected(host), serviceOf(host, 'server')),
+        readEtcdStatus({ connection, execPrefix: execPrefixOf(host, 'server'), dataDir: detected.dataDir }),
+        listSnapshotFiles(connection, detected, cache.observedService(host, 'server')),
       ]);
       return { ...etcd, snapshots, missingSnapshotDir };
     },
-    reach: (host, url, role) => reachUrl({ connection: connection(host), execPrefix: execPrefixOf(host, role) }, url),
-    commands(host) {
-      const { runtime, dataDir } = withDetected(host);
-      const prefix = execPrefixOf(host, 'server');
-      const k3s = [...prefix, serviceOf(host, 'server')?.program ?? 'k3s'];
-      // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
-      return { execPrefix: prefix, kubectl: [...(runtime === 'compose' ? prefix : k3s), 'kubectl'], k3s, dataDir };
+    reach(host, url, role) {
+      return reachUrl({ connection: cache.connection(host), execPrefix: execPrefixOf(host, role) }, url);
     },
-    metrics: (host, role, runDiskTest) =>
-      readMetrics(connection(host), withDetected(host), execPrefixOf(host, role), runDiskTest),
-    log: (host, service) => readLog(connection(host), withDetected(host), service),
-    inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(connection(host), withDetected(host), query),
-    listKeys: (host) => runtimeOf(host).listKeys(peerOf(host)),
-    inspectStorage: (host, request) => runtimeOf(host).inspectStorage(peerOf(host), request),
-    listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(peerOf(host), role),
-    authority: (host) => readAuthority(connection(host), execPrefixOf(host, 'agent'), withDetected(host).dataDir),
+    commands(host) {
+      const { runtime, dataDir } = cache.withDetectedSettings(host);
+      const execPrefix = execPrefixOf(host, 'server');
+      const k3s = [...execPrefix, cache.observedService(host, 'server')?.program ?? 'k3s'];
+      // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
+      const kubectl = runtime === 'compose' ? [...execPrefix, 'kubectl'] : [...k3s, 'kubectl'];
+      return { execPrefix, kubectl, k3s, dataDir };
+    },
+    metrics(host, role, runDiskTest) {
+      const { connection, host: detected } = cache.connect(host);
+      return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);
+    },
+    log: (host, service) => readLog(cache.connection(host), cache.withDetectedSettings(host), service),
+    inspectDatastore(host, query) {
+      return runtimeOf(host).inspectDatastore(cache.connection(host), cache.withDetectedSettings(host), query);
+    },
+    listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)),
+    inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request),
+    listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(cache.connect(host), role),
+    authority(host) {
+      const { dataDir } = cache.withDetectedSettings(host);
+      return readAuthority(cache.connection(host), execPrefixOf(host, 'agent'), dataDir);
+    },
     close: () => connector.close(),
   };
 }
 
-/** Whether the host has a k3s service, or null if that is unknown. */
-function runsK3s(observed: HostObservation): boolean | null {
-  if (observed.kind !== 'reached' || observed.services.kind === 'unknown') return null;
-  const { server, agent } = observed.services.value;
-  return server.state !== 'absent' || agent.state !== 'absent';
+/**
+ * Under Compose, a probe runs in the container of one role, so it takes the one that is most likely to be up. A `held`
+ * container is up, although its guards keep k3s from starting.
+ */
+function chooseProbeRole(cache: HostCache, host: Host): Role {
+  const statesByPreference: readonly ServiceState[] = ['running', 'held', 'starting', 'stopped'];
+  for (const state of statesByPreference) {
+    const role = ROLES.find((each) => cache.observedService(host, each)?.state === state);
+    if (role !== undefined) return role;
+  }
+  return 'server';
 }

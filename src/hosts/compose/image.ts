@@ -1,8 +1,13 @@
 // Checks, before a node is stopped, the image and the token with which its service will start. If the request allows
 // it, a missing or stale image is built or pulled at that point, while the node still runs.
+//
+// An image is *stale* if it has the wrong k3s version, and building or pulling it again should correct that. For
+// example, the agent n4 has been upgraded since its server image was built. Compose never rebuilds an image that
+// exists, so a promotion would start n4 with the older k3s.
 
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
+import type { Unreachable } from '../../state/observed/host.js';
 import { type Known, known, unknown, valueOr } from '../../state/observed/known.js';
 import type { ImageEvidence, StartEvidence } from '../../state/observed/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
@@ -17,55 +22,80 @@ import { currentContainer, type Project, projectPreamble } from './project.js';
 
 export const BUILD_SECONDS = 900;
 const INSPECT_SECONDS = 90;
-/** Runs in a temporary container of the image, with the service's token as its input. */
-const IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s --version 2>&1 | head -n 1)"`;
+/** Prints a digest of the token on its input, and the k3s version. It runs in a temporary container of the image. */
+const SCRIPT_IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s --version 2>&1 | head -n 1)"`;
+/** As a list of wanted versions, this accepts every image. */
+const ANY_VERSION: readonly string[] = [];
 
+type StartStep = StartRequest['step'];
 type Inspection = StartEvidence & { readonly image: ImageEvidence };
 
 /** Reads the image and the token that a service will start with. No node container is touched. */
-export async function inspectStart(own: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
-  const project = await inspectProject(own);
-  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+export async function inspectStart(target: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
+  const project = await inspectProject(target);
+  // The reason becomes part of another sentence, so it loses its full stop.
+  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const service = project.definitions[request.step.role]?.service;
   // The configuration check reports a missing service.
   if (service === undefined) return known({ image: null, token: null });
-  const found = await inspectImage(own, project, service, request);
+  const found = await inspectImage(target, project, service, request.step, request.versions);
   if (found.kind === 'unknown' || found.value.image.state === 'ready' || !request.builds) return found;
-
-  const { image } = found.value;
-  request.progress(`${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${own.host.name}.`);
-  const script = `${projectPreamble(own.host)}compose ${image.source} ${quote(service)} >&2`;
-  const result = await own.connection.run(script, '', BUILD_SECONDS);
-  own.inspections?.memory.forget();
-  if (result.kind !== 'done') return known({ ...found.value, image: { ...image, error: describeFailure(result) } });
-  const built = await inspectImage(own, project, service, { ...request, versions: [] });
-  const isMissing = built.kind === 'known' && built.value.image.state === 'missing';
-  return isMissing ? unknown(`the image ${image.name} does not exist after "docker compose ${image.source}"`) : built;
+  return buildOrPull(target, project, service, request, found.value);
 }
 
+function isUnreachable(result: Project | Unreachable): result is Unreachable {
+  return 'kind' in result;
+}
+
+/** Builds or pulls a missing or stale image, and inspects the result. `before` is the inspection that called for it. */
+async function buildOrPull(
+  target: ConnectedHost,
+  project: Project,
+  service: string,
+  { step, progress }: StartRequest,
+  before: Inspection,
+): Promise<Known<Inspection>> {
+  const { host, connection, inspections } = target;
+  const { image } = before;
+  progress(`${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
+  const script = `${projectPreamble(host)}compose ${image.source} ${quote(service)} >&2`;
+  const result = await connection.run(script, '', BUILD_SECONDS);
+  // The run caches the host's list of images, which may have changed.
+  inspections?.memory.forget();
+  if (result.kind !== 'done') return known({ ...before, image: { ...image, error: describeFailure(result) } });
+
+  // Another build would give the same version, so the new image is never stale. The preflight checks judge its version.
+  const after = await inspectImage(target, project, service, step, ANY_VERSION);
+  const isMissing = after.kind === 'known' && after.value.image.state === 'missing';
+  return isMissing ? unknown(`the image ${image.name} does not exist after "docker compose ${image.source}"`) : after;
+}
+
+/** `wantedVersions` has the target of an upgrade, or else the k3s versions that the servers run. */
 async function inspectImage(
   { host, connection }: ConnectedHost,
   project: Project,
   service: string,
-  { step, versions }: StartRequest,
+  step: StartStep,
+  wantedVersions: readonly string[],
 ): Promise<Known<Inspection>> {
-  const current = currentContainer(project);
-  const args = [host.composeProject, service, current?.image ?? '', IN_IMAGE].map(quote).join(' ');
+  // If the service's image is missing, the token's digest is computed in the image of the host's current container.
+  const fallbackImage = currentContainer(project)?.image ?? '';
+  const args = [host.composeProject, service, fallbackImage, SCRIPT_IN_IMAGE].map(quote).join(' ');
   const script = `${projectPreamble(host)}${asset('hosts/compose/image.sh')}inspect_image ${args}`;
   const result = await connection.run(script, '', INSPECT_SECONDS);
   if (result.kind !== 'done') return unknown(describeFailure(result));
+
+  // Each line of the output is a key and its value, such as `source build`.
   const field = (key: string): string => new RegExp(`^${key} (.*)$`, 'm').exec(result.stdout)?.[1] ?? '';
+  const name = field('image');
   const source = field('source') === 'build' ? 'build' : 'pull';
   const exists = field('id') !== '';
   const version = exists ? installedVersion(field('version')) : unknown('its image does not exist yet');
-  const hasWrongVersion = versions.length > 0 && versions.every((each) => versionsDiffer(each, valueOr(version, '')));
-  // Compose never rebuilds an image, so that of an unused role misses upgrades. Only an upgrade replaces one in use.
-  const isUnused = current?.role !== step.role && current?.imageName !== field('image');
-  const isStale = hasWrongVersion && ((source === 'build' && isUnused) || isPinnedUpgrade(project, step));
+  const isStale = hasWrongVersion(version, wantedVersions) && mayReplaceImage(project, step, name, source);
   const stateIfExists = isStale ? 'stale' : 'ready';
   return known({
     image: {
-      name: field('image'),
+      name,
       source,
       state: exists ? stateIfExists : 'missing',
       version,
@@ -76,11 +106,30 @@ async function inspectImage(
   });
 }
 
+/** Whether the version is known to differ from every wanted one. An empty list accepts any version. */
+function hasWrongVersion(version: Known<string>, wantedVersions: readonly string[]): boolean {
+  if (wantedVersions.length === 0) return false;
+  return wantedVersions.every((wanted) => versionsDiffer(wanted, valueOr(version, '')));
+}
+
+/**
+ * An image with the wrong version is replaced in two cases:
+ *
+ * - The step is an upgrade. Nothing else may replace the image that the node is using.
+ * - The image is built on the host, and only the role that the host does not run uses it, as with n4 above.
+ */
+function mayReplaceImage(project: Project, step: StartStep, name: string, source: ImageEvidence['source']): boolean {
+  if (isUpgradeToEnvVersion(project, step)) return true;
+  const current = currentContainer(project);
+  const isInUse = current?.role === step.role || current?.imageName === name;
+  return source === 'build' && !isInUse;
+}
+
 /**
  * Whether the step is an upgrade to the K3S_VERSION in `.env`. If that variable has another version, a build would only
  * replace the image in use by a wrong one.
  */
-function isPinnedUpgrade({ env }: Project, step: StartRequest['step']): boolean {
+function isUpgradeToEnvVersion({ env }: Project, step: StartStep): boolean {
   if (step.action !== 'restart-service' || step.version === undefined) return false;
   return !versionsDiffer(variableIn(env, 'K3S_VERSION')?.value ?? '', step.version);
 }

@@ -1,4 +1,6 @@
-// Converts an inspected project and the output of its probes into the observation that the planner reads.
+// Builds the observation of a Compose host, which the planner reads: its services, role file, guards, join URL and
+// datastore, and anything that keeps steps from changing it. The inputs are the inspected Compose project and the
+// output of the probes that ran in its containers. observe.ts collects both, and this file contacts no host.
 
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
@@ -116,25 +118,12 @@ function observeService(project: Project, probe: Probes, role: Role): ServiceObs
   };
 }
 
-/** Why the containers that were found say nothing reliable about the node. Null if they do. */
-function explainUnknownServices(host: Host, project: Project, probe: Probes): string | null {
-  // A container that has restarted may be in a crash loop, which explains a failed probe.
-  const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
-  const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
-  return explainMissedNode(host, project) ?? execFailure;
-}
-
-/** Any content other than a role, such as the empty file of a fence, allows neither role. */
-function parseRoleFile(text: string | undefined): RoleFile {
-  if (text === undefined) return null;
-  return text === 'server' || text === 'agent' ? text : 'nobody';
-}
-
-/** Undefined unless every container could be read. A container without a password adds nothing. */
-function listNodePasswords(containers: readonly Container[], probe: Probes): readonly string[] | undefined {
-  const passwords = containers.flatMap(({ role }) => probe[role].nodePassword ?? []);
-  const areAllRead = containers.length > 0 && passwords.length === containers.length;
-  return areAllRead ? passwords.filter(Boolean) : undefined;
+/** A container that is up without running k3s is `held`: its guards keep it idle. */
+function classifyService(container: Container | null, definition: Definition | null, probe: Probe): ServiceState {
+  if (container === null) return definition === null ? 'absent' : 'stopped';
+  if (container.state === 'paused' || probe.k3s) return 'running';
+  if (container.state === 'restarting' || probe.isStarting || isUnprobed(container, probe)) return 'starting';
+  return container.state === 'running' ? 'held' : 'stopped';
 }
 
 /**
@@ -143,14 +132,6 @@ function listNodePasswords(containers: readonly Container[], probe: Probes): rea
  */
 export function isUnprobed(container: Container, probe: Probe): boolean {
   return container.state === 'running' && !probe.isComplete;
-}
-
-/** A container that is up without running k3s is `held`: its guards keep it idle. */
-function classifyService(container: Container | null, definition: Definition | null, probe: Probe): ServiceState {
-  if (container === null) return definition === null ? 'absent' : 'stopped';
-  if (container.state === 'paused' || probe.k3s) return 'running';
-  if (container.state === 'restarting' || probe.isStarting || isUnprobed(container, probe)) return 'starting';
-  return container.state === 'running' ? 'held' : 'stopped';
 }
 
 /**
@@ -163,46 +144,18 @@ function enforcesRole({ containers, definitions }: Project, probe: Probes, role:
   return probe[other].enforcesRole && definitions[role]?.entrypoint === containers[other]?.entrypoint;
 }
 
-/**
- * The URL that k3s would join at its next start. It comes from the join-url file, or else from `.env`, or else from the
- * container's environment. With the collection's entrypoint, an agent ignores the file and reads only K3S_URL.
- */
-function observeJoinUrl(
-  { files, env }: Project,
-  container: Container | undefined,
-  probe: Probes,
-): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl' | 'containerJoinUrl'> {
-  if (container === undefined) return { joinUrl: files.get('join-url') ?? '' };
-  const { role } = container;
-  const { isOwnEntrypoint } = probe[role];
-  const fromFile = role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
-  const variable = joinUrlIn(env, role);
-  const fromEnv = variable !== undefined && isLiteral(variable) ? variable.value : undefined;
-  // A new URL in `.env` leaves such a container outdated until it is recreated.
-  const followsEnv = fromEnv !== undefined && (role === 'server' || !isOwnEntrypoint);
-  const atCreation = followsEnv ? { containerJoinUrl: container.joinUrl } : {};
-  if (fromFile) return { joinUrl: fromFile, ...atCreation };
-  const joinUrl = maskTrailingText(fromEnv ?? container.joinUrl);
-  const hasStaleJoinUrl = role === 'agent' && isUp(container) && joinUrl !== container.joinUrl;
-  return { joinUrl, ...atCreation, hasStaleJoinUrl };
+/** Why the containers that were found say nothing reliable about the node. Null if they do. */
+function explainUnknownServices(host: Host, project: Project, probe: Probes): string | null {
+  // A container that has restarted may be in a crash loop, which explains a failed probe.
+  const silent = listContainers(project).find((each) => each.restarts === 0 && isUnprobed(each, probe[each.role]));
+  const execFailure = silent ? `"docker exec" does not work in the container ${silent.name}` : null;
+  return explainMissedNode(host, project) ?? execFailure;
 }
 
-/** Why no step can change this host, and the fix. Null if steps can. */
-function explainUnchangeable(host: Host, project: Project, probe: Probes, replacesEntrypoint: boolean): string | null {
-  const { definitions, composeError } = project;
-  if (composeError !== null) return `The Compose project cannot be used: ${composeError}.`;
-  // The services are unknown in this case, and that reason already has its own advice.
-  if (explainMissedNode(host, project) !== null) return null;
-  const all = listContainers(project);
-  const unguarded = all.find((each) => !probe[each.role].enforcesRole);
-  if (!replacesEntrypoint && unguarded !== undefined) {
-    return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. Update the collection exadev.github_runner to 2.34 or newer and run its playbook, or use the entrypoint of fleet-role's examples/node.`;
-  }
-  const service = (definitions.server ?? definitions.agent)?.service;
-  if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
-  if (all.length > 0) return null;
-  const command = composeCommand(host, project, 'up', '--no-start', service);
-  return `The host has no k3s container. Run "${command}" there.`;
+/** Any content other than a role, such as the empty file of a fence, allows neither role. */
+function parseRoleFile(text: string | undefined): RoleFile {
+  if (text === undefined) return null;
+  return text === 'server' || text === 'agent' ? text : 'nobody';
 }
 
 /** Describes the guards that a new container would get. A running one may need a restart to get the mount. */
@@ -234,4 +187,53 @@ export function serverLeftovers(host: Host, { env, files }: Project): readonly s
   if (host.role === 'agent' && editsForPeerAddress(env, 'agent', host).length > 0)
     settings.push('K3S_ETCD_PEER_ADDRESS in .env');
   return settings;
+}
+
+/**
+ * The URL that k3s would join at its next start. It comes from the join-url file, or else from `.env`, or else from the
+ * container's environment. With the collection's entrypoint, an agent ignores the file and reads only K3S_URL.
+ */
+function observeJoinUrl(
+  { files, env }: Project,
+  container: Container | undefined,
+  probe: Probes,
+): Pick<ReachedHost, 'joinUrl' | 'hasStaleJoinUrl' | 'containerJoinUrl'> {
+  if (container === undefined) return { joinUrl: files.get('join-url') ?? '' };
+  const { role } = container;
+  const { isOwnEntrypoint } = probe[role];
+  const fromFile = role === 'server' || isOwnEntrypoint ? files.get('join-url') : undefined;
+  const variable = joinUrlIn(env, role);
+  const fromEnv = variable !== undefined && isLiteral(variable) ? variable.value : undefined;
+  // A new URL in `.env` leaves such a container outdated until it is recreated.
+  const followsEnv = fromEnv !== undefined && (role === 'server' || !isOwnEntrypoint);
+  const atCreation = followsEnv ? { containerJoinUrl: container.joinUrl } : {};
+  if (fromFile) return { joinUrl: fromFile, ...atCreation };
+  const joinUrl = maskTrailingText(fromEnv ?? container.joinUrl);
+  const hasStaleJoinUrl = role === 'agent' && isUp(container) && joinUrl !== container.joinUrl;
+  return { joinUrl, ...atCreation, hasStaleJoinUrl };
+}
+
+/** Undefined unless every container could be read. A container without a password adds nothing. */
+function listNodePasswords(containers: readonly Container[], probe: Probes): readonly string[] | undefined {
+  const passwords = containers.flatMap(({ role }) => probe[role].nodePassword ?? []);
+  const areAllRead = containers.length > 0 && passwords.length === containers.length;
+  return areAllRead ? passwords.filter(Boolean) : undefined;
+}
+
+/** Why no step can change this host, and the fix. Null if steps can. */
+function explainUnchangeable(host: Host, project: Project, probe: Probes, replacesEntrypoint: boolean): string | null {
+  const { definitions, composeError } = project;
+  if (composeError !== null) return `The Compose project cannot be used: ${composeError}.`;
+  // The services are unknown in this case, and that reason already has its own advice.
+  if (explainMissedNode(host, project) !== null) return null;
+  const all = listContainers(project);
+  const unguarded = all.find((each) => !probe[each.role].enforcesRole);
+  if (!replacesEntrypoint && unguarded !== undefined) {
+    return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. Update the collection exadev.github_runner to 2.34 or newer and run its playbook, or use the entrypoint of fleet-role's examples/node.`;
+  }
+  const service = (definitions.server ?? definitions.agent)?.service;
+  if (service === undefined) return 'The Compose files define no service that runs k3s server or k3s agent.';
+  if (all.length > 0) return null;
+  const command = composeCommand(host, project, 'up', '--no-start', service);
+  return `The host has no k3s container. Run "${command}" there.`;
 }

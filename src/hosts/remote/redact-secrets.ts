@@ -6,7 +6,7 @@
 //   failed to join https://admin:hunter2@n1:6443 with --token abc
 //   failed to join https://***@n1:6443 with --token ***
 //
-// A host chooses the text, so every pattern must take linear time. See `firstOnLine`.
+// A host chooses the text, so every pattern must take linear time. See `firstOccurrence`.
 
 import { isSecretName } from '../../text/secret-names.js';
 
@@ -18,25 +18,35 @@ const MIN_SECRET_LENGTH = 6;
 const knownSecrets = new Set<string>();
 
 const SURROUNDING_QUOTES = /^["']|["']$/g;
-/**
- * A log may quote only the confidential part of a value. Replacing this pattern with `$1` leaves that part: the
- * password of the k3s token `K10HASH::USER:PASSWORD`, or the key of the vpn-auth setting `name=tailscale,joinKey=KEY`.
- */
-const AROUND_CONFIDENTIAL_PART = /^K10\w*::\w+:|^.*joinKey=([^,]*).*/;
+/** The part of the k3s token `K10HASH::USER:PASSWORD` that precedes the password. */
+const K3S_TOKEN_PREFIX = /^K10\w*::\w+:/;
+/** Matches the whole vpn-auth setting `name=tailscale,joinKey=KEY`, and captures the key. */
+const VPN_AUTH_SETTING = /^.*joinKey=([^,]*).*/;
 
 /** Masks the value of a flag or variable from now on, if its name is that of a secret. */
 export function rememberSecret(name: string, value: string): void {
   if (!isSecretName(name)) return;
   const whole = value.trim().replace(SURROUNDING_QUOTES, '');
-  const confidentialPart = whole.replace(AROUND_CONFIDENTIAL_PART, '$1');
-  for (const secret of [whole, confidentialPart]) {
+  for (const secret of [whole, extractConfidentialPart(whole)]) {
     if (secret.length >= MIN_SECRET_LENGTH) knownSecrets.add(secret);
   }
 }
 
+/** A log may quote only the password of a token, or the key of a vpn-auth setting. Other values are returned whole. */
+function extractConfidentialPart(value: string): string {
+  if (K3S_TOKEN_PREFIX.test(value)) return value.replace(K3S_TOKEN_PREFIX, '');
+  return value.replace(VPN_AUTH_SETTING, '$1');
+}
+
 /**
- * Masks everything that may be a secret in a host's output. Set `isK3sLog` for the log of a unit or a container, whose
- * other lines are still useful if one of them looks like a syntax error in `.env`.
+ * Masks everything that may be a secret in a host's output, in three passes:
+ *
+ * 1. The file contents that a parser error quotes. This is first, because it needs the error's exact words.
+ * 2. The known secrets. A pattern could mask just a part of one, and the remainder would then not be recognised.
+ * 3. The patterns for a secret's format, and for the label in front of it.
+ *
+ * If Compose reports a syntax error in `.env`, the first pass replaces the whole output. Set `isK3sLog` for the log of
+ * a unit or a container, whose other lines are still useful. Only the rest of the error's line is then masked.
  */
 export function redactSecrets(text: string, { isK3sLog = false } = {}): string {
   const isEnvFileError = !isK3sLog && ENV_SYNTAX_ERROR.test(text);
@@ -65,13 +75,18 @@ function maskKnownSecrets(text: string): string {
 }
 
 /**
- * A pattern for `phrase` that skips its repetitions within one stretch of `between` characters, by default one line.
+ * Builds a pattern that matches only the first `phrase` in a run of `character`s. The default, ".", makes that run a
+ * line, and `\w` makes it a word.
  *
- * On a line that repeats A and has no B, the pattern `A.*B` scans to the end from every A, which takes quadratic time.
- * If the first A has no B after it, neither has a later one, so only the first needs to be tried.
+ * This keeps a search linear. On a line that repeats A and has no B, the pattern `A.*B` scans to the end from every A,
+ * which takes quadratic time. If the first A has no B after it, neither has a later one, so only the first is tried.
+ *
+ * For example, `firstOccurrence('A')` is `A(?<!A.*?A)`: match an A, then look back, and give up if the text so far ends
+ * with an earlier A, any characters, and the A that was just matched.
  */
-function firstOnLine(phrase: string, between = '.'): string {
-  return `${phrase}(?<!${phrase}${between}*?${phrase})`;
+function firstOccurrence(phrase: string, character = '.'): string {
+  const repeatedPhrase = `${phrase}${character}*?${phrase}`;
+  return `${phrase}(?<!${repeatedPhrase})`;
 }
 
 function anyOf(...patterns: readonly string[]): string {
@@ -84,15 +99,15 @@ function anyOf(...patterns: readonly string[]): string {
 const ENV_SYNTAX_ERROR = new RegExp(
   anyOf(
     /unterminated quoted value/.source,
-    `${firstOnLine('unexpected character ')}.* in variable name`,
+    `${firstOccurrence('unexpected character ')}.* in variable name`,
     'key cannot contain',
     'invalid template',
-    `${firstOnLine('(?:read|load) ')}.*: required variable`,
+    `${firstOccurrence('(?:read|load) ')}.*: required variable`,
   ),
   'i',
 );
 /** Captures the path in `failed to read /srv/.env: …`. */
-const UNREADABLE_FILE = new RegExp(`${firstOnLine('failed to (?:read|load) ', '[^:\\n]')}([^:\\n]+):`, 'i');
+const UNREADABLE_FILE = new RegExp(`${firstOccurrence('failed to (?:read|load) ', '[^:\\n]')}([^:\\n]+):`, 'i');
 
 /** The quoted text can span any number of lines, so the whole output is replaced. Only the file and line are kept. */
 function describeEnvSyntaxError(text: string): string {
@@ -108,7 +123,7 @@ const ENV_ERROR_WITH_SOURCE = new RegExp(`(${ENV_SYNTAX_ERROR.source})[: ].*`, '
 const INTERPOLATION_ERROR = /(invalid interpolation format for [\w.[\]-]*[\w\]]).*/s;
 /** Compose takes the text after a "$" in a token for a variable, and names it in this warning. Matches the line. */
 const UNSET_VARIABLE_WARNING = new RegExp(
-  `^.*${firstOnLine('level=warning msg="The ')}.* variable is not set.*\\n?`,
+  `^.*${firstOccurrence('level=warning msg="The ')}.* variable is not set.*\\n?`,
   'gm',
 );
 /** The errors of the YAML parser and of Compose's schema that are followed by a key or a value of the file. */
@@ -122,7 +137,10 @@ const YAML_ERROR = anyOf(
 );
 const YAML_ERROR_WITH_SOURCE = new RegExp(`(${YAML_ERROR}) .*`, 'gi');
 
-/** Removes what each parser error quotes, and keeps the error itself. In a replacement, `$$` stands for one "$". */
+/**
+ * Removes what each parser error quotes, and keeps the error itself. Each replacement handles another kind of error,
+ * and none relies on an earlier one. In a replacement, `$$` stands for "$", so the advice reads `Write "$" as "$$"`.
+ */
 function maskQuotedSource(text: string): string {
   return text
     .replace(ENV_ERROR_WITH_SOURCE, `$1 ${MASK}`)
@@ -134,7 +152,7 @@ function maskQuotedSource(text: string): string {
 // --- Secrets that are recognised by their format
 
 /** `K10HASH::USER:PASSWORD` */
-const K3S_TOKEN = `${firstOnLine('K10', '\\w')}\\w+::\\S+`;
+const K3S_TOKEN = `${firstOccurrence('K10', '\\w')}\\w+::\\S+`;
 /** `tskey-…` for Tailscale, and `hskey-…` for Headscale. */
 const MESH_KEY = /\b[th]skey-[\w-]+/.source;
 /** A Kubernetes bootstrap token, such as `abcdef.0123456789abcdef`. */
@@ -147,12 +165,18 @@ const URL_CREDENTIALS = /(?<=:\/\/)[^\s/]+(?=@)/g;
 // --- Secrets that are recognised by the label in front of them
 
 const SECRET_WORD = '(?:token|password|secret|key)';
-/** A log line may itself be a quoted string, in which each double quote has a backslash before it. */
+/** "=" or ":", after an optional closing quote. That quote is `\"` if the log line is itself a quoted string. */
+const ASSIGNMENT = /\\?"?(?:=|: ?)/.source;
+/**
+ * Looks back from the space after a word, and requires that word to be an option, such as `--agent-token`. Looking back
+ * is linear, whereas a pattern that began with the dashes would scan a long row of them again from each one.
+ */
+const WAS_AN_OPTION = /(?<=--[\w-]* )/.source;
 const SECRET_LABEL = anyOf(
   // `K3S_TOKEN=`, `token: ` or `"token":`
-  `${SECRET_WORD}${/\\?"?(?:=|: ?)/.source}`,
-  // `--agent-token `. Without the dashes, the word is part of a sentence.
-  `${SECRET_WORD} ${/(?<=--[\w-]* )/.source}`,
+  `${SECRET_WORD}${ASSIGNMENT}`,
+  // `--agent-token `, but not the word "token " in a sentence.
+  `${SECRET_WORD} ${WAS_AN_OPTION}`,
   // The scheme of an HTTP Authorization header.
   /\b(?:Bearer|Basic) /.source,
 );

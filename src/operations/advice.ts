@@ -1,3 +1,6 @@
+// Advice puts a problem and its fix into words. This file builds and extends advice, and turns it into the message of a
+// refusal or a note. The fix as data, which is called a remedy, is defined in remedy.ts.
+
 import { isCommand, MANUAL, quoteCommands, type Remedy, type RemedyAction } from './remedy.js';
 
 /**

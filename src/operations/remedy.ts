@@ -1,5 +1,5 @@
-// A remedy is the fix for a problem as data. Every printed command is formatted from one, and the planner and the tests
-// can read a remedy without parsing a message. For example, these two actions are printed as
+// A remedy is the fix for a problem as data. Reports format its commands, and the planner and the tests can read it
+// without parsing a message. For example, these two actions are printed as
 // `"docker start k3s" on n2, then "fleet-role apply"`:
 //
 //   [{ kind: 'start', host: 'n2', role: 'server', command: 'docker start k3s' }, { kind: 'apply' }]

@@ -79,7 +79,10 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
 
 /** The template, with this inventory's names for the workflow, its concurrency groups and its secrets. */
 function loadTemplate({ name, suffix }: Names): Document {
+  // The comment at the top of the template is for its maintainers.
+  const header = /^(?:#.*\s+)+/;
   const text = asset('cli/init/workflow.yml')
+    .replace(header, '')
     .replace(/(?<=(?:name|concurrency): |')fleet-role/g, name)
     .replace(/(?:secrets|vars)\.FLEET_\w+/g, `$&${suffix}`);
   return parseDocument(text);

@@ -4,7 +4,7 @@
 // Docker has a k3s container. n1 is then treated as a Compose host for the rest of the run.
 
 import type { Host } from '../fleet/fleet.js';
-import type { HostObservation } from '../state/observed/host.js';
+import type { HostObservation, ReachedHost } from '../state/observed/host.js';
 import type { Detection, HostCache } from './host-cache.js';
 import type { Runtime } from './runtime.js';
 
@@ -40,8 +40,9 @@ export async function observeHost(host: Host, context: Context): Promise<HostObs
   let { observed } = detection;
   if (observed.kind !== 'reached') return observed;
   if (observed.time !== undefined) observed = { ...observed, clockOffset: boundClockOffset(observed.time, sentAt) };
-  if (findsOwnMachine) observed = { ...observed, isOwnMachine: await cache.isOwnMachine(host) };
-  return observed;
+  if (!findsOwnMachine) return observed;
+  const isOwnMachine: ReachedHost['isOwnMachine'] = await cache.isOwnMachine(host);
+  return { ...observed, isOwnMachine };
 }
 
 /** Whether the host has a k3s unit or container, running or not. Null if that is unknown. */

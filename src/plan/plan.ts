@@ -15,9 +15,6 @@ import { type Impact, NO_IMPACT } from './outline/impact.js';
 import type { PlannedStep, Voters } from './planned-step.js';
 import { preflightRefusals } from './rules/preflight.js';
 
-export { planSteps, restoresApi, simulateStep } from './plan-steps.js';
-export type { PlannedStep, StepState } from './planned-step.js';
-
 // A plan is what fleet-role shows before it changes anything: for each cluster, the steps that it would take, or why it
 // refuses. It compares two commits of the inventory. The "head" is the one to apply, and the "base" is the earlier one.
 //

@@ -1,5 +1,5 @@
 import type { Action } from '../operations/step.js';
-import type { PlannedStep } from '../plan/plan.js';
+import type { PlannedStep } from '../plan/planned-step.js';
 import { count } from '../text/sentences.js';
 
 // A terminal shows a run's progress as a few phases instead of every step. For example, the steps that configure and

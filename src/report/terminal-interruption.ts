@@ -3,7 +3,8 @@
 
 import { COMMANDS } from '../operations/command-properties.js';
 import { shellWords } from '../operations/remedy.js';
-import type { ClusterPlan, PlannedStep } from '../plan/plan.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import type { PlannedStep } from '../plan/planned-step.js';
 import { sentence } from '../text/sentences.js';
 import { type Block, type Retry, retryBlock, textBlocks } from './block.js';
 import { describeIncompleteDrain } from './commands/drain-and-uncordon.js';

@@ -3,7 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host } from '../../src/fleet/fleet.js';
 import type { Note, Refusal } from '../../src/operations/refusal.js';
-import type { PlannedStep } from '../../src/plan/plan.js';
+import type { PlannedStep } from '../../src/plan/planned-step.js';
 import type { Preflight } from '../../src/preflight/check.js';
 
 // The published schema allows future fields. Tests do not, so that every field gets documented.

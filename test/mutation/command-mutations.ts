@@ -56,7 +56,7 @@ const RECOVERY: readonly Mutation[] = [
   },
 ];
 
-const MANDATE = 'src/reconcile/executor/step-authorization.ts';
+const AUTHORIZATION = 'src/reconcile/executor/step-authorization.ts';
 const mandateTest = (name: string) => ({ file: 'test/reconcile/executor/step-authorization.test.ts', name });
 
 const WORKLOADS: readonly Mutation[] = [
@@ -120,36 +120,36 @@ const TRUST: readonly Mutation[] = [
     test: { file: 'test/cluster/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
-    name: 'mandate: the executor ignores the check',
+    name: 'authorization: the executor ignores the check',
     file: 'src/reconcile/executor/execute-batch.ts',
     from: 'if (!needsAuthorization(step)) return true;',
     to: 'return true;',
     test: mandateTest('refuses the Node of a listed agent'),
   },
   {
-    name: 'mandate: a declared server may lose its member',
-    file: MANDATE,
+    name: 'authorization: a declared server may lose its member',
+    file: AUTHORIZATION,
     from: '!isRemovalRequested(evidence)',
     to: 'false',
     test: mandateTest('refuses the member of a declared server'),
   },
   {
-    name: "mandate: a member's datastore may be moved",
-    file: MANDATE,
+    name: "authorization: a member's datastore may be moved",
+    file: AUTHORIZATION,
     from: 'if (ownMember === undefined)',
     to: 'if (true)',
     test: mandateTest('refuses the datastore'),
   },
   {
-    name: 'mandate: a healthy voter may be stopped',
-    file: MANDATE,
+    name: 'authorization: a healthy voter may be stopped',
+    file: AUTHORIZATION,
     from: 'if (!isStopRequested(step, evidence))',
     to: 'if (false)',
     test: mandateTest('refuses a stop of a healthy voter'),
   },
   {
-    name: "mandate: a step may use another host's name",
-    file: MANDATE,
+    name: "authorization: a step may use another host's name",
+    file: AUTHORIZATION,
     from: 'if (owner === undefined)',
     to: 'if (true)',
     test: mandateTest('keeps the member'),
@@ -229,23 +229,23 @@ const VOLUMES: readonly Mutation[] = [
   },
 ];
 
-const TURNS: readonly Mutation[] = [
+const NODE_RESTARTS: readonly Mutation[] = [
   {
-    name: 'turns: a rollout does not verify the node',
+    name: 'restarts: a rollout does not verify the node',
     file: 'src/plan/restart/rollout.ts',
     from: 'next && asHostPlan(next)',
     to: 'null',
     test: { file: 'test/model/restart-and-rollout.test.ts', name: 'returns with another address' },
   },
   {
-    name: 'turns: a rollout may change the version',
+    name: 'restarts: a rollout may change the version',
     file: 'src/preflight/scope.ts',
     from: 'this.has(host, restartsService)',
     to: 'false',
     test: { file: 'test/model/restart-and-rollout.test.ts', name: 'the newer image' },
   },
   {
-    name: 'turns: a server probes only its own name before a bootstrap',
+    name: 'restarts: a server probes only its own name before a bootstrap',
     file: 'src/hosts/compose/server-settings.ts',
     from: '...serverAddresses, ',
     to: '',
@@ -312,7 +312,7 @@ const TAKEN_OUT: readonly Mutation[] = [
     test: takeOutTest('no second server stops'),
   },
   {
-    name: 'taken out: an apply ends the turn',
+    name: 'taken out: an apply returns the node to service',
     file: 'src/plan/restart/node-restart-finish.ts',
     from: ' && !host.isTakenOut',
     to: '',
@@ -326,7 +326,7 @@ export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...TRUST,
   ...WORKLOADS,
   ...VOLUMES,
-  ...TURNS,
+  ...NODE_RESTARTS,
   ...LOST_HOSTS,
   ...TAKEN_OUT,
 ];

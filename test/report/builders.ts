@@ -2,7 +2,8 @@ import type { Change } from '../../src/fleet/diff/change.js';
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { declaredGoals } from '../../src/plan/outline/goals.js';
 import { NO_IMPACT } from '../../src/plan/outline/impact.js';
-import type { ClusterPlan, Plan, PlannedStep } from '../../src/plan/plan.js';
+import type { ClusterPlan, Plan } from '../../src/plan/plan.js';
+import type { PlannedStep } from '../../src/plan/planned-step.js';
 import type { RunReport } from '../../src/report/run-report.js';
 
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';

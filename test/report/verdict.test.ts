@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ClusterPlan, Plan, StepState } from '../../src/plan/plan.js';
+import type { ClusterPlan, Plan } from '../../src/plan/plan.js';
+import type { StepState } from '../../src/plan/planned-step.js';
 import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict, type Result } from '../../src/report/verdict.js';
 import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.js';

@@ -8,7 +8,8 @@ import { changesRole, confirmationKey, isDisruptive } from '../../operations/ste
 import { failed, OK } from '../../operations/step-result.js';
 import { storedWork, workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
-import { type ClusterPlan, restoresApi } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import { restoresApi } from '../../plan/plan-steps.js';
 import { type Assessment, factsOf } from '../../reconcile/assess/assess.js';
 import type { StepCheck } from '../../reconcile/executor/apply-options.js';
 import { describeStep } from '../../report/step-descriptions.js';

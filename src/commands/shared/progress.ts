@@ -3,7 +3,7 @@
 // terminal.
 
 import type { Action, Step } from '../../operations/step.js';
-import type { PlannedStep } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import { phaseEndedBy } from '../../report/progress-phases.js';
 import type { RunReport } from '../../report/run-report.js';
 import { describeStep } from '../../report/step-descriptions.js';

@@ -11,7 +11,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isNodeOperation } from '../../state/run-kind.js';
 import { namesOf } from '../../text/lists.js';
 import type { PlanInput } from '../inputs/plan-inputs.js';
-import { planSteps } from '../plan.js';
+import { planSteps } from '../plan-steps.js';
 import { checkRecoveries } from '../recovery/blockers.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import {

@@ -17,7 +17,7 @@ export type RunFailure =
         // The run needs a step that the operator has not confirmed.
         | 'unconfirmed'
         // `authorizeStep` has rejected a step.
-        | 'no-mandate'
+        | 'not-authorized'
         // The last-applied record could not be written.
         | 'not-recorded'
         // The servers may hold different data after a recovery.

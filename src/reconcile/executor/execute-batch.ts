@@ -8,7 +8,8 @@ import type { Step } from '../../operations/step.js';
 import { endsK3s } from '../../operations/step-properties.js';
 import { failed, type StepResult } from '../../operations/step-result.js';
 import { workBefore } from '../../plan/apply/pending-work.js';
-import { type PlannedStep, simulateStep } from '../../plan/plan.js';
+import { simulateStep } from '../../plan/plan-steps.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostObservation } from '../../state/observed/host.js';
@@ -117,7 +118,7 @@ function isStartAfterStop(step: Step, done: readonly DoneStep[]): boolean {
 
 /** If `authorizeStep` rejects a step, the planner has a bug, so no further step starts on any host. */
 async function authorizeOrAbort({ view, outcome, options }: ClusterRun, step: Step): Promise<boolean> {
-  if (outcome.hasFailure('no-mandate')) return false;
+  if (outcome.hasFailure('not-authorized')) return false;
   if (!needsAuthorization(step)) return true;
   const facts = view.facts();
   const target = { node: facts.host(step.host)?.host.nodeName ?? null, apiServers: facts.members.apiServers };
@@ -125,7 +126,7 @@ async function authorizeOrAbort({ view, outcome, options }: ClusterRun, step: St
   const { input, intent, observed } = view.assessment;
   const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollbackHosts ?? [] }, observed };
   const result = await authorizeStep(step, target, state, options);
-  if (!result.ok) outcome.fail({ kind: 'no-mandate', reason: result.reason });
+  if (!result.ok) outcome.fail({ kind: 'not-authorized', reason: result.reason });
   return result.ok;
 }
 

@@ -5,7 +5,7 @@
 // not see that yet. Before it ends, it therefore observes n7 and all other hosts again.
 
 import type { Step } from '../../operations/step.js';
-import { restoresApi } from '../../plan/plan.js';
+import { restoresApi } from '../../plan/plan-steps.js';
 import { listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import type { DoneStep } from '../../state/observed/observation.js';

@@ -3,7 +3,8 @@
 import type { Note, Refusal } from '../../operations/refusal.js';
 import { withFixesOfRefusedApply } from '../../plan/next-apply/plan-next-apply.js';
 import { isProvisioningNote, provisioningNotes } from '../../plan/notes/playbooks.js';
-import { type ClusterPlan, type PlannedStep, withPreflight } from '../../plan/plan.js';
+import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import type { ClusterRun } from './cluster-run.js';
 import type { Outline } from './run-view.js';
 

@@ -1,5 +1,6 @@
 import { buildPlanOutline, makePlan } from '../../plan/make-plan.js';
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import { withRollback } from '../../plan/role-change/rollback.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';

@@ -1,7 +1,8 @@
 import type { Note } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';
 import type { StepResult } from '../../operations/step-result.js';
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 
 /** Tracks the progress of a run's steps. A step moves from the remaining plan to the started steps when it starts. */
 export class StepTracker {

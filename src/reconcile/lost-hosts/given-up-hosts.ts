@@ -7,7 +7,7 @@
 
 import type { Step } from '../../operations/step.js';
 import { isHostStep } from '../../operations/step-properties.js';
-import type { PlannedStep } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import type { Facts } from '../../state/facts.js';
 import { wasGivenUp } from '../../state/lost-hosts/giving-up.js';
 import type { DoneStep } from '../../state/observed/observation.js';

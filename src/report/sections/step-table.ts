@@ -3,7 +3,8 @@
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Action } from '../../operations/step.js';
 import { changesMemberList } from '../../operations/step-properties.js';
-import { type PlannedStep, toleranceOf } from '../../plan/plan.js';
+import { toleranceOf } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import type { Block } from '../block.js';
 import type { RunReport } from '../run-report.js';
 import { describeStep } from '../step-descriptions.js';

@@ -5,7 +5,8 @@
 //     node1         ●───●      leaves etcd after node2 joins
 //     node2             ●───●  joins etcd
 
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import type { Block } from '../block.js';
 
 const TITLE = 'etcd members';

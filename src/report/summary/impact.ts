@@ -6,7 +6,8 @@
 import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import { type Goal, hasGoal } from '../../plan/outline/goals.js';
 import type { Availability } from '../../plan/outline/impact.js';
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { typicalSecondsOf } from '../step-descriptions.js';

@@ -13,7 +13,8 @@ import {
   type StepSelector,
 } from '../../operations/step-properties.js';
 import { hasGoal } from '../../plan/outline/goals.js';
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import { isBlocked } from '../../preflight/check.js';
 import { formatList } from '../../text/lists.js';
 import type { RunReport } from '../run-report.js';

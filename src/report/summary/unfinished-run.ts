@@ -1,7 +1,8 @@
 // What a report says about a run that is still in progress, has failed or was cancelled.
 
 import { COMMANDS } from '../../operations/command-properties.js';
-import type { ClusterPlan, PlannedStep } from '../../plan/plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { PlannedStep } from '../../plan/planned-step.js';
 import { count, sentence } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';

@@ -64,7 +64,7 @@ test.each<[string, string, StepAction, Scenario?]>([
   ],
 ])('the executor refuses %s', async (_, host, action, scenario) => {
   const run = await runRogue(host, action, scenario);
-  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining(host) }]);
+  expect(run.failures, run.story).toMatchObject([{ kind: 'not-authorized', reason: expect.stringContaining(host) }]);
   expect(run.trace).toEqual([]);
 });
 
@@ -82,7 +82,7 @@ test('the executor refuses to move a datastore while the member list is unknown'
     return { ok: true } as const;
   };
   const run = await runRogue('n4', { action: 'set-datastore-aside' }, { start, distort, options: { checkSteps } });
-  expect([run.failures.map(({ kind }) => kind), run.trace]).toEqual([['no-mandate'], []]);
+  expect([run.failures.map(({ kind }) => kind), run.trace]).toEqual([['not-authorized'], []]);
 });
 
 test('the executor runs the same step if the edit calls for it', async () => {
@@ -101,27 +101,35 @@ function believing(start: State): Scenario {
 
 test('the executor keeps the Node of an agent whose hostname a leaving agent has', async () => {
   const run = await runOnModel(['SS', 'SS', 'SS', 'AA', 'A-'], believing(cloneHostname(fleetOf(STEADY), 'n5', 'n4')));
-  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('may be n4') }]);
+  expect(run.failures, run.story).toMatchObject([
+    { kind: 'not-authorized', reason: expect.stringContaining('may be n4') },
+  ]);
   expect(run.state.nodes).toHaveProperty('n4');
 });
 
 test('the executor keeps the member of a server whose hostname an agent has', async () => {
   const scenario = believing(cloneHostname(fleetOf(STEADY), 'n4', 'n3'));
   const run = await runRogue('n4', { action: 'remove-member', member: 'n3-2' }, scenario);
-  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('may be n3') }]);
+  expect(run.failures, run.story).toMatchObject([
+    { kind: 'not-authorized', reason: expect.stringContaining('may be n3') },
+  ]);
   expect(run.trace).toEqual([]);
 });
 
 test('the executor keeps the datastore of a renamed voter that only its node password identifies', async () => {
   const start = rename({ ...STOPPED.start, hasAliases: true, isOnMesh: true }, 'n3');
   const run = await runRogue('n3', { action: 'set-datastore-aside' }, believing(start));
-  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('box-n3') }]);
+  expect(run.failures, run.story).toMatchObject([
+    { kind: 'not-authorized', reason: expect.stringContaining('box-n3') },
+  ]);
   expect(run.trace).toEqual([]);
 });
 
 test('the executor does not fence a server at the address of an agent', async () => {
   const run = await runOnModel(STEADY, believing(exchangeAddresses(fleetOf(STEADY, { systemd: true }), 'n3', 'n4')));
-  expect(run.failures, run.story).toMatchObject([{ kind: 'no-mandate', reason: expect.stringContaining('may be n3') }]);
+  expect(run.failures, run.story).toMatchObject([
+    { kind: 'not-authorized', reason: expect.stringContaining('may be n3') },
+  ]);
   expect(run.state.machines.n3).toMatchObject({ server: 'runs', roleFile: 'server' });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planSteps } from '../../../src/plan/plan.js';
+import { planSteps } from '../../../src/plan/plan-steps.js';
 import { drawTimeline } from '../../../src/report/sections/timeline.js';
 import { INTENT } from '../../model/explore.js';
 import type { State } from '../../model/fleet.js';

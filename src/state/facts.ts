@@ -39,7 +39,7 @@ export interface SafetyRules {
 export class Facts {
   /** The constructor's argument, with the corrections of `resolveState`. Each host has its final node name here. */
   readonly state: ClusterState;
-  /** The managed cluster's etcd members and Nodes, and its record of the last apply. */
+  /** The managed cluster as a whole: its etcd members, and also its Nodes and its record of the last apply. */
   readonly members: Members;
   /** Which node each host is, and the hosts whose reported name cannot be believed. */
   readonly nodeMapping: NodeMapping;
@@ -114,29 +114,47 @@ interface ResolvedState {
 /** Planning a step and predicting its effect each ask about the same state, so the result is kept. */
 const resolveOnce = memoize(resolveState);
 
+/**
+ * Gives every host its node name. A fresh observation of the hosts takes two steps:
+ *
+ * 1. Decide which hosts to treat as unreachable, although they answered.
+ * 2. Map the hosts to their nodes, and find the managed cluster.
+ */
 function resolveState(state: ClusterState): ResolvedState {
   // An offline plan has nothing to infer names from.
   if (!state.observed.isLive) return applyMapping(state, assumeMapping(state.desired));
   // A plan simulates the state after each of its steps. Those states reuse the mapping of the real observation.
   if (state.observed.nodeMapping !== undefined) return applyMapping(state, state.observed.nodeMapping);
 
-  // The operator has declared n3 lost, but its address still answers: its disk is read-only, or another machine has the
-  // address. Such a host is treated as unreachable, so that its report causes no name conflict. To recognize one,
-  // `withoutUnusableHosts` must know which node the host is, so it calls `inferMapping` on a trial state of its own.
-  const correctedState = withoutUnusableHosts(state, inferMapping);
+  const correctedState = markUnusableLostHostsUnreachable(state);
   return inferMapping(correctedState);
 }
 
 /**
- * The names and the cluster depend on each other: only the managed cluster's Nodes and members are evidence for a name,
- * and names are needed to tell which cluster is the managed one. The cluster is therefore found first with the names
- * that the hosts declare or report, and found again if checking those names has changed any of them.
+ * The operator can declare a failed host lost, so that a run continues without it. Its address may still answer SSH.
+ * If the host cannot be changed, or another machine answers, it counts as unreachable, so that it blocks nothing.
+ *
+ * For example, the server n3 is declared lost, and the agent n5 has taken over its address. The login to n3 reports the
+ * node name n5, which would be a name conflict. With n3 marked as unreachable, that report is ignored.
+ */
+function markUnusableLostHostsUnreachable(state: ClusterState): ClusterState {
+  // To notice that n5 has answered, the check must know which node n3 really is. It finds out by calling `inferMapping`
+  // on a copy of the state that lacks the answer from n3. That mapping serves only this check.
+  return withoutUnusableHosts(state, inferMapping);
+}
+
+/**
+ * Maps the hosts to their nodes, and finds the managed cluster. Each needs the other: names are checked against the
+ * managed cluster's Nodes and members, and that cluster is recognized with the help of the names.
  */
 function inferMapping(state: ClusterState): ResolvedState {
+  // 1. Find the cluster with the names that the hosts declare or report.
   const uncheckedNames = listUncheckedNames(state);
   const uncheckedState = withNodeNames(state, uncheckedNames);
   const members = new Members(uncheckedState);
+  // 2. Check those names against that cluster, and infer the missing ones.
   const mapping = mapHostsToNodes(state, members);
+  // 3. If that has changed a name, find the cluster once more with the final names.
   const hasChangedName = [...mapping.names].some(([host, name]) => uncheckedNames.get(host) !== name);
   return hasChangedName ? applyMapping(state, mapping) : { mapping, state: uncheckedState, members };
 }

@@ -20,10 +20,12 @@ import type { NameSources } from './sources.js';
 //
 // A host "uses" the name that the inventory declares for it, or else the one that it reports. Its "earlier name" is
 // that of a Node or etcd member which matches the host's inventory name, address or node password, but which no host
-// uses. A name is "registered" if a Node or an etcd member has it.
+// uses. (The node password is a secret that k3s keeps on each machine, and whose hash the cluster stores for its Node.)
+// A name is "registered" if a Node or an etcd member has it.
 
 /** One host, and the node name that it reports. */
 interface Report {
+  /** The host's entry in the inventory. */
   readonly entry: DesiredHost;
   readonly reported: string;
 }
@@ -88,8 +90,8 @@ function checkAgainstDeclaredName(sources: NameSources, { entry, reported }: Rep
  */
 function checkDuplicate(sources: NameSources, { entry, reported }: Report): Objection | null {
   const contender = findStrongestContender(sources, entry, reported);
-  if (contender === undefined || contender.outcome === 'loses') return null;
-  return { kind: contender.outcome === 'wins' ? 'duplicate' : 'undecided', other: contender.entry };
+  if (contender === undefined || contender.winner === 'host') return null;
+  return { kind: contender.winner === 'contender' ? 'duplicate' : 'undecided', other: contender.entry };
 }
 
 // --- An outage: the Nodes could not be listed
@@ -101,13 +103,17 @@ function checkDuplicate(sources: NameSources, { entry, reported }: Report): Obje
 function checkSwapInOutage(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (isNamedLike(entry, reported)) return null;
   // In the example, `entry` is n3 and `other` is n4.
-  const other = sources.hosts.find((each) => isNamedLike(each, reported) && sources.hasName(each));
+  const other = sources.hosts.find((each) => isNamedLike(each, reported) && sources.declaresOrReportsName(each));
   if (other === undefined) return null;
 
   // The names alone prove nothing, because an inventory may be numbered differently from the hostnames.
-  const hasOnlyOneDatastore = sources.hasDatastore(entry) !== sources.hasDatastore(other);
-  const contradictsRole = (each: DesiredHost): boolean => sources.hasDatastore(each) !== (each.host.role === 'server');
-  const seemsSwapped = hasOnlyOneDatastore && [entry, other].some(contradictsRole);
+  // A swap is suspected only if exactly one of the two hosts has a datastore, and that contradicts a declared role.
+  const withDatastore = [entry, other].find((each) => sources.hasDatastore(each));
+  const withoutDatastore = [entry, other].find((each) => !sources.hasDatastore(each));
+  if (withDatastore === undefined || withoutDatastore === undefined) return null;
+  const agentHasDatastore = withDatastore.host.role === 'agent';
+  const serverLacksDatastore = withoutDatastore.host.role === 'server';
+  const seemsSwapped = agentHasDatastore || serverLacksDatastore;
   return seemsSwapped ? { kind: 'taken', other } : null;
 }
 
@@ -139,14 +145,16 @@ function isRenamedAgent(sources: NameSources, entry: DesiredHost, earlierName: s
  * apply would archive its datastore as stale.
  */
 function isRenamedServer(sources: NameSources, entry: DesiredHost, earlierName: string): boolean {
-  // A working server needs no conflict: if its name is missing from the member list, the whole list is distrusted.
+  // A server that serves the API is protected by another check. `Members` sees that no member has its name, and sets
+  // `untrustedReason`. Every host's membership then counts as unknown, so this server does not seem to lack a member.
   if (sources.servesApi(entry)) return false;
   if (sources.hasDatastore(entry)) return true;
 
-  // A host without a datastore may be a different machine, which has merely been given the address of the Node.
-  const { hasMemberAddress, hasNodeAddress, hasName } = sources.evidence.between(entry, earlierName);
-  const hasOnlyNodeAddress = hasNodeAddress && !hasMemberAddress && !hasName;
-  return !hasOnlyNodeAddress;
+  // The host has no datastore. If only the Node's address links it to the earlier name, it may be a different machine
+  // that has been given that address. It counts as renamed in every other case.
+  const evidence = sources.evidence.between(entry, earlierName);
+  const isLinkedByPasswordOnly = !hasAnyAddress(evidence) && !evidence.matchesInventoryName;
+  return evidence.hasMemberAddress || evidence.matchesInventoryName || isLinkedByPasswordOnly;
 }
 
 /**
@@ -154,6 +162,7 @@ function isRenamedServer(sources: NameSources, entry: DesiredHost, earlierName: 
  * Node n5 still runs on n4, so draining or deleting it for the host n5 would hit the clone.
  */
 function checkBorrowedNode(sources: NameSources, { entry }: Report): Objection | null {
+  // In the example, `entry` is n4. Its address points to `node`, which is n5, and `other` is the host n5.
   const node = sources.likeliestNodeOf(entry);
   if (node === undefined) return null;
   const isAtHostsAddress = hasAnyAddress(sources.evidence.between(entry, node));
@@ -200,12 +209,16 @@ function checkRecoveryRecord(sources: NameSources, { entry, reported }: Report):
  */
 function checkMemberName(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (!sources.hasDatastore(entry)) return null;
-  const nameInMember = sources.cluster.findMemberUnderOtherName(reported)?.nodeName;
-  if (!nameInMember || sources.isUsedByAnyHost(nameInMember)) return null;
-  return { kind: 'renamed', expected: nameInMember };
+  // A Node records which etcd member is its own. In the example, the Node "new" leads to the member of "old".
+  const member = sources.cluster.findMemberUnderOtherName(reported);
+  const oldName = member?.nodeName;
+  if (!oldName) return null;
+  // If a host uses the old name, the member may be that host's, and so does not show a change of hostname.
+  if (sources.isUsedByAnyHost(oldName)) return null;
+  return { kind: 'renamed', expected: oldName };
 }
 
-/** Nothing contradicts the name, but it may be that of a machine outside the inventory. A second source must agree. */
+/** Nothing contradicts the name, but it may be that of a machine outside the inventory. It must be confirmed. */
 function checkConfirmation(sources: NameSources, { entry, reported }: Report): Objection | null {
   if (isNameConfirmed(sources, entry, reported)) return null;
   return { kind: sources.findEarlierName(entry) === undefined ? 'unconfirmed' : 'renamed' };

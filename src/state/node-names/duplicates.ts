@@ -34,8 +34,8 @@ const TIE_BREAKERS: Readonly<Record<string, TieBreaker>> = {
 /** Another host that uses the same name. */
 interface Contender {
   readonly entry: DesiredHost;
-  /** From the contender's side: `wins` means that the contender keeps the name. */
-  readonly outcome: 'wins' | 'ties' | 'loses';
+  /** Which host has the better right to the name: this contender, the host that it competes with, or neither. */
+  readonly winner: 'contender' | 'host' | 'neither';
 }
 
 /** The strongest of the hosts that compete with `entry` for the name `node`; undefined if none does. */
@@ -51,8 +51,8 @@ export function findStrongestContender(sources: NameSources, entry: DesiredHost,
   const [strongest] = listContenders(sources, entry, node).toSorted(strongestFirst);
   if (strongest === undefined) return undefined;
   const order = strongestFirst(strongest, entry);
-  if (order === 0) return { entry: strongest, outcome: 'ties' };
-  return { entry: strongest, outcome: order < 0 ? 'wins' : 'loses' };
+  if (order === 0) return { entry: strongest, winner: 'neither' };
+  return { entry: strongest, winner: order < 0 ? 'contender' : 'host' };
 }
 
 function listContenders(sources: NameSources, entry: DesiredHost, node: string): readonly DesiredHost[] {

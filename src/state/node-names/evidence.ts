@@ -14,13 +14,13 @@ export interface Evidence {
   /** The Node has the host's address. */
   readonly hasNodeAddress: boolean;
   /** The inventory calls the host by the node's name. */
-  readonly hasName: boolean;
+  readonly matchesInventoryName: boolean;
 }
 
-const NO_EVIDENCE: Evidence = { hasMemberAddress: false, hasNodeAddress: false, hasName: false };
+const NO_EVIDENCE: Evidence = { hasMemberAddress: false, hasNodeAddress: false, matchesInventoryName: false };
 
 /** The member's address is the hardest to fake: a kubelet can change the address of its Node, but not that one. */
-const STRONGEST_FIRST: readonly (keyof Evidence)[] = ['hasMemberAddress', 'hasNodeAddress', 'hasName'];
+const STRONGEST_FIRST: readonly (keyof Evidence)[] = ['hasMemberAddress', 'hasNodeAddress', 'matchesInventoryName'];
 
 /** Positive if `one` is stronger, and negative if `other` is. The strongest kind that only one of them has decides. */
 export function compareEvidence(one: Evidence, other: Evidence): number {
@@ -97,7 +97,7 @@ function collectEvidence(entry: DesiredHost, index: Index): ReadonlyMap<string, 
   };
   add('hasMemberAddress', index.addresses.listMembersAt(entry));
   add('hasNodeAddress', index.addresses.listNodesAt(entry));
-  add('hasName', listNodesNamedLike(entry, index));
+  add('matchesInventoryName', listNodesNamedLike(entry, index));
   return byNode;
 }
 

@@ -9,10 +9,13 @@ import { type ManagedCluster, NameSources } from './sources.js';
 
 // Maps each host to its Node and its etcd member, both of which go by the node name. No other code may decide that.
 //
-// The inventory rarely declares that name, so it comes from the host, which can be wrong. A reported name is used only
-// if no other host has a better right to it, and a second source agrees: the inventory name, the address of the member
-// or the Node, or the node password. Otherwise the host has a name conflict, and its report is not used. The name of a
-// host that cannot be asked is inferred from the inventory and the cluster.
+// The inventory rarely declares that name, so it comes from the host, which can be wrong. conflict-rules.ts checks each
+// reported name. If a rule objects, as when another host has a better right to the name, the host has a name conflict
+// and its report is not used. The name of a host that cannot be asked is inferred from the inventory and the cluster.
+//
+// A reported name that an existing Node or etcd member has must also be confirmed, usually by a second source: the
+// inventory name, the address of the member or the Node, or the node password. confirmation.ts has the full list.
+// Confirmation is skipped for a name that the cluster does not have, and in an outage, when no Nodes can be listed.
 //
 // For example, the agent n4 is cloned from n3 and reports the name n3. If that were believed, n4 would be an agent with
 // an etcd member, and an apply would remove the member of the healthy n3.

@@ -25,23 +25,26 @@ type Rule = (sources: NameSources, dispute: Dispute) => DesiredHost | null;
 /** The first rule that decides wins. If none does, the reporter keeps the name. */
 const RULES: readonly Rule[] = [
   // The other host could not be asked for its name. The first rule is an exception to the second.
-  removedHostKeepsOnlyWorkingNode,
+  decideForRemovedHost,
   unreachableHostKeepsItsNode,
-  // The evidence of the two hosts is compared.
-  reporterWinsWithEqualEvidenceOrName,
+  // The reporter has good evidence of its own.
+  reporterWinsByInventoryName,
+  reporterWinsWithEqualOrBetterEvidence,
+  // From here on, the other host has the stronger evidence.
   otherWinsWithAddress,
-  // Only its inventory name speaks for the other host. That is weak, because some inventories are numbered differently
-  // from the hostnames: n1 is the node n0, n2 is the node n1, and so on. It counts only where a mistake would do harm.
+  // From here on, that evidence is only its inventory name. That is weak, because some inventories are numbered
+  // differently from the hostnames: n1 is the node n0, n2 is the node n1, and so on. It counts only where a mistake
+  // would do harm.
   otherWinsIfNodeMayChange,
   otherWinsIfRolesSeemSwapped,
 ];
 
 /** The host to which the node that `reporter` reports more likely belongs; undefined if there is none. */
 export function findLikelierOwner(sources: NameSources, reporter: DesiredHost, node: string): DesiredHost | undefined {
-  return sources.evidence
-    .hostsFor(node)
-    .filter((other) => other !== reporter && sources.uncheckedNameOf(other) !== node)
-    .find((other) => chooseOwner(sources, { node, reporter, other }) === other);
+  const hostsWithEvidence = sources.evidence.hostsFor(node);
+  // Two hosts that both declare or report the name are compared in duplicates.ts instead.
+  const others = hostsWithEvidence.filter((other) => other !== reporter && sources.uncheckedNameOf(other) !== node);
+  return others.find((other) => chooseOwner(sources, { node, reporter, other }) === other);
 }
 
 function chooseOwner(sources: NameSources, dispute: Dispute): DesiredHost {
@@ -53,13 +56,15 @@ function chooseOwner(sources: NameSources, dispute: Dispute): DesiredHost {
 }
 
 /**
- * The edit removes a host that is gone, and its replacement may take over the node name. The removed host therefore
- * keeps the node only if the evidence favours that host and the Node is still Ready.
+ * The edit removes n3, whose node name is unknown because it no longer answers, and a new host reports the name n3.
+ * That may be the replacement of n3, which is allowed to take over the name. The removed host therefore keeps the node
+ * only if the evidence favours that host and the Node is still Ready.
  */
-function removedHostKeepsOnlyWorkingNode(sources: NameSources, dispute: Dispute): DesiredHost | null {
+function decideForRemovedHost(sources: NameSources, dispute: Dispute): DesiredHost | null {
   const { node, reporter, other } = dispute;
-  if (!other.leaving || sources.hasName(other)) return null;
-  const evidenceFavoursOther = hasOtherStrongerEvidence(sources, dispute) && sources.likeliestNodeOf(other) === node;
+  const isRemovedHost = other.leaving && isNodeNameUnknown(sources, other);
+  if (!isRemovedHost) return null;
+  const evidenceFavoursOther = hasOtherStrongerEvidence(sources, dispute) && isBestMatchOfOther(sources, dispute);
   return evidenceFavoursOther && sources.isReady(node) ? other : reporter;
 }
 
@@ -68,24 +73,32 @@ function removedHostKeepsOnlyWorkingNode(sources: NameSources, dispute: Dispute)
  * its clone n4 can use the copied node password to write its own address to the Node n5, so that address proves
  * nothing. The reporter wins only with the address of the etcd member.
  */
-function unreachableHostKeepsItsNode(sources: NameSources, { node, reporter, other }: Dispute): DesiredHost | null {
-  if (!sources.isPresumedOwner(other, node)) return null;
+function unreachableHostKeepsItsNode(sources: NameSources, dispute: Dispute): DesiredHost | null {
+  const { node, reporter, other } = dispute;
+  const isPresumedOwner = isNodeNameUnknown(sources, other) && isBestMatchOfOther(sources, dispute);
+  if (!isPresumedOwner) return null;
   return sources.evidence.between(reporter, node).hasMemberAddress ? reporter : other;
 }
 
-/** A report stands if its evidence is at least as strong as the other host's, or if the inventory name agrees. */
-function reporterWinsWithEqualEvidenceOrName(sources: NameSources, dispute: Dispute): DesiredHost | null {
-  const { node, reporter } = dispute;
-  if (isNamedLike(reporter, node)) return reporter;
-  return hasOtherStrongerEvidence(sources, dispute) ? null : reporter;
+/** The inventory calls the reporter by the name that it reports. */
+function reporterWinsByInventoryName(_sources: NameSources, { node, reporter }: Dispute): DesiredHost | null {
+  return isNamedLike(reporter, node) ? reporter : null;
 }
 
-/** The other host's evidence is the stronger, and the cluster itself has the node at that host's address. */
+/** A report stands if its evidence is at least as strong as the other host's. */
+function reporterWinsWithEqualOrBetterEvidence(sources: NameSources, dispute: Dispute): DesiredHost | null {
+  return hasOtherStrongerEvidence(sources, dispute) ? null : dispute.reporter;
+}
+
+/** The Node or its etcd member has the other host's address. The reporter's evidence is known to be weaker. */
 function otherWinsWithAddress(sources: NameSources, { node, other }: Dispute): DesiredHost | null {
   return hasAnyAddress(sources.evidence.between(other, node)) ? other : null;
 }
 
-/** If this run may drain, restart or remove the reporter, a wrong name would direct those steps at another node. */
+/**
+ * The other host has only its inventory name as evidence, and the reporter has none. If this run may drain, restart or
+ * remove the reporter, a wrong name would direct those steps at another node, so the weak evidence is enough.
+ */
 function otherWinsIfNodeMayChange(sources: NameSources, { node, reporter, other }: Dispute): DesiredHost | null {
   return mayActOnNode(sources, reporter, node) ? other : null;
 }
@@ -97,6 +110,16 @@ function otherWinsIfNodeMayChange(sources: NameSources, { node, reporter, other 
 function otherWinsIfRolesSeemSwapped(sources: NameSources, { reporter, other }: Dispute): DesiredHost | null {
   const haveDifferentRoles = reporter.host.role !== other.host.role;
   return haveDifferentRoles && isInCycleOfNames(sources, reporter) ? other : null;
+}
+
+/** The inventory declares no node name for the host, and the host has reported none, as when it is unreachable. */
+function isNodeNameUnknown(sources: NameSources, entry: DesiredHost): boolean {
+  return !sources.declaresOrReportsName(entry);
+}
+
+/** The other host may have evidence for several nodes. This says whether its strongest is for the disputed one. */
+function isBestMatchOfOther(sources: NameSources, { node, other }: Dispute): boolean {
+  return sources.likeliestNodeOf(other) === node;
 }
 
 function hasOtherStrongerEvidence({ evidence }: NameSources, { node, reporter, other }: Dispute): boolean {

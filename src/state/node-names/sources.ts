@@ -58,7 +58,7 @@ export class NameSources {
   }
 
   /** False if the inventory declares no node name and the host has reported none, as when it is unreachable. */
-  hasName(entry: DesiredHost): boolean {
+  declaresOrReportsName(entry: DesiredHost): boolean {
     return this.uncheckedNameOf(entry) !== null;
   }
 
@@ -175,11 +175,11 @@ export class NameSources {
   #isAvailableTo(entry: DesiredHost, node: string): boolean {
     if (this.isUsedByAnyHost(node)) return false;
     const others = this.evidence.hostsFor(node).filter((other) => other !== entry);
-    return !others.some((other) => this.isPresumedOwner(other, node));
+    return !others.some((other) => this.#isPresumedOwner(other, node));
   }
 
   /** A host that could not be asked for its name is presumed to be the node for which it has the strongest evidence. */
-  isPresumedOwner(entry: DesiredHost, node: string): boolean {
-    return !this.hasName(entry) && this.likeliestNodeOf(entry) === node;
+  #isPresumedOwner(entry: DesiredHost, node: string): boolean {
+    return !this.declaresOrReportsName(entry) && this.likeliestNodeOf(entry) === node;
   }
 }

@@ -17,7 +17,7 @@ import * as agent from './host/agent.js';
 import { notInstalled } from './host/installation.js';
 import * as role from './host/role.js';
 import * as service from './host/service.js';
-import * as leftovers from './host/unfinished-work.js';
+import * as unfinished from './host/unfinished-work.js';
 import { withReplacementAdvice } from './lost-hosts/beyond-repair.js';
 import { lossUnconfirmed } from './lost-hosts/unconfirmed-loss.js';
 import { formerName, wrongMachine } from './node-names/conflicts.js';
@@ -31,19 +31,31 @@ import * as identity from './node-names/missing-node.js';
 // reports only the first, as `needs-rejoin`, because starting k3s would be the wrong fix. The same condition blocks an
 // apply on that host. The end-state check fails on `stopped`, as `unhealthy-voter`.
 
+// The order of the two tables below means nothing, because each view has its own.
+//
+// `withReplacementAdvice` wraps the conditions that can put a voter beyond repair although its address answers SSH. For
+// such a voter, it adds to the fix how to replace the server.
 const HOST_DETECTORS = {
+  // The node is down after `fleet-role drain` has handed it to the operator.
   'offline-for-maintenance': offlineForMaintenance,
   unreachable: withReplacementAdvice(access.unreachable),
+  // The edit declares the host lost, but the run cannot confirm that.
   'loss-unconfirmed': lossUnconfirmed,
+  // The Docker engine does not respond.
   'engine-down': withReplacementAdvice(access.engineDown),
+  // The k3s containers have been removed, as by `docker compose down`.
   'taken-down': access.takenDown,
   'services-unknown': withReplacementAdvice(access.servicesUnknown),
   'datastore-unknown': withReplacementAdvice(access.datastoreUnknown),
+  // An obstacle keeps fleet-role from changing the host, as a read-only disk does.
   obstacle: withReplacementAdvice(access.obstacle),
   'down-with-obstacle': withReplacementAdvice(access.downWithObstacle),
   'not-installed': notInstalled,
+  // The machine at the host's address may be a different node.
   'wrong-machine': withReplacementAdvice(wrongMachine),
+  // A renamed server has got its name back, but has not been restarted since.
   'former-name': formerName,
+  // k3s runs, but the host has neither a Node nor an etcd member.
   unregistered: identity.unregistered,
   'node-name-unknown': identity.nodeNameUnknown,
   'foreign-datastore': role.foreignDatastore,
@@ -66,14 +78,15 @@ const HOST_DETECTORS = {
   'not-voter': service.notVoter,
   'api-not-ready': service.apiNotReady,
   'node-not-ready': service.nodeNotReady,
-  'role-file-differs': leftovers.roleFileDiffers,
-  'removal-requested': leftovers.removalRequested,
-  'left-cordoned': leftovers.leftCordoned,
-  'missing-services': leftovers.missingServices,
-  'readable-secret': leftovers.readableSecret,
+  'role-file-differs': unfinished.roleFileDiffers,
+  'removal-requested': unfinished.removalRequested,
+  'left-cordoned': unfinished.leftCordoned,
+  'missing-services': unfinished.missingServices,
+  'readable-secret': unfinished.readableSecret,
 } satisfies Record<string, HostDetector>;
 
 const CLUSTER_DETECTORS = {
+  // A server lacks its etcd member, its API server or its Node.
   'split-server': unknownState.splitServers,
   'server-certificates-expired': serverCertificatesExpired,
   'certificates-expiring': certificatesExpiring,
@@ -83,9 +96,11 @@ const CLUSTER_DETECTORS = {
   'stale-commit': staleCommit,
   'members-untrusted': unknownState.membersUntrusted,
   'nodes-unknown': unknownState.nodesUnknown,
+  // An etcd member belongs to no host of the inventory.
   'ghost-member': unlisted.ghostMembers,
   'unstarted-member': unlisted.unstartedMembers,
   'unlisted-node': unlisted.unlistedNodes,
+  // `fleet-role drain` has handed a node to the operator.
   'taken-out': takenOutNodes,
   'node-pressure': nodePressure,
   'wrong-clock': wrongClocks,
@@ -106,7 +121,7 @@ export interface ClusterRow {
   readonly applies?: (facts: Facts) => boolean;
 }
 
-/** A row for each condition, in order of priority. Null means that the view ignores the condition. */
+/** A row for each condition, with the keys in order of priority. Null means that the view ignores the condition. */
 export type HostView<Row extends HostRow> = { readonly [C in HostCondition]: Row | null };
 export type ClusterView<Row extends ClusterRow> = { readonly [C in ClusterCondition]: Row | null };
 
@@ -121,15 +136,24 @@ export function detectInCluster(condition: ClusterCondition, facts: Facts): read
   }));
 }
 
-/** The conditions that a view does not ignore, in its order. */
+/** Any of the four kinds of view above. */
+type View<Condition extends string, Row> = Readonly<Partial<Record<Condition, Row | null>>>;
+
+/** Conditions with their rows, in order of priority. */
+type OrderedRows<Condition, Row> = readonly (readonly [condition: Condition, row: Row])[];
+
+/** The conditions that a view reports, in the order of its keys. */
 export const listRows = memoize(
-  <C extends string, Row>(view: Readonly<Partial<Record<C, Row | null>>>): readonly (readonly [C, Row])[] =>
-    (Object.entries(view) as [C, Row | null][]).filter((entry): entry is [C, Row] => entry[1] !== null),
+  <Condition extends string, Row>(view: View<Condition, Row>): OrderedRows<Condition, Row> => {
+    // `Object.entries` types every key as a plain string.
+    const entries = Object.entries(view) as [Condition, Row | null][];
+    return entries.filter((entry): entry is [Condition, Row] => entry[1] !== null);
+  },
 );
 
 /** The first of the conditions in `rows` that the host has. Later ones usually follow from it. */
 export function detectFirstOnHost<Row extends HostRow>(
-  rows: readonly (readonly [HostCondition, Row])[],
+  rows: OrderedRows<HostCondition, Row>,
   facts: Facts,
   host: HostFacts,
 ): (Finding & { readonly row: Row }) | null {
@@ -143,7 +167,7 @@ export function detectFirstOnHost<Row extends HostRow>(
 
 /** The findings of all conditions in `rows`, in that order. */
 export function detectAllInCluster<Row extends ClusterRow>(
-  rows: readonly (readonly [ClusterCondition, Row])[],
+  rows: OrderedRows<ClusterCondition, Row>,
   facts: Facts,
 ): readonly (ClusterFinding & { readonly row: Row })[] {
   return rows.flatMap(([condition, row]) => {

@@ -123,7 +123,7 @@ export class Scope extends PlannedSteps {
     return isRepair(this.facts, this, host);
   }
 
-  /** The hosts whose steps may run although a check blocks the plan. */
+  /** The hosts that the run may go on to repair, although a failed check blocks the rest of the plan. */
   get repairedHosts(): readonly string[] {
     // The removal of a failed voter cannot be undone, so it waits until its replacement has passed the checks.
     const awaitsReplacement = (host: HostFacts): boolean => listPendingReplacements(this.facts, host).length > 0;
@@ -134,12 +134,13 @@ export class Scope extends PlannedSteps {
 
   /**
    * Prerequisite steps are housekeeping, such as installing the guards, rewriting a join URL or saving a snapshot. They
-   * repair nothing by themselves, so a host needs some other step to count as repaired.
+   * repair nothing by themselves, so a host needs some other step for its plan to count as a repair.
    */
   #hasMoreThanHousekeeping(host: HostFacts): boolean {
     const steps = this.stepsOf(host);
-    // On a declared server without k3s, every step counts. The run tells the operator that the host is fenced and that
-    // k3s may be installed there, and installing the guards may be the only step that the fence still needs.
+    // The exception is a declared server without k3s, such as a freshly reinstalled n1. The apply stops and asks the
+    // operator to install k3s there. Without a fence and the guards that enforce it, that could bootstrap a second
+    // cluster, so even a step that only installs the guards has to run.
     if (isUnprovisionedServer(host)) return steps.length > 0;
     return !steps.every(isPrerequisite);
   }
@@ -150,7 +151,10 @@ export class Scope extends PlannedSteps {
    * they cannot be repeated without a container.
    */
   isStoppedForChange(host: HostFacts): boolean {
-    return host.hasFenceFile && host.isUnverified && !canProbe(host);
+    const isChangeUnfinished = host.hasFenceFile && host.isUnverified;
+    // A systemd host can always be probed, and a Compose host whenever one of its k3s containers is up.
+    const areContainersDown = !canProbe(host);
+    return isChangeUnfinished && areContainersDown;
   }
 }
 

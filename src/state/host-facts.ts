@@ -127,8 +127,8 @@ export class HostFacts {
   }
 
   /**
-   * The role file forbids a server, and nothing shows that one could start in spite of it. If the host's services are
-   * unknown, the role file alone decides.
+   * The role file keeps a server from starting here, because it is empty (a fence) or says "agent", and the guards
+   * enforce it. If the host's services are unknown, the role file alone decides.
    */
   get isFenceEnforced(): boolean {
     if (this.current === null) return false;
@@ -189,7 +189,10 @@ export class HostFacts {
   /** There was a recovery, and the host lacks its record, or still serves the cluster as it was before. */
   get #predatesRecovery(): boolean {
     const { recoveries } = this.#members;
-    return !recoveries.isCurrent(this.name) || recoveries.oldServers.has(this.name);
+    // `isCurrent` is true for every host if the cluster has never been recovered.
+    const lacksRecoveryRecord = !recoveries.isCurrent(this.name);
+    const servesOldCluster = recoveries.oldServers.has(this.name);
+    return lacksRecoveryRecord || servesOldCluster;
   }
 
   /** The files that `fleet-role recover` has written on the host. */
@@ -214,9 +217,10 @@ export class HostFacts {
    * every member belongs to another host.
    */
   get cannotBeMember(): boolean {
-    if (this.member !== 'unknown') return this.member === 'none';
-    const { all, untrustedReason } = this.#members;
-    return all.length > 0 && untrustedReason === null && this.#members.areAllMatched;
+    if (this.member === 'none') return true;
+    if (this.isMember) return false;
+    const hasTrustedMemberList = this.#members.all.length > 0 && this.#members.untrustedReason === null;
+    return hasTrustedMemberList && this.#members.areAllMatched;
   }
 
   get isHealthyVoter(): boolean {
@@ -302,13 +306,17 @@ export class HostFacts {
     return !passwords.some(accepts);
   }
 
-  /** The host's node password is rejected, and no live machine uses the stored one, as after a reinstallation. */
+  /**
+   * The host's node password is rejected, and no live machine uses the stored one. For example, n4 was reinstalled and
+   * has generated a new password, while the cluster still has the old one and the old Node.
+   */
   get hasOtherNodePassword(): boolean {
     const { node } = this;
     if (node === null || !this.isPasswordRejected) return false;
     // The Node of a removed server stays Ready for a while.
     const isRemovedServer = node.hasServerMetadata && this.member === 'none' && !this.isOnSqlite;
-    return !node.ready || isRemovedServer;
+    const isNodeAbandoned = !node.ready || isRemovedServer;
+    return isNodeAbandoned;
   }
 
   // --- What has to change
@@ -369,8 +377,12 @@ export class HostFacts {
     // marks the cordon as fleet-role's, which lifts it after the change.
     const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
     if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut) action.takesCordon = true;
+    // The operator has waived the check that cluster DNS survives the drain, so the DNS pods stay on the node.
     if (ignoresCheck(intent, 'cluster-dns')) action.keepsDns = true;
-    if (this.desiredRole === 'server' && this.node?.hasServerMetadata === false) action.becomesServer = true;
+    // A drain records which workloads are ready, to compare them afterwards. For a server or an agent that is about to
+    // become one, that includes the workloads on other nodes.
+    const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
+    if (isBeingPromoted) action.becomesServer = true;
     return action;
   }
 

@@ -27,9 +27,7 @@ export function findClusterProblems(
     ...checkLock(facts, readings, evidence),
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
-    // Conditions such as a Node that the inventory does not list, or a certificate that expires soon. They are `always`
-    // reported, whereas `checkAvailability` and `checkAdoption` decide whether to report the other conditions.
-    ...diagnoseCluster(facts, 'always'),
+    ...checkGeneralConditions(facts),
     ...checkSnapshotAge(facts, readings, evidence),
     ...checkPlaybook(facts),
     ...checkApplyRecord(facts, readings),
@@ -54,6 +52,12 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: Stat
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
 }
 
+/** Reports conditions such as a Node that the inventory does not list, a wrong clock or an expiring certificate. */
+function checkGeneralConditions(facts: Facts): readonly Fault[] {
+  // The second argument selects a group of conditions from the table in diagnosis/views/status.ts.
+  return diagnoseCluster(facts, 'always');
+}
+
 /**
  * Warns if the next run of the operator's playbook would recreate the containers without their guards. The hosts look
  * healthy until then, so the warning comes from the validation of the inventory.
@@ -66,9 +70,11 @@ function checkPlaybook({ state }: Facts): readonly Fault[] {
 
 /** Reports a failure to read the record in which the cluster stores the last applied commit. */
 function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterReadings): readonly Fault[] {
+  if (lastApplied.state !== 'unknown') return [];
   const [server] = members.apiServers;
   // Without a responding server, the outage is the only error to report.
-  if (lastApplied.state !== 'unknown' || server === undefined) return [];
+  if (server === undefined) return [];
+  // `lastApplied` says only that no server could read the record. The first server's own response has the reason.
   const record = state.observed.servers.get(server.name)?.record;
   if (record?.kind !== 'unknown') return [];
   return [error('unknown-state', [], `The last applied commit is unknown: ${record.why}.`)];
@@ -77,17 +83,22 @@ function checkApplyRecord({ members, state }: Facts, { lastApplied }: ClusterRea
 /** For a cluster with fleet-role enabled, reports either that it is not adopted yet, or that guards are inactive. */
 function checkAdoption(facts: Facts, { enabled, lastApplied }: ClusterReadings): readonly Fault[] {
   if (!enabled || lastApplied.state === 'unknown') return [];
-  const inactiveGuards = diagnoseCluster(facts, 'adoption');
-  if (lastApplied.state === 'found') return inactiveGuards;
-
-  // No apply is on record. That is also so after a first apply whose guards still await a rollout, because an adoption
-  // is recorded only once they are active. Another plain apply would then change nothing, so it is not advised.
+  const guardWarnings = checkInactiveGuards(facts);
+  const isAdoptionRecorded = lastApplied.state === 'found';
+  // A first apply installs the guards, but records the adoption only once they are active, which may take a rollout.
+  // Until then, the operator needs the advice on that rollout, because another plain apply would change nothing.
   const areGuardsInstalled = facts.hosts.every(({ current }) => current === null || current.hasGuards);
-  if (areGuardsInstalled && inactiveGuards.length > 0) return inactiveGuards;
+  const awaitsRollout = areGuardsInstalled && guardWarnings.length > 0;
+  if (isAdoptionRecorded || awaitsRollout) return guardWarnings;
 
   // The adoption installs the guards, so this warning replaces those about them.
   const advice = findingToAdvice(finding('No apply is on record.', 'To adopt the cluster, run:', APPLY));
   return [{ code: 'not-adopted', severity: 'warning', hosts: [], advice }];
+}
+
+/** The group `adoption` has a single condition, which is that the guards of some hosts are inactive. */
+function checkInactiveGuards(facts: Facts): readonly Fault[] {
+  return diagnoseCluster(facts, 'adoption');
 }
 
 /** Warns of a `restart` or an `upgrade` that was begun and not finished. */

@@ -16,6 +16,14 @@ import { powerOff, reconnect } from '../advice/manual-actions.js';
 //
 // The operator *declares a host lost* by adding it to `fleet_role_lost_hosts`, by hand or with that command. In this
 // file, the role `nobody` means that the host is deleted from the inventory.
+//
+// The functions here only build advice. The first of these cases that fits the host decides which:
+//
+//   A server whose etcd member cannot be identified   Declare its node name, and declare it a lost agent.
+//   The inventory already demotes or removes it       Declare it lost, with `move` if another host takes its place.
+//   An agent                                          Delete it from the inventory.
+//   A voter of an adopted cluster with other servers  Replace it with an agent, using `move`.
+//   Any other server                                  Replace it in the inventory by hand.
 
 /** How to give up one host, in words and as the actions of a remedy's fallback. */
 export interface GiveUpAdvice {
@@ -35,8 +43,9 @@ export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
 }
 
 /**
- * The commands to print below the text. `fleet-role move` only edits the working tree and says what follows, so pasting
- * it does no harm. The other commands would give the machine up at once.
+ * The commands to print below the text. Only `fleet-role move` is printed: it edits the working tree and says what
+ * follows, so pasting it does no harm. A pasted apply would give the machine up at once. `fleet-role status` is
+ * harmless, but is left out too, because the text names it where it helps.
  */
 export function listSafeToPrint({ actions }: GiveUpAdvice): readonly RemedyAction[] {
   return actions.filter(({ kind }) => kind === 'move');
@@ -44,16 +53,16 @@ export function listSafeToPrint({ actions }: GiveUpAdvice): readonly RemedyActio
 
 function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
   // This comes first, because the other ways remove an etcd member only if it is known to be this host's.
-  const unidentified = giveUpUnidentifiedServer(facts, host);
+  const unidentified = adviseOnUnidentifiedServer(facts, host);
   if (unidentified !== null) return unidentified;
   switch (host.desiredRole) {
     case 'nobody':
-      return giveUpLeavingHost(facts, host);
+      return adviseOnLeavingHost(facts, host);
     case 'agent':
-      if (host.isMember) return giveUpLeavingHost(facts, host);
-      return giveUpByEdit(facts, host, 'nobody', 'remove it from the inventory');
+      if (host.isMember) return adviseOnLeavingHost(facts, host);
+      return adviseManualEdit(facts, host, 'nobody', 'remove it from the inventory');
     case 'server':
-      return giveUpDeclaredServer(facts, host);
+      return adviseOnDeclaredServer(facts, host);
   }
 }
 
@@ -62,34 +71,47 @@ function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
  * removed only once the operator has declared the server's node name. That needs an entry in the inventory, so the
  * advice is to keep the host as an agent rather than to delete it.
  */
-function giveUpUnidentifiedServer(facts: Facts, host: HostFacts): GiveUpAdvice | null {
+function adviseOnUnidentifiedServer(facts: Facts, host: HostFacts): GiveUpAdvice | null {
   const { members } = facts;
   const candidates = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
   if (host.host.nodeName !== null || !isOrWasServer(host.entry) || candidates.length === 0) return null;
-  // A single unmatched member is mapped to the host as soon as its Node is no longer Ready, so waiting may be enough.
-  const mayBeMappedSoon = candidates.length === 1 && members.nodes?.get(candidates[0] ?? '')?.ready === true;
-  const wait = mayBeMappedSoon
-    ? ', whose Node is still Ready. If it has just gone down, run this again in a minute'
-    : '';
   const edit = `declare it as an agent, set ${NODE_NAME} to the node name that it had`;
-  const { text, actions } = giveUpByEdit(facts, host, 'agent', edit);
-  return { text: `It may be the etcd member ${candidates.join(' or ')}${wait}. ${text}`, actions };
+  const { text, actions } = adviseManualEdit(facts, host, 'agent', edit);
+  return { text: `${describePossibleMembers(facts, candidates)} ${text}`, actions };
+}
+
+function describePossibleMembers({ members }: Facts, nodeNames: readonly string[]): string {
+  const guess = `It may be the etcd member ${nodeNames.join(' or ')}`;
+  // A single unmatched member is mapped to the host as soon as its Node is no longer Ready, so waiting may be enough.
+  const mayBeMappedSoon = nodeNames.length === 1 && members.nodes?.get(nodeNames[0] ?? '')?.ready === true;
+  if (!mayBeMappedSoon) return `${guess}.`;
+  return `${guess}, whose Node is still Ready. If it has just gone down, run this again in a minute.`;
 }
 
 /** The inventory already demotes or removes the host, so the operator only has to declare that it is lost. */
-export function giveUpLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
+export function adviseOnLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
   // The first host that leaves etcd is replaced by the first that joins it, the second by the second, and so on.
   const position = facts.hosts.filter((each) => each.needsMemberRemoval).indexOf(host);
   const successor = facts.hosts.filter((each) => each.needsJoin)[position];
-  if (successor !== undefined && canDeclareLost(facts, host)) return giveUpByMove(facts, host, successor.name);
-  return giveUpByEdit(facts, host, host.desiredRole === 'nobody' ? 'nobody' : 'agent');
+  if (successor !== undefined && canDeclareLost(facts, host)) return adviseMove(facts, host, successor.name);
+
+  const condition = `Only if ${host.name} is permanently lost`;
+  if (canDeclareLost(facts, host)) {
+    const role = host.desiredRole === 'nobody' ? 'nobody' : 'agent';
+    return {
+      text: `${condition}, ${describeDeclaringLost(facts, host)}, commit that and run ${quoteCommands(APPLY)}.`,
+      actions: [powerOff(host), { kind: 'declare', host: host.name, role, lost: true }, APPLY],
+    };
+  }
+  const apply = chooseApplyCommand(facts, host);
+  return { text: `${condition}, run ${apply.text}.`, actions: [powerOff(host), apply.action] };
 }
 
-function giveUpDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
+function adviseOnDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
   // `fleet-role move` can replace a lost server only if another server remains to be listed first in the inventory.
   const hasOtherServers = facts.state.desired.cluster.servers.length > 1;
-  if (host.member === 'voter' && facts.isAdopted && hasOtherServers) return giveUpByReplacement(facts, host);
-  const byEdit = giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory');
+  if (host.member === 'voter' && facts.isAdopted && hasOtherServers) return adviseReplacingVoter(facts, host);
+  const byEdit = adviseManualEdit(facts, host, 'nobody', 'replace it in the inventory');
   // If the cluster was rebuilt with `fleet-role recover` while this server was down, it may still have its old
   // datastore. An apply fences it before it can serve the old cluster.
   const mayHaveOldDatastore = facts.members.recoveries.lastReset !== null && host.member === 'none';
@@ -99,13 +121,13 @@ function giveUpDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
 }
 
 /** Replaces a voter with the agent that was found for it, if this run has looked for one. */
-export function giveUpByReplacement(facts: Facts, host: HostFacts): GiveUpAdvice {
+export function adviseReplacingVoter(facts: Facts, host: HostFacts): GiveUpAdvice {
   const { name } = host;
   const replacement = facts.state.observed.replacements?.get(name);
-  if (replacement?.kind === 'found') return giveUpByMove(facts, host, replacement.host);
+  if (replacement?.kind === 'found') return adviseMove(facts, host, replacement.host);
   if (replacement?.kind === 'none') {
     const text = `${replacement.why} If ${describeLoss(facts, host)}, see docs/operations.md#without-a-spare-agent.`;
-    return { text, actions: giveUpByEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
+    return { text, actions: adviseManualEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
   }
   // This run has not looked for a replacement, so the usual advice is to let `fleet-role status` find one. That command
   // proposes none for a server that `fleet-role drain` has taken out, because such a server is expected to return.
@@ -115,7 +137,7 @@ export function giveUpByReplacement(facts: Facts, host: HostFacts): GiveUpAdvice
   return { text, actions: [STATUS] };
 }
 
-function giveUpByMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdvice {
+function adviseMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdvice {
   // `replacements` has an entry for every dead server, whether or not an agent was found for it.
   const deadServers = [...(facts.state.observed.replacements?.keys() ?? [])];
   const otherDead = deadServers.filter((name) => name !== host.name);
@@ -131,16 +153,15 @@ function giveUpByMove(facts: Facts, host: HostFacts, successor: string): GiveUpA
 
 /**
  * The operator edits the inventory by hand, and applies it. `roleEdit` is the instruction that gives the host `role`,
- * such as "remove it from the inventory". It is omitted if the host has that role already.
+ * such as "remove it from the inventory".
  */
-function giveUpByEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', roleEdit?: string): GiveUpAdvice {
+function adviseManualEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', roleEdit: string): GiveUpAdvice {
   const condition = `Only if ${host.name} is permanently lost`;
   const declareRole = { kind: 'declare', host: host.name, role } as const;
 
   // The usual way is to declare the host lost in the same commit that changes its role.
   if (canDeclareLost(facts, host)) {
-    const lostEdit = describeDeclaringLost(facts, host);
-    const edits = roleEdit === undefined ? lostEdit : `${roleEdit}, ${lostEdit}`;
+    const edits = `${roleEdit}, ${describeDeclaringLost(facts, host)}`;
     return {
       text: `${condition}, ${edits}, commit that and run ${quoteCommands(APPLY)}.`,
       actions: [powerOff(host), { ...declareRole, lost: true }, APPLY],
@@ -148,8 +169,6 @@ function giveUpByEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody', r
   }
 
   const apply = chooseApplyCommand(facts, host);
-  if (roleEdit === undefined)
-    return { text: `${condition}, run ${apply.text}.`, actions: [powerOff(host), apply.action] };
   return {
     text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
     actions: [powerOff(host), declareRole, apply.action],
@@ -164,7 +183,10 @@ function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
   return isAdopted && !host.isDeclaredLost;
 }
 
-/** A name that is still in the list from an earlier outage declares nothing, so it has to be listed a second time. */
+/**
+ * An edit declares a host lost if the list has its name more often than before. A name that is still there from an
+ * earlier outage therefore has to be listed a second time.
+ */
 function describeDeclaringLost({ state }: Facts, { name }: HostFacts): string {
   const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(name);
   return `add it to ${LOST_HOSTS}${isListedFromEarlier ? ' once more' : ''}`;

@@ -5,7 +5,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { powerOff } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
-import { type GiveUpAdvice, giveUpByReplacement, giveUpLeavingHost, listSafeToPrint } from './advice.js';
+import { adviseOnLeavingHost, adviseReplacingVoter, type GiveUpAdvice, listSafeToPrint } from './advice.js';
 
 // A dead voter can still answer SSH, for example with a read-only disk or a Docker engine that does not start. The fix
 // for such a fault is a repair, which may be impossible. The fix therefore also says how to replace the server.
@@ -21,10 +21,10 @@ export function withReplacementAdvice(detector: HostDetector): HostDetector {
 
 function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
   if (!facts.isAdopted) return addPowerOff(facts, host, repair);
-  if (host.desiredRole !== 'server') return addFallback(repair, giveUpLeavingHost(facts, host));
+  if (host.desiredRole !== 'server') return addFallback(repair, adviseOnLeavingHost(facts, host));
   // No replacement was looked for if the server is taken out, and so expected to be down, or if it was not checked.
   if (!facts.state.observed.replacements?.has(host.name)) return repair;
-  return addFallback(repair, giveUpByReplacement(facts, host));
+  return addFallback(repair, adviseReplacingVoter(facts, host));
 }
 
 /** Before adoption, no guard is known to keep the server from starting, so it can be given up only once it is off. */

@@ -24,6 +24,9 @@ import {
 // For example, n1 and n2 are wiped, and a playbook creates a new cluster there. n3 has the only copy of the data, but
 // no quorum. The new cluster has no Node n3, so the datastore of n3 conflicts with it.
 //
+// Each cluster also has its own certificate authority (CA). `serverCa` is the hash of the CA in a host's server data,
+// and `trustedCa` is the hash of the CA that its node trusts.
+//
 // Hosts are given by inventory name, and a cluster is given as the list of the servers on which it responds.
 
 // --- While two clusters respond
@@ -43,7 +46,7 @@ function hasNodeFor({ desired, observed }: State, servers: readonly string[], na
   return nodes?.value.has(nodeName) ?? null;
 }
 
-// --- While one cluster responds
+// --- Beside a cluster that responds
 
 /** The other hosts whose datastore may be the real one, although a cluster responds on `servers`. */
 export function findOtherClusterDatastores(state: State, servers: readonly string[]): readonly string[] {
@@ -93,8 +96,10 @@ export function isDisplacedServer(host: ReachedHost): boolean {
   return isAgentUp && hasUsableDatastore(host) && isBeforeAdoption;
 }
 
-function hasNewerCa({ serverBundle: one }: ReachedHost, { serverBundle: other }: ReachedHost): boolean {
-  return one !== undefined && other !== undefined && one.issuedAt > other.issuedAt;
+/** `serverBundle` is the parsed file whose hash is `serverCa`. False if it could not be parsed on either host. */
+function hasNewerCa(host: ReachedHost, other: ReachedHost): boolean {
+  if (host.serverBundle === undefined || other.serverBundle === undefined) return false;
+  return host.serverBundle.issuedAt > other.serverBundle.issuedAt;
 }
 
 /** The host is a server that never joined the responding cluster, like n3 in the example above. */
@@ -112,10 +117,10 @@ function isPreferredByAgents(
   responding: readonly ReachedHost[],
   casTrustedByAgents: ReadonlySet<string>,
 ): boolean {
-  // Agents can also have joined a cluster that was bootstrapped by accident. Such a cluster responds, so their trust
-  // counts only in favour of a server that does not.
-  const responds = observed.servers.get(host.name)?.identity.kind === 'known';
-  if (responds || !isServerWithDatastore(host)) return false;
+  // If n3 responds too, it serves a second cluster. That may have been bootstrapped by accident, and n4 may have joined
+  // it since, so the trust of n4 proves nothing.
+  const servesSecondCluster = observed.servers.get(host.name)?.identity.kind === 'known';
+  if (servesSecondCluster || !isServerWithDatastore(host)) return false;
 
   // A server whose CA could not be read is neither trusted nor distrusted.
   const isTrusted = ({ serverCa }: ReachedHost): boolean => serverCa !== undefined && casTrustedByAgents.has(serverCa);
@@ -128,14 +133,26 @@ function isPreferredByAgents(
 /** Every server with a datastore, if their CAs show that they are of different clusters; otherwise none. */
 export function findMixedDatastoresInOutage(state: State): readonly string[] {
   const hosts = listReachedHosts(state).filter(isServerWithDatastore);
-  // The operator has chosen a datastore already, by rebuilding the cluster from it with `fleet-role recover`. A
-  // recovery that has only begun does not count, because its server may have lost the datastore since, and bootstrapped
-  // another.
-  if (hosts.some(hasRecoveryRecord)) return [];
-  // An adoption has chosen one, by writing the role file on the server of a SQLite cluster. That counts only if no host
-  // has an etcd datastore, because fleet-role would take an etcd datastore for the cluster's.
-  if (hosts.every(hasSqlite) && hosts.some(({ roleFile }) => roleFile === 'server')) return [];
+  if (wasChosenByRecovery(hosts) || wasChosenBySqliteAdoption(hosts)) return [];
 
   const areMixed = hosts.some((one) => hosts.some((other) => haveDifferentCas(one, other)));
   return areMixed ? namesOf(hosts) : [];
+}
+
+/**
+ * The operator has already chosen a datastore, for example with `fleet-role recover n1`. That command writes its record
+ * on n1 only once it has rebuilt the cluster. The earlier marker of a recovery in progress would not be proof, because
+ * n1 may have lost the datastore since, and bootstrapped another.
+ */
+function wasChosenByRecovery(hosts: readonly ReachedHost[]): boolean {
+  return hosts.some(hasRecoveryRecord);
+}
+
+/**
+ * An adoption has already chosen a datastore. For example, n1 and n2 both have a SQLite datastore, and the role file of
+ * n1 says "server", so the cluster is that of n1. If n2 had an etcd datastore, the conflict would remain, because
+ * fleet-role prefers etcd to SQLite, and would pick n2 in spite of the role file.
+ */
+function wasChosenBySqliteAdoption(hosts: readonly ReachedHost[]): boolean {
+  return hosts.every(hasSqlite) && hosts.some(({ roleFile }) => roleFile === 'server');
 }

@@ -59,7 +59,7 @@ export function listServersLeftDown(facts: Facts): readonly HostFacts[] {
 // --- Why the host is absent
 
 function findReason(facts: Facts, host: HostFacts): Absence['reason'] | null {
-  if (host.isTakenOut && isOfflineForMaintenance(facts, host)) return 'taken-out';
+  if (host.isTakenOut && mayLeaveOffline(facts, host)) return 'taken-out';
   if (host.observation?.kind === 'unreachable') return mayGiveUp(facts, host) ? 'lost' : 'unexplained';
   if (host.desiredRole === 'server' && isDeadVoter(facts, host)) return 'unexplained';
   return null;
@@ -68,14 +68,16 @@ function findReason(facts: Facts, host: HostFacts): Absence['reason'] | null {
 /**
  * Whether to leave alone a node that is taken out and down. A start of k3s could interrupt the operator's work on it.
  */
-function isOfflineForMaintenance(facts: Facts, host: HostFacts): boolean {
+function mayLeaveOffline(facts: Facts, host: HostFacts): boolean {
   const isDown = !host.isInService && !host.wasStarted;
   if (!isDown || hasWorkOnHost(facts, host)) return false;
-  // A server without the cluster's datastore could start a second cluster, so it is not left alone. Only an inspection
-  // can show that, and a machine under repair may not allow one.
+  if (host.desiredRole === 'agent') return true;
+  // A machine under repair may be off or half working, so a failed inspection is expected.
   const wasInspected = host.current !== null && host.unknownState === null;
-  if (host.desiredRole === 'agent' || !wasInspected) return true;
-  return host.hasEtcdDatastore && !facts.members.servesForeignCluster(host.name);
+  if (!wasInspected) return true;
+  // A server that was seen to have lost the cluster's datastore needs attention, as it could start a second cluster.
+  const hasClusterDatastore = host.hasEtcdDatastore && !facts.members.servesForeignCluster(host.name);
+  return hasClusterDatastore;
 }
 
 /** Whether the run has to deal with the host even though it is taken out. */
@@ -141,20 +143,20 @@ function mayRemoveWithoutContact({ members }: Facts, host: HostFacts, isLost: bo
 
 /**
  * Whether an unreachable host that is declared an agent can wait for a later run. In general it can, like a laptop that
- * sleeps, unless it has an etcd member or a change was left half done there.
- *
- * A lost server always looks half changed, because its demotion cannot be finished without it. The two rules that
- * excuse such a host therefore come before the rules that would hold that against it.
+ * sleeps, unless it has an etcd member or a change was left half done there. The first rule that matches decides.
  */
 function mayDeferAgent(facts: Facts, host: HostFacts, isLost: boolean): boolean {
+  // 1. A possible etcd member and a wrong inventory entry must be dealt with now, whatever else is true.
   if (!isListedWithoutMember(facts, host) || hasInventoryProblem(facts, host)) return false;
-
+  // 2. This run has given up the server n3. Its demotion is bound to be half done, so rules 3 and 5 are skipped.
   if (isServerGivenUpInThisRun(facts, host, isLost)) return true;
+  // 3. A run stopped or started k3s here and may have broken the node, so it must be seen to work.
   if (wasLeftUnverified(facts, host)) return false;
+  // 4. An earlier run gave up n3. Its Node still has a server's labels, so rule 5 is skipped.
   if (wasDemotionDeferredEarlier(facts, host)) return true;
+  // 5. Any other half-done change has to be finished, and a drift check has to report a lasting fault.
   if (showsHalfDoneChange(host) || isFaultForDriftCheck(facts, host)) return false;
-
-  // An agent that neither the edit nor the run concerns can always wait.
+  // 6. An agent that neither the edit nor the run concerns can always wait.
   return !host.isAffected || mayFinishChangeLater(facts, host);
 }
 
@@ -198,10 +200,10 @@ function mayFinishChangeLater(facts: Facts, host: HostFacts): boolean {
   if (host.node === null || host.wasStarted) return false;
   // An added agent has registered its Node, so it has joined.
   if (isAddedAgent(host)) return true;
-  // `latest` is set once an unfinished apply has begun to change roles. The host is known to have no member by now, so
-  // nothing in etcd waits for it.
-  const hasRoleChangeBegun = pendingWorkOf(facts).latest !== null;
-  return hasRoleChangeBegun;
+  // An apply that has yet to change any role is refused without the host. One that is under way, on whichever host,
+  // may finish. That is safe, because rule 1 of `mayDeferAgent` has shown that this host has no etcd member.
+  const unfinishedRoleChangeCommit = pendingWorkOf(facts).latest;
+  return unfinishedRoleChangeCommit !== null;
 }
 
 /** The cluster's own lists of Nodes and members can be trusted, and show that the host has no etcd member. */
@@ -230,6 +232,7 @@ function mayStayDown(facts: Facts, server: HostFacts): boolean {
   // With wrong connection settings or a Ready Node, the server may be alive, and only the connection may have failed.
   if (host.connectionProblem !== null || node?.ready) return false;
   const { before } = entry;
+  // The edit must leave the server as it is. Even a new join URL would have to be written to a file on the dead host.
   const isUnchanged = before?.role === 'server' && !isRenamed(server) && before.joinUrlFile === host.joinUrlFile;
   return isUnchanged && onlyAddsAgents(facts);
 }

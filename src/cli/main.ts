@@ -18,8 +18,13 @@ import { runMove } from './move/move.js';
 import { describeUnsupportedNodeJs } from './node-version.js';
 import { createOutput, reserveStdout } from './output.js';
 
+/** The results that --detailed-exitcode reports with the exit code 2: changes, drift or an unhealthy status. */
+const RESULTS_WITH_EXIT_CODE_2: readonly string[] = ['planned', 'applied', 'drifted', 'unhealthy'];
+
 /** Runs a command line and returns the exit code. */
 export async function runCli(args: readonly string[]): Promise<number> {
+  // The CLI and the GitHub Action are fleet-role's two front ends, and share their messages. This setting is global,
+  // and makes every message name an option in the CLI's way: `--drain none` instead of the Action's `drain: none`.
   setFrontEnd('cli');
   const logger = processLogger();
   try {
@@ -41,7 +46,7 @@ async function parseAndRun(args: readonly string[], logger: Logger): Promise<num
   // The parser has printed the help or the version.
   if (options === null) return 0;
 
-  // Only the completion command takes a shell.
+  // `shell` is set only by `fleet-role completion SHELL`.
   if (options.shell !== undefined) {
     printCompletionScript(options.shell);
     return 0;
@@ -50,13 +55,16 @@ async function parseAndRun(args: readonly string[], logger: Logger): Promise<num
   const nodeVersionProblem = describeUnsupportedNodeJs();
   if (nodeVersionProblem !== null) throw new UserError(nodeVersionProblem);
 
+  // `-i` and `--inventory` can select different files, because `-i` prefers the current directory. The parsed options
+  // do not say which of the two was typed.
   const usesShortOption = args.some((arg) => arg.startsWith('-i'));
   return runCommand(options, usesShortOption, logger);
 }
 
 /** @param usesShortOption whether the inventory was given as `-i`, and not as `--inventory`. */
 async function runCommand(options: Options, usesShortOption: boolean, logger: Logger): Promise<number> {
-  // From here on, a command that a message advises repeats the operator's options.
+  // Messages suggest commands, which must reach the same cluster: after `fleet-role status -i prod`, the suggestion is
+  // `fleet-role apply -i prod`. The options are known only after parsing, so this second call adds them to the setting.
   const given = givenOptions(options, usesShortOption);
   setFrontEnd('cli', given.forCommand);
   const finish = createFinish(options);
@@ -67,17 +75,18 @@ async function runCommand(options: Options, usesShortOption: boolean, logger: Lo
     return runDemo((inputs) => invoke({ readInput: (name) => inputs[name] ?? '', finish, terminal }), logger);
   }
 
-  const frontEnd = await prepareFrontEnd(options, usesShortOption, confirm, logger);
+  // Resolves the paths and credentials, and may ask for passwords. A command reads its inputs from the result.
+  const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
   switch (options.mode) {
     case 'init':
-      return runInit(options, frontEnd, logger);
+      return runInit(options, context, logger);
     case 'export':
-      return runExport(options, frontEnd, logger);
+      return runExport(options, context, logger);
     case 'move':
-      return runMove(options, { ...frontEnd, terminal }, given, logger);
+      return runMove(options, { ...context, terminal }, given, logger);
     default:
-      // The Action has the other commands too, such as plan and apply. Their handlers are in src/commands.
-      return invoke({ ...frontEnd, finish, terminal });
+      // The remaining commands, such as plan and apply, are shared with the Action. `invoke` runs them.
+      return invoke({ ...context, finish, terminal });
   }
 }
 
@@ -86,7 +95,7 @@ function createFinish(options: Options): NonNullable<FrontEnd['finish']> {
   const writeJson = options.json ? reserveStdout() : null;
   return (report, { result, exitCode }) => {
     writeJson?.(`${JSON.stringify(report.status ?? planToJson(report.plan), null, 2)}\n`);
-    const hasFindings = ['planned', 'applied', 'drifted', 'unhealthy'].includes(result);
-    return options['detailed-exitcode'] && hasFindings ? 2 : exitCode;
+    if (options['detailed-exitcode'] && RESULTS_WITH_EXIT_CODE_2.includes(result)) return 2;
+    return exitCode;
   };
 }

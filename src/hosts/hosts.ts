@@ -1,5 +1,6 @@
-// The entry point for everything that fleet-role does on a host. It keeps one connection per host, detects whether k3s
-// runs under systemd or Docker Compose, and passes each operation to that runtime (systemd/ or compose/).
+// The entry point for everything that fleet-role does on a host. It keeps one connection per host, and detects whether
+// k3s runs under systemd or Docker Compose. Steps, and the checks that differ between the two, go to that runtime
+// (systemd/ or compose/). The other operations, such as probes and logs, call code that both runtimes share.
 //
 // `observeHost` detects the runtime, and `HostCache` remembers it. An operation on a host that has not been observed
 // uses the runtime that the inventory declares.

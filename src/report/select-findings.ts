@@ -4,9 +4,13 @@
 //
 // A refusal says why a change will not be made, and a note is information that affects no step. `Notice` is either.
 //
-// A report should offer one fix for one cause. For example, a drift check may find that an apply was interrupted while
-// it changed n4. That circumstance, which explains other findings, is the *situation*, and is shown with its fix. The
-// notices about n4 are its *symptoms*, and are shown without their own fixes.
+// A report should offer only the fix that has to come first. Two terms serve that purpose:
+//
+// - A *situation* is one circumstance that explains or overrides the other findings. It is shown with its fix. A drift
+//   check states it in a note, such as that an apply was interrupted while it changed n4. Any command may state it in a
+//   refusal, such as that the Kubernetes API is too slow.
+// - A *symptom* is a notice that is shown without its fix, because another problem has to be fixed first. After that
+//   interrupted apply, the notices about n4 are symptoms.
 
 import { findCausingRefusal, type Note, type NoteCode, type Notice, withNewMessage } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
@@ -15,9 +19,9 @@ import { groupFindings } from './group-findings.js';
 import type { Failure, RunReport } from './run-report.js';
 
 export interface Findings {
-  /** The note that states the situation. Only a drift check has one. */
+  /** The note in which a drift check states the situation. A refusal that states one is in `refusals`. */
   readonly situation: readonly Item[];
-  /** The refusals and notes whose fixes are omitted, because another problem has to be fixed first. */
+  /** The refusals and notes that are symptoms, with their fixes removed. */
   readonly symptoms: readonly Item[];
   /** The errors of the inventory. */
   readonly errors: readonly Item[];
@@ -34,7 +38,7 @@ export interface Findings {
   readonly remarks: readonly Item[];
   /** The note, after every demotion, that the former server still has the cluster's keys. */
   readonly leftoverKeys: readonly Item[];
-  /** The state in which an incomplete run leaves its nodes. They stay notes, as the terminal needs their short form. */
+  /** The state in which an incomplete run leaves its nodes. They stay notes, as the terminal reads `Note.brief`. */
   readonly nodeStates: readonly Note[];
 }
 
@@ -67,24 +71,24 @@ const URGENT_WARNINGS: readonly string[] = [
 
 export function selectFindings(plan: ClusterPlan): Findings {
   const { cluster } = plan;
-  const symptomRefusals = plan.refusals.filter((refusal) => isSymptom(refusal, plan));
-  const refusals = plan.refusals.filter((refusal) => !isSymptom(refusal, plan));
+  const symptomRefusals = plan.refusals.filter((refusal) => isCausedByAnotherProblem(refusal, plan));
+  const refusals = plan.refusals.filter((refusal) => !isCausedByAnotherProblem(refusal, plan));
   const shownNotes = plan.notes.filter((note) => !repeatsRefusal(note, plan));
   const notes = Object.groupBy(shownNotes, (note): NoteGroup => {
-    if (isSymptom(note, plan) || hasFixThatMustWait(note, plan)) return 'symptoms';
+    if (isSymptomNote(note, plan)) return 'symptoms';
     return classifyNote(note);
   });
   const itemsOf = (group: NoteGroup): readonly Item[] => groupFindings(notes[group] ?? [], cluster);
   const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
   const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
   const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
-  const areAllDeferred = refusals.length > 0 && refusals.every(({ defers }) => defers);
+  const areAllLeftForLater = refusals.length > 0 && refusals.every(({ defers }) => defers);
   return {
     situation: itemsOf('situation'),
     symptoms: groupFindings(symptoms, cluster),
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
-    refusalLabel: areAllDeferred ? 'Pending' : 'Refused',
+    refusalLabel: areAllLeftForLater ? 'Pending' : 'Refused',
     warnings: groupFindings([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
@@ -94,21 +98,29 @@ export function selectFindings(plan: ClusterPlan): Findings {
   };
 }
 
-/** A notice is a symptom if a drift check has marked it as one, or if its host only waits for a refused host. */
-function isSymptom(notice: Notice, plan: ClusterPlan): boolean {
-  return notice.isSymptom === true || findCausingRefusal(notice, plan.refusals) !== undefined;
+function isCausedByAnotherProblem(notice: Notice, plan: ClusterPlan): boolean {
+  // A drift check sets this flag on the notices that its situation explains.
+  if (notice.isSymptom === true) return true;
+  // The notice's host may only be waiting for another host, whose refusal has the fix.
+  return findCausingRefusal(notice, plan.refusals) !== undefined;
 }
 
-/** While the whole run is refused, a command that a note recommends would be refused for the same reason. */
-function hasFixThatMustWait(note: Note, plan: ClusterPlan): boolean {
-  // The last two kinds of note may give their fix only in words, without a `remedy`.
-  const hasFix = note.remedy !== undefined || note.code === 'base-unreadable' || isHostNote(note);
-  return hasFix && isWholeRunRefused(plan);
+function isSymptomNote(note: Note, plan: ClusterPlan): boolean {
+  if (isCausedByAnotherProblem(note, plan)) return true;
+  // While the whole run is refused, a command that the note recommends would be refused for the same reason.
+  return offersFix(note) && isWholeRunRefused(plan);
+}
+
+function offersFix(note: Note): boolean {
+  const hasFixAsData = note.remedy !== undefined;
+  // `base-unreadable` says that the commit to compare with could not be read.
+  const mayHaveFixInMessage = note.code === 'base-unreadable' || isHostNote(note);
+  return hasFixAsData || mayHaveFixInMessage;
 }
 
 /**
- * A refusal names a situation in two cases, which both stop every command: the run's commit does not descend from the
- * last applied one, or the Kubernetes API is too slow.
+ * Whether a refusal states a situation. There are two such refusals, and both concern the whole run: its commit does
+ * not descend from the last applied one, or the Kubernetes API is too slow.
  */
 function isWholeRunRefused({ refusals }: ClusterPlan): boolean {
   return refusals.some(({ situation }) => situation !== undefined);
@@ -146,9 +158,10 @@ function repeatsRefusal({ code, hosts }: Note, { refusals }: ClusterPlan): boole
   return hosts.every((name) => deferredHosts.includes(name));
 }
 
-/** Whether a cluster's report has nothing for a reviewer. */
+/** Whether a valid cluster has no change, and no finding that needs a reviewer's attention. */
 export function isUnchanged(plan: ClusterPlan): boolean {
   const { situation, warnings, remedies } = selectFindings(plan);
+  // A drift check puts its worst finding into a headline, such as "A committed change has not been applied."
   const hasDriftHeadline = Boolean(plan.drift?.headline);
   if (!plan.cluster.valid || hasDriftHeadline) return false;
   const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies];

@@ -1,11 +1,12 @@
-// The terminal's report. The check run is a document to review, and has everything. This report only says what will
-// happen or has happened, and ends with what the operator has to do next.
+// The terminal's report. GitHub's check run gets the full document. This shorter report only says what will happen or
+// has happened, and ends with what the operator has to do next.
 //
 // A command that changes hosts prints two reports: its plan before the run, and its result afterwards. The second one
-// omits the warnings and notes that the first has shown.
+// omits the warnings and notes that the first has shown. The functions named `take…` have the side effect that this
+// needs: they mark such items as shown.
 //
-// `buildSection` chooses one of five layouts for each cluster. For example, a plan with steps is laid out as the body
-// of its summary, the changed nodes, the warnings, the number of steps, and last the summary's "Merge to apply".
+// `buildSection` chooses one of five layouts for each cluster: an invalid inventory, an interrupted run, drift with a
+// single explanation, a plan with steps, or a result.
 
 import type { Situation } from '../diagnosis/situation.js';
 import { COMMANDS } from '../operations/command-properties.js';
@@ -72,38 +73,43 @@ function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalRep
   }
   if (isInterrupted(report)) {
     // The plan is not printed again. The report's ending says how far the run has come.
-    const { warningsAndNotes, toDo, refusals } = buildFindingBlocks(report, plan, [], options);
+    const { warningsAndNotes, toDo, refusals } = takeFindingBlocks(report, plan, [], options);
     return [...warningsAndNotes, ...toDo, ...refusals];
   }
   const summary = summarizeWithoutFindings(report, plan);
   const lines = joinSummary(summary);
-  const findings = buildFindingBlocks(report, plan, lines, options);
+  const findings = takeFindingBlocks(report, plan, lines, options);
   if (plan.situation !== undefined) return layOutSituation(plan, plan.situation, lines, findings);
-  // A summary that presents steps has a line each for their purpose, their impact and how to apply them. If refusals
-  // stop the plan, its summary has one line at most, and the steps are not worth presenting.
-  const summaryPresentsSteps = lines.length > 1;
   const hasStepsAhead = !executesSteps(report) && plan.steps.length > 0;
-  if (hasStepsAhead && summaryPresentsSteps) return layOutPlan(report, plan, summary, findings, options);
+  if (hasStepsAhead && presentsSteps(lines)) return layOutPlan(report, plan, summary, findings, options);
   return layOutResult(report, plan, lines, findings, options);
 }
 
-function buildFindingBlocks(
+/**
+ * A plan can have steps although refusals stop it. Its summary then has one line at most, such as "Blocked: Promote n4
+ * to server." Any other summary of steps has several lines: their purpose, their impact and how to apply them.
+ */
+function presentsSteps(summary: readonly Line[]): boolean {
+  return summary.length > 1;
+}
+
+/** Builds the lists of findings, and marks their warnings and informative notes as shown. */
+function takeFindingBlocks(
   report: RunReport,
   plan: ClusterPlan,
   summary: readonly Line[],
   options: TerminalReportOptions,
 ): FindingBlocks {
   const findings = selectFindings(plan);
-  const { remarks: informativeNotes, remedies: notesWithFix } = findings;
   // The summary of a recovery includes its risks, such as lost writes, so the list does not repeat them.
   const risks = omitShownItems(takeUnshownItems(findings.risks, options), summary);
   const warnings = takeUnshownItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
-  const notes = takeUnshownItems(informativeNotes, options);
+  const informativeNotes = takeUnshownItems(findings.remarks, options);
   const hasCompleted = executesSteps(report) && !isInterrupted(report);
   const toDoTitle = hasCompleted ? 'Next' : 'To do';
   return {
-    warningsAndNotes: [...listBlocks('Warnings', [...risks, ...warnings]), ...listBlocks('Notes', notes)],
-    toDo: options.precedesRun ? [] : listBlocks(toDoTitle, notesWithFix),
+    warningsAndNotes: [...listBlocks('Warnings', [...risks, ...warnings]), ...listBlocks('Notes', informativeNotes)],
+    toDo: options.precedesRun ? [] : listBlocks(toDoTitle, findings.remedies),
     refusals: listBlocks(findings.refusalLabel, findings.refusals),
   };
 }
@@ -145,7 +151,10 @@ function listUnexplainedDifferences({ base, changes }: ClusterPlan, situation: S
   return listCauses(unexplained, base);
 }
 
-/** Steps that have not been executed. What they do comes first, and what the operator does next comes last. */
+/**
+ * Steps that have not been executed. What they do comes first, followed by the warnings and notes, the number of steps,
+ * and the summary's closing line, such as "Merge to apply". Any refusals come last.
+ */
 function layOutPlan(
   report: RunReport,
   plan: ClusterPlan,
@@ -156,6 +165,7 @@ function layOutPlan(
   const { closing = [], ...opening } = summary;
   const overview = [...joinSummary(opening), ...describeNewJoinUrls(plan), ...takeLeftoverKeyLines(plan, options)];
   const timeline = isProposal(report) ? timelineBlocks(plan) : [];
+  // A repair corrects a host that has drifted from the inventory.
   const repairs = plan.changes.filter(({ kind }) => kind === 'repaired');
   const differences = plan.base === null ? [] : listCauses(repairs, plan.base);
   const preflightNotices = plan.preflight.results.flatMap(({ notice }) => notice ?? []);
@@ -182,8 +192,8 @@ function layOutResult(
   { warningsAndNotes, toDo, refusals }: FindingBlocks,
   options: TerminalReportOptions,
 ): readonly Block[] {
-  // This layout prints the note about a former server's keys only after a run that has executed its steps. The note is
-  // marked as shown in either case, so if this layout precedes a run, the report after that run omits it too.
+  // The note about a former server's keys is printed only if the run executes its steps, but is always marked as shown.
+  // If a refused plan with that note precedes a run, neither of the two reports therefore prints it.
   const leftoverKeys = takeLeftoverKeyLines(plan, options);
   const introduction = executesSteps(report) ? leftoverKeys : describeGuessedGroups(report, plan);
   const lines: Line[] = [...introduction, ...summary];
@@ -203,7 +213,7 @@ function describeStepCount(plan: ClusterPlan, { precedesRun }: TerminalReportOpt
   return `${lead}${stepCount} on ${formatHostsWithSteps(plan)}, about ${duration}. --verbose lists them.`;
 }
 
-/** The operator confirms every step, so this list is never cut short. */
+/** The operator confirms the steps of every host, so the text covers them all: by name, or as "all 12 hosts". */
 function formatHostsWithSteps({ cluster, steps }: ClusterPlan): string {
   const hosts = new Set(steps.map(({ host }) => host));
   const declared = cluster.hosts.map(({ name }) => name).filter((name) => hosts.has(name));

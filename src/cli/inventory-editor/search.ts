@@ -1,6 +1,6 @@
 import type { Checkout } from './checkout.js';
 
-/** No playbook acts on documentation or pictures. */
+/** No playbook acts on documentation, pictures, lock files or `.gitignore`. */
 const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalidraw', 'lock', 'gitignore'].map(
   (extension) => `:(exclude,icase)*.${extension}`,
 );

@@ -8,7 +8,7 @@
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import type { Unreachable } from '../../state/observed/host.js';
-import { type Known, known, unknown, valueOr } from '../../state/observed/known.js';
+import { type Known, known, unknown } from '../../state/observed/known.js';
 import type { ImageEvidence, StartEvidence } from '../../state/observed/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../probes/preflight.js';
@@ -39,8 +39,9 @@ export async function inspectStart(target: ConnectedHost, request: StartRequest)
   // The configuration check reports a missing service.
   if (service === undefined) return known({ image: null, token: null });
   const found = await inspectImage(target, project, service, request.step, request.versions);
-  if (found.kind === 'unknown' || found.value.image.state === 'ready' || !request.builds) return found;
-  return buildOrPull(target, project, service, request, found.value);
+  if (found.kind === 'unknown' || found.value.image.state === 'ready') return found;
+  // The image is missing or stale. `builds` is the permission to build or pull it.
+  return request.builds ? buildOrPull(target, project, service, request, found.value) : found;
 }
 
 function isUnreachable(result: Project | Unreachable): result is Unreachable {
@@ -57,17 +58,21 @@ async function buildOrPull(
 ): Promise<Known<Inspection>> {
   const { host, connection, inspections } = target;
   const { image } = before;
-  progress(`${image.source === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
-  const script = `${projectPreamble(host)}compose ${image.source} ${quote(service)} >&2`;
+  // An image's source is `build` or `pull`, which is also the subcommand of `docker compose` that obtains it.
+  const subcommand = image.source;
+  progress(`${subcommand === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
+  const script = `${projectPreamble(host)}compose ${subcommand} ${quote(service)} >&2`;
   const result = await connection.run(script, '', BUILD_SECONDS);
   // The run caches the host's list of images, which may have changed.
   inspections?.memory.forget();
   if (result.kind !== 'done') return known({ ...before, image: { ...image, error: describeFailure(result) } });
 
-  // Another build would give the same version, so the new image is never stale. The preflight checks judge its version.
+  // Building or pulling once more would give the same version, so any version counts as ready here. The preflight
+  // checks decide whether the node may start with it.
   const after = await inspectImage(target, project, service, step, ANY_VERSION);
   const isMissing = after.kind === 'known' && after.value.image.state === 'missing';
-  return isMissing ? unknown(`the image ${image.name} does not exist after "docker compose ${image.source}"`) : after;
+  if (isMissing) return unknown(`the image ${image.name} does not exist after "docker compose ${subcommand}"`);
+  return after;
 }
 
 /** `wantedVersions` has the target of an upgrade, or else the k3s versions that the servers run. */
@@ -108,28 +113,33 @@ async function inspectImage(
 
 /** Whether the version is known to differ from every wanted one. An empty list accepts any version. */
 function hasWrongVersion(version: Known<string>, wantedVersions: readonly string[]): boolean {
-  if (wantedVersions.length === 0) return false;
-  return wantedVersions.every((wanted) => versionsDiffer(wanted, valueOr(version, '')));
+  if (version.kind === 'unknown' || wantedVersions.length === 0) return false;
+  return wantedVersions.every((wanted) => versionsDiffer(wanted, version.value));
 }
 
 /**
  * An image with the wrong version is replaced in two cases:
  *
- * - The step is an upgrade. Nothing else may replace the image that the node is using.
- * - The image is built on the host, and only the role that the host does not run uses it, as with n4 above.
+ * - The step is an upgrade that `.env` allows. Only an upgrade may replace the image that the node is using.
+ * - The image is built on the host, and is idle. For example, n4 runs as an agent, and its server has another image.
  */
 function mayReplaceImage(project: Project, step: StartStep, name: string, source: ImageEvidence['source']): boolean {
-  if (isUpgradeToEnvVersion(project, step)) return true;
+  if (isUpgradeAllowedByEnv(project, step)) return true;
   const current = currentContainer(project);
   const isInUse = current?.role === step.role || current?.imageName === name;
   return source === 'build' && !isInUse;
 }
 
 /**
- * Whether the step is an upgrade to the K3S_VERSION in `.env`. If that variable has another version, a build would only
- * replace the image in use by a wrong one.
+ * Whether the step is an upgrade, and K3S_VERSION in `.env` allows it. If that variable names another exact release, a
+ * build would only replace the image in use by a wrong one. Every other value allows the upgrade: the target release,
+ * an inexact version such as `v1.33`, or no value.
  */
-function isUpgradeToEnvVersion({ env }: Project, step: StartStep): boolean {
+function isUpgradeAllowedByEnv({ env }: Project, step: StartStep): boolean {
+  // An upgrade is a restart that has a target version.
   if (step.action !== 'restart-service' || step.version === undefined) return false;
-  return !versionsDiffer(variableIn(env, 'K3S_VERSION')?.value ?? '', step.version);
+  const envVersion = variableIn(env, 'K3S_VERSION')?.value;
+  if (envVersion === undefined) return true;
+  // `versionsDiffer` is true only for two exact releases.
+  return !versionsDiffer(envVersion, step.version);
 }

@@ -39,9 +39,10 @@ function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { 
   const recoveryRefusals = checkRecoveries(facts);
   if (recoveryRefusals.length > 0) return planBlockedByRecovery(facts, run, recoveryRefusals);
 
-  // `restart` and `upgrade` can run a command of the operator on a host. If such a run is interrupted, that command may
-  // continue until its time limit, which is stored in the cluster as a deadline. Another `restart` or `upgrade` waits
-  // for the deadline itself. Every other run is refused until it has passed.
+  // Before `restart` or `upgrade` restarts k3s or runs the operator's command on a host, it stores that step's time
+  // limit in the cluster as a deadline. If the run is interrupted, the step may continue on the host until then.
+  // Another `restart` or `upgrade` waits for the deadline itself. The runs below are refused until it has passed.
+  // `recover` does not reach this check.
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
   const deadlineRefusals = checkCommandDeadline(facts);
   if (deadlineRefusals.length > 0) return stop(deadlineRefusals);

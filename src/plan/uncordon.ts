@@ -21,18 +21,27 @@ import { accessBlocker, hostBlocker, identityBlocker } from './rules/host-blocke
 // fleet-role treats the two commands as the halves of one restart, which the operator carries out between them. The
 // node is therefore verified by the same code as after any restart.
 //
-// `planUncordon` is called again after each round of steps, until it returns none. The rounds remove the mark, start
-// k3s if necessary, verify the node and uncordon it.
+// `planUncordon` is called again after each round of steps, until it returns none. Each call returns the steps of the
+// first of these stages that still has work:
+//
+//   1. Remove the mark.
+//   2. Update the host's files.
+//   3. Start or repair k3s.
+//   4. Verify the node.
+//   5. Uncordon the node, and wait for its workloads.
 //
 // The mark is removed first, because no run uncordons a marked node. For example, a server may come back with an
 // empty disk, and fail its verification. Without the mark, `fleet-role rejoin` can repair it, and then uncordons it.
 
 const WHY = 'An uncordon was requested.';
 
+/** An answer with neither steps nor refusals ends the command successfully. */
+const SUCCESS: NextSteps = { steps: [], refused: [] };
+
 export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   const blockers = checkBeforeAnyStep(facts, host);
   if (blockers.length > 0) return stop(blockers);
-  // The step `take-back` removes the mark, and leaves the cordon.
+  // 1. The step `take-back` removes the mark, and leaves the cordon.
   if (host.isTakenOut) return batch(host.name, WHY, { action: 'take-back' });
 
   const faults = checkFitForService(facts, host);
@@ -42,11 +51,11 @@ export function planUncordon(facts: Facts, host: HostFacts): NextSteps {
   const hasRecordFromDrain = host.node?.beforeRestart !== undefined;
   if (host.isCordonedByUs || hasRecordFromDrain) {
     const next = planReturnToService(facts, host);
-    if (next.steps.length > 0 || next.refused.length > 0) return next;
+    const areStagesComplete = next.steps.length === 0 && next.refused.length === 0;
+    if (!areStagesComplete) return next;
   }
 
-  // No step remains. The run succeeds if this last check has no refusal.
-  return stop(checkInService(facts, host));
+  return finishOrRefuse(facts, host);
 }
 
 /** The cluster must be adopted and respond, and the right machine must answer at the host's address. */
@@ -71,22 +80,24 @@ function checkFitForService(facts: Facts, host: HostFacts): readonly Refusal[] {
   return isDemotionUnfinished ? [refuseUntilApplied([host.name])] : [];
 }
 
+/** Stages 2 to 5. */
 function planReturnToService(facts: Facts, host: HostFacts): NextSteps {
-  // Applies have skipped the host while it was down, so files such as its guards or its join URL may be outdated.
+  // 2. Applies have skipped the host while it was down, so files such as its guards or its join URL may be outdated.
   const files = planFileUpdates(facts, host);
   if (files.length > 0) return runSteps(files);
 
-  // An apply has the steps that start or repair k3s.
+  // 3. Start or repair k3s.
   if (needsStartOrRepair(facts, host)) return planAsInApply(facts, host);
 
   // If k3s keeps exiting, and this run has not just started it, a wait would only delay the refusal that says so.
   const keepsExiting = host.service(host.host.role)?.isCrashLooping;
   if (keepsExiting && !host.wasStarted) return stop(checkHostEndStates(facts, [host]));
 
+  // 4. Verify the node.
   const pendingVerification = planVerification(facts, host);
   if (pendingVerification !== null) return pendingVerification;
 
-  // The node is verified. An apply uncordons such a node, and waits for its workloads.
+  // 5. Uncordon the node, and wait for its workloads.
   return planAsInApply(facts, host);
 }
 
@@ -97,7 +108,10 @@ function needsStartOrRepair(facts: Facts, host: HostFacts): boolean {
   return findAgentRepairReason(facts, host) !== null;
 }
 
-/** The next steps that an apply would take on this host. */
+/**
+ * The next steps that an apply would take on this host. They follow from the host's state, so this serves two stages:
+ * an apply starts or repairs a k3s that does not work (stage 3), and uncordons a node that does (stage 5).
+ */
 function planAsInApply(facts: Facts, host: HostFacts): NextSteps {
   const { steps, refused } = planHost(facts, host);
   return { steps, refused: refused === null ? [] : [refused] };
@@ -105,28 +119,31 @@ function planAsInApply(facts: Facts, host: HostFacts): NextSteps {
 
 /** Waits until the node is Ready, and then compares it with the drain's record. Null once it has passed. */
 function planVerification(facts: Facts, host: HostFacts): NextSteps | null {
-  // `verifyRestart` is told how the node was restarted: by the operator, while it was taken out. This action only
-  // describes that, and is not executed.
-  let action: RestartAction = { action: 'take-out' };
-  // The node must have the same k3s version as before, unless the operator has installed the one in the inventory.
-  const declaredVersion = targetVersionOf(host);
-  if (declaredVersion && runsVersion(host, declaredVersion)) action = { ...action, version: declaredVersion };
-
   const recordFromDrain = host.node?.beforeRestart ?? {};
-  return verifyRestart(facts, { host, why: WHY, action }, recordFromDrain);
+  return verifyRestart(facts, { host, why: WHY, action: describePastRestart(host) }, recordFromDrain);
 }
 
-/** Why the command has not succeeded, although no step remains; empty if it has. */
-function checkInService(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const unhealthy = checkHostEndStates(facts, [host]);
-  if (unhealthy.length > 0) return unhealthy;
-  if (!host.node?.unschedulable) return [];
+/** Tells `verifyRestart` what has happened to the node: it was taken out, and may have been upgraded meanwhile. */
+function describePastRestart(host: HostFacts): RestartAction {
+  // The operator may have installed the k3s version that the inventory declares.
+  const declaredVersion = targetVersionOf(host);
+  if (declaredVersion && runsVersion(host, declaredVersion)) return { action: 'take-out', version: declaredVersion };
+  // Without a `version`, the node must run the same one as before the drain.
+  return { action: 'take-out' };
+}
 
-  // A person or another tool has cordoned the node, and fleet-role never lifts such a cordon. If this run has brought
-  // the node back from a drain, it has still done its job. The wait for the workloads is the last step of that job.
-  const hasReturnedNode = host.did('await-workloads');
-  if (hasReturnedNode) return [];
+/** Decides the command's result, once no step remains. */
+function finishOrRefuse(facts: Facts, host: HostFacts): NextSteps {
+  const unhealthy = checkHostEndStates(facts, [host]);
+  if (unhealthy.length > 0) return stop(unhealthy);
+  const isCordoned = host.node?.unschedulable === true;
+  if (!isCordoned) return SUCCESS;
+
+  // The remaining cordon is that of a person or another tool, and fleet-role never lifts such a cordon. The command
+  // still succeeds if this run has undone a `fleet-role drain`. Stage 5 ends with the step `await-workloads`.
+  const hasCompletedLastStage = host.did('await-workloads');
+  if (hasCompletedLastStage) return SUCCESS;
   // Otherwise the command has had no effect, so it tells the operator why.
   const message = `${host.name} has a cordon that is not fleet-role's. If no other tool needs it, run ${quoteWords('kubectl', 'uncordon', host.host.nodeName ?? host.name)}.`;
-  return refuse('foreign-cordon', host, message);
+  return stop(refuse('foreign-cordon', host, message));
 }

@@ -18,7 +18,11 @@ import { storedWork } from './pending-work.js';
 // cluster.
 //
 // "The collection" is the Ansible collection exadev.github_runner, which provisions some clusters. It uses role files
-// too, so on some hosts the role file stays: see `keepsRoleFile` below.
+// too, so not every such file is fleet-role's to remove. Two fields of a host's observation, `current`, tell which are:
+//
+//   keepsRoleFile   The collection needs this host's role file, so the step `remove-guards` leaves it in place.
+//   managedFiles    What that step would remove: nothing (`none`), only files that the collection writes as well
+//                   (`shared`), or at least one file that only fleet-role writes (`own`).
 
 const WHY = 'fleet-role is disabled for this cluster.';
 
@@ -33,9 +37,13 @@ export function planStopManaging(facts: Facts, hosts: readonly HostFacts[]): Nex
 
   // A change that is unfinished on one host still needs the guards on all hosts. Any other refusal, such as that of an
   // unreachable host, concerns only its own host.
-  const hasUnfinishedChange = refused.some(({ code }) => code === 'running-role' || code === 'pending-change');
-  if (hasUnfinishedChange) return stop(refused);
+  if (refused.some(reportsUnfinishedChange)) return stop(refused);
   return { steps: hostPlans.flatMap(({ steps }) => steps), refused };
+}
+
+/** Matches the refusals of the three checks below: `checkRoleSwitch`, `checkSecondCluster`, `checkPendingRemovals`. */
+function reportsUnfinishedChange({ code }: Refusal): boolean {
+  return code === 'running-role' || code === 'pending-change';
 }
 
 /**
@@ -61,12 +69,14 @@ function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
   const wasManaged = facts.isAdopted || facts.hosts.some(hasFilesOnlyFleetRoleWrites);
   if (!wasManaged || current.managedFiles === 'none') return NO_STEPS;
 
-  const refused = checkRoleWouldStay(host, current) ?? checkGuardsUnneeded(facts, host);
+  const refused = checkRoleSwitch(host, current) ?? checkSecondCluster(facts, host);
   if (refused !== null) return refuseHost(refused);
 
   const steps: Step[] = [];
-  // An interrupted role change may have left a fence. In a role file that stays, it would block the next start of k3s.
-  if (current.keepsRoleFile === true && host.hasFenceFile && runningRole !== null) {
+  // An interrupted role change may have left the host fenced. If the role file stays, that fence would block the next
+  // start of k3s, so it is replaced with the role that is running.
+  const wouldStayFenced = current.keepsRoleFile === true && host.hasFenceFile;
+  if (wouldStayFenced && runningRole !== null) {
     steps.push(step(host, { action: 'write-role', role: runningRole }, WHY));
   }
   steps.push(step(host, { action: 'remove-guards' }, WHY));
@@ -78,7 +88,7 @@ function hasFilesOnlyFleetRoleWrites(host: HostFacts): boolean {
 }
 
 /** Refuses a host that runs in another role than the inventory declares, and would switch without its role file. */
-function checkRoleWouldStay(host: HostFacts, current: ReachedHost): Refusal | null {
+function checkRoleSwitch(host: HostFacts, current: ReachedHost): Refusal | null {
   const { runningRole, desiredRole, name } = host;
   if (runningRole === null || runningRole === desiredRole) return null;
   // A host is "eligible" if the inventory lets the collection make it a server (`voter_eligible`). The collection
@@ -89,11 +99,11 @@ function checkRoleWouldStay(host: HostFacts, current: ReachedHost): Refusal | nu
   return { code: 'running-role', message, hosts: [name], remedy: remedyOf({ kind: 'enable' }, APPLY) };
 }
 
-/** Without its guards, a former server would join again or bootstrap a second cluster next to the remaining servers. */
-function checkGuardsUnneeded({ hosts }: Facts, host: HostFacts): Refusal | null {
+/** Refuses a former or broken server that, without its guards, would join again or bootstrap a second cluster. */
+function checkSecondCluster({ hosts }: Facts, host: HostFacts): Refusal | null {
   const { name } = host;
   const isLeavingEtcd = host.isMember && host.node?.removalRequested === true;
-  const needsGuards = isLeavingEtcd || isHeldOnlyByGuards(host);
+  const needsGuards = isLeavingEtcd || isStoppedServerWithoutData(host);
   if (!needsGuards) return null;
   // If no other host has an etcd datastore, there is no first cluster for a second one to conflict with.
   const hasOtherServers = hosts.some((other) => other !== host && other.hasEtcdDatastore);
@@ -104,13 +114,13 @@ function checkGuardsUnneeded({ hosts }: Facts, host: HostFacts): Refusal | null 
 }
 
 /**
- * Whether the host has a stopped server that must not start. Examples are a fenced server whose member was removed, and
- * a server whose datastore was wiped.
+ * Whether the host has a stopped server with no usable datastore. Examples are a fenced server whose member was
+ * removed, and a server whose datastore was wiped.
  */
-function isHeldOnlyByGuards(host: HostFacts): boolean {
+function isStoppedServerWithoutData(host: HostFacts): boolean {
   const hasServerInstalled = host.service('server')?.state !== 'absent';
   const isStoppedServer = hasServerInstalled && host.runningRole === null;
-  // If the role file says "agent", the host has become one. If there is none, fleet-role has given the host no role.
+  // An installed server does not count if the role file says "agent", or if the host has no role file at all.
   const isServerOrFenced = host.current?.roleFile === 'server' || host.hasFenceFile;
   return isStoppedServer && isServerOrFenced && !hasUsableDatastore(host);
 }

@@ -15,7 +15,8 @@ import { step } from '../host-plan.js';
  * also starts a SQLite server that was stopped for its migration to etcd.
  */
 export function restoreQuorum(facts: Facts): readonly Step[] {
-  // While any API responds, even that of a second cluster, nothing is started.
+  // While an API responds, even that of a second cluster, nothing is started. The API of a superseded server, whose
+  // datastore dates from before a recovery, does not count.
   if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
   const { certain } = estimateMembership(facts);
   const advised = votersToStart(facts);

@@ -12,8 +12,9 @@ import { awaitVoter, listRolesToStop, stopSteps, switchRole } from './switch-rol
 // leaves the cluster. If the host had an etcd member to give up, `planMemberRemoval` has removed it already.
 //
 // A run proceeds in rounds, and observes the hosts again before each. In a round, the `PHASES` are asked in order, and
-// the first one that has something to do supplies the steps. Once none has, `switchRole` makes the change itself. A
-// phase decides only by what is observed, so a run can resume anywhere.
+// the first one that has something to do supplies the steps. Once none has, `switchRole` makes the change itself: it
+// fences the host, stops k3s, and configures and starts the declared role. A phase decides by the host's present state,
+// so a run can resume anywhere.
 //
 // For example, the promotion of a running agent takes two rounds. In the first, `requireSafeJoin` has no objection, and
 // `drainNode` drains it. In the second, no phase has anything to do, so `switchRole` stops the agent, starts the server
@@ -31,9 +32,9 @@ const PHASES: readonly Phase[] = [
   requireSafeJoin,
   // Everything after the drain may stop k3s.
   drainNode,
-  // `switchRole` would fence and start a role that is running already.
+  // A host that runs its declared role already needs only a cleanup.
   keepDeclaredRoleRunning,
-  // `switchRole` would stop a server without checking whether it has joined etcd at the last moment.
+  // An unwanted server may still be trying to join etcd, so it is stopped in rounds of its own.
   stopServerWithoutMember,
 ];
 
@@ -73,7 +74,7 @@ function awaitJoinInProgress(facts: Facts, host: HostFacts): HostPlan | null {
     const refused = checkWaitingJoin(facts, host);
     if (refused !== null) return refuseHost(refused);
   }
-  return proceed([...ensureRoleFile(host), ...awaitVoter(facts, host)]);
+  return proceed([...ensureRoleFile(host, 'server'), ...awaitVoter(facts, host)]);
 }
 
 /** Refuses a new server if etcd cannot safely add it, or if there is no server to derive its configuration from. */
@@ -94,39 +95,42 @@ function keepDeclaredRoleRunning(_facts: Facts, host: HostFacts): HostPlan | nul
   const { desiredRole } = host;
   if (desiredRole === 'nobody' || !host.isUp(desiredRole)) return null;
   const rolesToStop = listRolesToStop(host);
-  // If the host has a datastore that must be set aside, the declared role has to stop too. `switchRole` does that.
-  if (rolesToStop.includes(desiredRole)) return null;
+  // A stale datastore can be archived only while k3s is stopped, so a host that has one needs the full switch.
+  const mustStopDeclaredRole = rolesToStop.includes(desiredRole);
+  if (mustStopDeclaredRole) return null;
   // A playbook has installed an agent on a former server. All that remains are the server's labels and annotations on
   // the Node, which `clean-node` removes.
   if (desiredRole === 'agent' && rolesToStop.length === 0) {
-    return proceed([...ensureRoleFile(host), step(host, { action: 'clean-node', of: 'server' })]);
+    return proceed([...ensureRoleFile(host, desiredRole), step(host, { action: 'clean-node', of: 'server' })]);
   }
   // Both roles are running, so only the undeclared one has to stop.
-  return proceed([...ensureRoleFile(host), ...stopSteps(host)]);
+  return proceed([...ensureRoleFile(host, desiredRole), ...stopSteps(host)]);
 }
 
 /**
- * Stops a k3s server on a host that should not be one, and that has no etcd member. For example, the promotion of n4 is
- * rolled back while its server is still asking to join.
+ * Stops a k3s server on a host that should not be one. The host has no etcd member, because a member is removed before
+ * any of these phases. For example, the promotion of n4 is rolled back while its server is still asking to join.
  *
  * Such a server can become a voter at any moment. One round therefore fences it, and the next one stops it, so that
  * etcd's members are observed right before and right after the stop.
  */
 function stopServerWithoutMember(facts: Facts, host: HostFacts): HostPlan | null {
-  if (!host.isUp('server')) return null;
-  // Two kinds of server rightly have no member: one that has yet to join, and one that uses SQLite instead of etcd.
-  if (host.needsJoin || host.isOnSqlite) return null;
+  const runsUnwantedServer = host.isUp('server') && host.desiredRole !== 'server';
+  if (!runsUnwantedServer) return null;
+  // A server that uses SQLite is not trying to join etcd, so it can be stopped at once.
+  if (host.isOnSqlite) return null;
 
   const preparation: Step[] = [];
-  // If the server does join, quorum may come to depend on it. A later run starts it again only if the host has a record
-  // of which cluster it belongs to.
-  if (!host.hasServerData) preparation.push(...recordIdentity(facts, host));
+  // A server without a datastore is asking to join. If it succeeds, quorum may come to depend on it, and a later run
+  // may have to start it again. That run needs a record on the host of which cluster the server belongs to.
+  const isAskingToJoin = !host.hasServerData;
+  if (isAskingToJoin) preparation.push(...recordIdentity(facts, host));
   if (!host.hasFenceFile) preparation.push(fence(host));
-  return proceed(preparation.length > 0 ? preparation : stopSteps(host));
+  if (preparation.length > 0) return proceed(preparation);
+  return proceed(stopSteps(host));
 }
 
-/** Writes the declared role to the role file, unless it is there already. */
-function ensureRoleFile(host: HostFacts): readonly Step[] {
-  const role = host.desiredRole as Role;
+/** Writes `role` to the role file, unless it is there already. */
+function ensureRoleFile(host: HostFacts, role: Role): readonly Step[] {
   return host.current?.roleFile === role ? [] : [step(host, { action: 'write-role', role })];
 }

@@ -12,6 +12,7 @@ import { apiServersFor, hostsToDiagnoseAfterTimeout, watchedServers } from '../.
 import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { recoveryFilesOf } from '../../state/observed/host.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
 import { isNodeOperation } from '../../state/run-kind.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
@@ -31,6 +32,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   // A drain can take hours, so the checks before the node's restart need a new observation of every host.
   const isNodeRestart = isNodeOperation(context.facts.state.intent) || host.pendingActivation !== null;
   if (step.action === 'drain' && isNodeRestart) context.observations.clear();
+  if (step.action === 'record-maintenance') discardStaleObservations(step.record.pending, context);
 
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
@@ -39,6 +41,18 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
     return result;
   });
+}
+
+/**
+ * Has the next host of a `restart` or `upgrade` observed again, by discarding its observation: the machine may have
+ * become unreachable meanwhile. After the last host, this discards all, because the final checks cover every host.
+ */
+function discardStaleObservations(pendingHosts: readonly string[], { facts, observations }: StepContext): void {
+  const isRestartOrUpgrade = facts.state.intent.maintenance !== undefined;
+  if (!isRestartOrUpgrade || currentMaintenance(facts) === null) return;
+  const [nextHost] = pendingHosts;
+  if (nextHost === undefined) observations.clear();
+  else observations.delete(nextHost);
 }
 
 /** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */

@@ -4,9 +4,11 @@
 // observes the cluster, and asks again. So a run that was interrupted needs no saved position: the next run observes
 // what is left to do.
 //
-// For example, a promotion of n4 begins with the step "drain n4". The loop first acquires the lock and observes again,
-// because another run may have changed the cluster meanwhile. It then runs the preflight checks and drains n4. The next
-// observation shows a drained node, so the planner answers with the steps that start the server.
+// For example, these are the first passes of the loop in a promotion of n4:
+//
+//   Pass 1  The planner answers "drain n4". The run has no lock yet, so it only acquires the lock and observes again.
+//   Pass 2  The planner answers "drain n4" again. Under the lock, the run makes the preflight checks and drains n4.
+//   Pass 3  The observation shows a drained node, so the planner answers with the steps that start the server.
 //
 // A host on which a step fails is skipped from then on. What else follows depends on the kind of run, and is stated in
 // its `policy.afterFailure`:
@@ -18,9 +20,11 @@
 
 import { describeWait } from '../../diagnosis/views/waits.js';
 import type { Refusal } from '../../operations/refusal.js';
+import type { Step } from '../../operations/step.js';
 import type { NextSteps } from '../../plan/host-plan.js';
 import { nextSteps } from '../../plan/next-steps.js';
 import { Scope } from '../../preflight/scope.js';
+import type { Facts } from '../../state/facts.js';
 import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import { acquireLock, type ClusterRun, createRun, releaseLock } from './cluster-run.js';
@@ -55,8 +59,9 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
  * previous observation, and may copy the health of the servers too. Parts 1 and 3 replace those copies when it matters.
  */
 async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
-  const { view, observer, outcome, lock } = run;
+  const { view, observer, outcome } = run;
   const { clock, sleep, retryTimeoutSeconds } = run.options;
+  // If the run has been cancelled already, the loop makes no pass, and the refusals of this plan are returned.
   let next = nextSteps(view.state);
   /** The time at which the run stops waiting for a refusal to clear. Null while the run is not waiting. */
   let retryDeadline: number | null = null;
@@ -70,26 +75,19 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
     }
     next = await holdBackForPreflight(run, next);
 
-    // 2. Execute the steps, and observe their effect.
+    // 2. If there are steps, execute them and observe their effect.
     const batch = next.steps.filter(({ host }) => !outcome.isSkipped(host));
     if (batch.length > 0) {
       retryDeadline = null;
-      // The lock needs the API. While the API is down, the plan only has steps that restore it, which run unlocked.
-      const isApiDown = view.facts().members.identity === null;
-      if (lock.isHeld || isApiDown) {
-        await executeBatch(run, batch, isApiDown);
-      } else {
-        // This also observes the cluster again, so the next pass plans the batch anew under the lock.
-        const isAcquired = await acquireLock(run);
-        if (!isAcquired) break;
-      }
+      const { isLockUnavailable } = await executeOrAcquireLock(run, batch);
+      if (isLockUnavailable) break;
       continue;
     }
 
     // 3. No step is left. A host whose observation was copied may have broken meanwhile, so look before ending.
     if (endsWithoutWaiting(run)) break;
     if (observer.hasReusedHosts) {
-      // This leaves out the hosts that were unreachable ("asleep"), since each would only cost another timeout.
+      // This skips the hosts that were unreachable, since each would only cost another timeout.
       await observer.observeAwakeHosts();
       continue;
     }
@@ -104,6 +102,29 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
     await observer.observeEverything();
   }
   return next.refused;
+}
+
+/**
+ * Executes the batch, unless the run has yet to acquire the lock. In that case it acquires the lock and observes again
+ * instead, because another run may have changed the cluster meanwhile. The next pass then plans the batch anew.
+ */
+async function executeOrAcquireLock(run: ClusterRun, batch: readonly Step[]): Promise<{ isLockUnavailable: boolean }> {
+  // The lock is stored in the cluster. Steps that run without its API, such as those that restore it, need no lock.
+  const isApiDown = !hasUsableApi(run.view.facts());
+  if (run.lock.isHeld || isApiDown) {
+    await executeBatch(run, batch, isApiDown);
+    return { isLockUnavailable: false };
+  }
+  const isAcquired = await acquireLock(run);
+  return { isLockUnavailable: !isAcquired };
+}
+
+/**
+ * The cluster's identity, the UID of kube-system, is read from its API. It is null if no server responds, and also if
+ * it is unclear which cluster is the managed one. The executor treats both cases as an API that is down.
+ */
+function hasUsableApi({ members }: Facts): boolean {
+  return members.identity !== null;
 }
 
 /** Whether any host may get a further step. */
@@ -130,8 +151,7 @@ function announceWait(run: ClusterRun, refusals: readonly Refusal[], isNewWait: 
 async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun, next: NextSteps): Promise<NextSteps> {
   if (!lock.isHeld || !view.policy.runsPreflight || next.steps.length === 0) return next;
   const scope = new Scope(view.state, steps.remaining);
-  const isApiDown = scope.facts.members.identity === null;
-  if (isApiDown) return next;
+  if (!hasUsableApi(scope.facts)) return next;
   return preflight.admit(scope, next);
 }
 

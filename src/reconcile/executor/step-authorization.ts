@@ -3,7 +3,7 @@
 //
 // The planner has already answered this question, and the duplication is deliberate. This check reads the inventory and
 // the raw observations, and imports nothing from the planner, so that one mistake cannot fool both. All that it takes
-// from the planner is the step and its `Target`.
+// from the planner is the step, its `Target` and, in a rollback, the hosts to roll back (`intent.rollsBack`).
 //
 // For example, the agent n4 is a clone of the server n3 and has the same hostname. If the planner took n4 for the node
 // n3, it would remove the etcd member of n3 as a step of n4. This check finds that another host reports that node name,

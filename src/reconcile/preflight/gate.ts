@@ -6,8 +6,9 @@
 // starts the stopped server n2 and promotes n4, which has too little disk space. The gate lets the start of n2 through.
 // Even if n4 has enough space by then, its promotion is refused, and the operator has to run the apply again.
 //
-// There is one exception. If the plan has a retryable refusal, such as a server that is still starting, the run waits
-// for that to clear. It may then carry out its whole plan, provided that the checks pass.
+// There is one exception. A block sets no such limit while the plan has a retryable refusal, such as a server that is
+// still starting. The run waits for that to clear. It may then carry out its whole plan, provided that the checks pass
+// and that no other block has limited it to repairs.
 
 import type { Refusal } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';

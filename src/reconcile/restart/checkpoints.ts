@@ -38,22 +38,10 @@ export async function withCheckpoints(
   const isRestartOrUpgrade = context.facts.state.intent.maintenance !== undefined;
   if (!isRestartOrUpgrade || record === null) return execute();
 
-  if (step.action === 'record-maintenance') discardStaleObservations(step.record, context);
   if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
-  // The remaining steps of this kind start k3s, or wait until the node is up.
+  // A step that starts k3s, or waits until the node is up, needs a checkpoint only if it fails.
   if (expectsRunningService(step)) return markLateOnFailure(host, record, context, execute);
   return execute();
-}
-
-/**
- * A run observes only the hosts that it has changed, unless it has no observation of a host. So when the run moves on
- * to the next host, this discards that host's observation: the machine may have become unreachable since. After the
- * last host it discards them all, because the final checks cover every host.
- */
-function discardStaleObservations({ pending }: MaintenanceRecord, { observations }: StepContext): void {
-  const [nextHost] = pending;
-  if (nextHost === undefined) observations.clear();
-  else observations.delete(nextHost);
 }
 
 /** Executes a step that starts k3s or waits for the node, and sets `isLate` if the node does not come up. */
@@ -100,10 +88,12 @@ async function restartWithCheckpoints(
     return result;
   }
 
-  // 3. Clear the deadline. If the host is the cluster's only server, the API is down now and could not store that.
-  // `verifyLock` blocks until the API answers again.
+  // 3. Wait for the API, which is down now if the host is the only server. `verifyLock` blocks until it answers, and
+  // confirms that this run still holds the cluster lock. The watch is independent of that, and begins at the same time.
   const [lockCheck] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
   if (!lockCheck.ok) return lockCheck;
+
+  // 4. Clear the deadline, to record that the restart has returned successfully.
   return checkpoint({ ...before, deadline: null });
 }
 
@@ -135,9 +125,10 @@ async function classifyFailedRestart(
   const observed = await clients.hosts.observe(host);
   const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
   const service = services?.[host.role];
-  // The operator's command may have rebooted the machine, and failed only because the machine or its Docker engine is
-  // slow to return.
-  if (service === undefined || hasTimedOut) return { ...before, isLate: true };
+  // The service cannot be read if the machine is unreachable, or if its Docker engine is down.
+  const isServiceUnreadable = service === undefined;
+  // The operator's command may have rebooted the machine, and failed only because the machine is slow to return.
+  if (isServiceUnreadable || hasTimedOut) return { ...before, isLate: true };
 
   // If the old k3s process still runs and no earlier run has tried this host, there is nothing to resume.
   const runsSameProcess = service.state === 'running' && service.instance === before.instance;

@@ -104,7 +104,7 @@ function planReturnToService(facts: Facts, host: HostFacts): NextSteps {
 function needsStartOrRepair(facts: Facts, host: HostFacts): boolean {
   if (!host.isUp(host.host.role)) return true;
   // If the machine was replaced, k3s rejects it until the node password of the earlier machine is deleted.
-  if (host.hasOtherNodePassword) return true;
+  if (host.hasStaleNodePassword) return true;
   return findAgentRepairReason(facts, host) !== null;
 }
 

@@ -124,7 +124,7 @@ export class Scope extends PlannedSteps {
   }
 
   /** The hosts that the run may go on to repair, although a failed check blocks the rest of the plan. */
-  get repairedHosts(): readonly string[] {
+  get hostsAllowedToRepair(): readonly string[] {
     // The removal of a failed voter cannot be undone, so it waits until its replacement has passed the checks.
     const awaitsReplacement = (host: HostFacts): boolean => listPendingReplacements(this.facts, host).length > 0;
     return this.facts.hosts

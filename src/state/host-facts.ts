@@ -310,7 +310,7 @@ export class HostFacts {
    * The host's node password is rejected, and no live machine uses the stored one. For example, n4 was reinstalled and
    * has generated a new password, while the cluster still has the old one and the old Node.
    */
-  get hasOtherNodePassword(): boolean {
+  get hasStaleNodePassword(): boolean {
     const { node } = this;
     if (node === null || !this.isPasswordRejected) return false;
     // The Node of a removed server stays Ready for a while.

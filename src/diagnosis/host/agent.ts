@@ -47,7 +47,7 @@ export const foreignCa: HostDetector = (facts, host) => {
 /** k3s registers a node only with the password of its first registration, and the host has another one. */
 export const otherNodePassword: HostDetector = (facts, host) => {
   const { name, node } = host;
-  if (host.hasOtherNodePassword) {
+  if (host.hasStaleNodePassword) {
     if (!isFailedAgent(facts, host)) return null;
     return finding(`The cluster has the node password of an earlier ${name}.`, 'To reset it, run:', APPLY);
   }

@@ -33,7 +33,7 @@ export function planHost(facts: Facts, host: HostFacts): HostPlan {
 
 function planNextPart(facts: Facts, host: HostFacts): HostPlan {
   if (host.needsMemberRemoval) return planMemberRemoval(facts, host);
-  if (host.hasOtherNodePassword) return planPasswordReset(host);
+  if (host.hasStaleNodePassword) return planPasswordReset(host);
   if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
   if (runsOnlyDeclaredRole(host)) return planCompletion(facts, host);
   return planRoleChange(facts, host);

@@ -71,7 +71,7 @@ function forecast(state: ClusterState): { readonly scope: Scope; readonly end: C
   const whole = new Scope(state, { steps, refusals: refused });
   // If a membership change cannot be completed, an apply does not begin it, and makes only its repairs.
   const isBlocked = checkMembership(whole).some(({ status }) => status === 'failure');
-  const repaired = whole.repairedHosts;
+  const repaired = whole.hostsAllowedToRepair;
   const taken = steps.filter(({ host }) => !isBlocked || repaired.includes(host));
   // The fix of a refusal that follows steps on its host is safe only after them. For example, k3s may be installed on a
   // server only once the apply has fenced it.

@@ -108,7 +108,7 @@ function planVerification(facts: Facts, host: HostFacts): readonly Step[] {
   const steps: Step[] = [];
   // A snapshot may be from a time when the host was a server, or another machine.
   if (host.node?.hasServerMetadata) steps.push(step(host, { action: 'clean-node', of: 'server' }, why));
-  if (host.hasOtherNodePassword) steps.push(step(host, { action: 'reset-node-password' }, why));
+  if (host.hasStaleNodePassword) steps.push(step(host, { action: 'reset-node-password' }, why));
   // Only a systemd agent restarts just to load a new join URL, because its pods outlive the restart. A container's do
   // not.
   const loadsJoinUrl = host.runsUnderSystemd && host.did('write-join-url');

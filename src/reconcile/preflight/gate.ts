@@ -82,7 +82,7 @@ export class PreflightGate {
   }
 
   #admitWhileBlocked(scope: Scope, next: NextSteps): NextSteps {
-    const brokenHosts = scope.repairedHosts;
+    const brokenHosts = scope.hostsAllowedToRepair;
     const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
     // The first block without a retryable refusal limits the run to the hosts that are broken at that moment.
     if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;

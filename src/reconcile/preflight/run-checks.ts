@@ -59,7 +59,7 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   ]);
   const preflight = { ran: results.length > 0, results };
   if (!isBlocked(preflight)) return preflight;
-  return { ...preflight, waivedFor: scope.repairedHosts, command: scope.command };
+  return { ...preflight, waivedFor: scope.hostsAllowedToRepair, command: scope.command };
 }
 
 /** Checks the tokens of the remaining nodes again, and replaces the earlier results for them. */

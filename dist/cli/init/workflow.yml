@@ -1,3 +1,21 @@
+# The template of the workflow that `fleet-role init` writes. workflow.ts removes this header and fills in the rest.
+# Every comment below the header is copied into the user's repository.
+#
+# The placeholders:
+#   branches: []           becomes the fleet branch.
+#   paths: []              becomes the files whose changes are applied, such as the inventory.
+#   OWNER/fleet-role@SHA   becomes the repository and version of this action.
+#   runs-on                becomes the runner that was chosen for each job.
+#   The Tailscale step     is adapted for Headscale, and removed for any other network.
+#
+# The last step turns the form of a manual run into the action's inputs. `a && b || c` is GitHub's way to write "if a,
+# then b, else c". A push or a scheduled run has no form, so all its `inputs` are empty.
+#   mode        The action has no mode dry-run. That choice runs `plan` with `observe`, which logs in to the hosts, and
+#               reports under a check name of its own. Without a form, the mode is `auto`, in which the event selects
+#               the command: a push is applied, and a scheduled run checks for drift.
+#   check-name  An empty value selects the default name.
+#   rollout     A ticked box gives `all`, which also restarts the agents whose guards are not active yet.
+
 name: fleet-role
 
 on:

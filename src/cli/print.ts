@@ -1,4 +1,4 @@
-// How `init`, `move` and `export` write to the terminal. Each call prints a paragraph and a blank line.
+// How `init`, `move` and `export` write to the terminal. Each paragraph is followed by a blank line.
 
 import type { Block } from '../report/block.js';
 import { render } from './output.js';

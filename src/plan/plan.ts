@@ -50,7 +50,7 @@ export interface ClusterPlan {
   readonly preflight: Preflight;
   /** Set only by `fleet-role drift`: its verdict on the differences that it has found. */
   readonly drift?: DriftRating;
-  /** Set only by `fleet-role drift`, if several problems have one cause, such as a slow API: that cause. */
+  /** Set only by `fleet-role drift`, if one circumstance explains or qualifies its findings, such as a slow API. */
   readonly situation?: Situation;
 }
 

@@ -11,6 +11,9 @@
 //   refusal, such as that the Kubernetes API is too slow.
 // - A *symptom* is a notice that is shown without its fix, because another problem has to be fixed first. After that
 //   interrupted apply, the notices about n4 are symptoms.
+//
+// A notice is a symptom in three cases: a drift check has flagged it, its host only waits for another host's refusal,
+// or it is a note with a fix while the whole run is refused. `classifyNote` gives every other note its group.
 
 import { findCausingRefusal, type Note, type NoteCode, type Notice, withNewMessage } from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';

@@ -5,7 +5,7 @@ const NOT_SEARCHED = ['md', 'markdown', 'rst', 'adoc', 'svg', 'drawio', 'excalid
   (extension) => `:(exclude,icase)*.${extension}`,
 );
 
-/** The tracked text files that have one of these words, in any letter case. */
+/** The tracked text files that have one of these words in any letter case, except those that are `NOT_SEARCHED`. */
 export function trackedFilesWith(checkout: Checkout, words: readonly string[]): readonly string[] {
   if (words.length === 0) return [];
   const patterns = words.flatMap((word) => ['-e', word]);

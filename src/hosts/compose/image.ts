@@ -4,6 +4,9 @@
 // An image is *stale* if it has the wrong k3s version, and building or pulling it again should correct that. For
 // example, the agent n4 has been upgraded since its server image was built. Compose never rebuilds an image that
 // exists, so a promotion would start n4 with the older k3s.
+//
+// Any other image that exists is *ready*, which means only that there is nothing to build or pull. Its version may
+// still be wrong. This file reports that version, and the preflight checks judge it.
 
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';

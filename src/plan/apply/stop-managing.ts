@@ -120,7 +120,7 @@ function checkSecondCluster({ hosts }: Facts, host: HostFacts): Refusal | null {
 function isStoppedServerWithoutData(host: HostFacts): boolean {
   const hasServerInstalled = host.service('server')?.state !== 'absent';
   const isStoppedServer = hasServerInstalled && host.runningRole === null;
-  // An installed server does not count if the role file says "agent", or if the host has no role file at all.
+  // If the role file says "agent", the host is an agent. If there is none, no role file holds the server back anyway.
   const isServerOrFenced = host.current?.roleFile === 'server' || host.hasFenceFile;
   return isStoppedServer && isServerOrFenced && !hasUsableDatastore(host);
 }

@@ -14,7 +14,7 @@
 // its `policy.afterFailure`:
 //
 //   halts       No host gets a further step (restart, upgrade, drain and uncordon).
-//   ends        The other hosts take the steps that are permitted now, and then the run ends (for example, rejoin).
+//   ends        The other hosts continue until they have no permitted step, and then the run ends (e.g. rejoin).
 //   rolls-back  Like `ends`, but unfinished role changes are then rolled back (apply).
 //   waits       Like `ends`, but the run also waits for refusals that may clear by themselves (recover).
 
@@ -54,6 +54,9 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
 
 /**
  * Plans, executes and observes until no step is permitted, and returns the refusals that remain.
+ *
+ * Each pass either ends the loop or gets a new observation. `observer` and the executed batches store that observation
+ * in `view.state`, from which the next pass plans, and a failed step is recorded in `outcome`.
  *
  * To save time, the observation after a batch is partial. It copies the hosts that the batch did not touch from the
  * previous observation, and may copy the health of the servers too. Parts 1 and 3 replace those copies when it matters.

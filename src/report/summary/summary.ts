@@ -37,7 +37,10 @@ export function summarizeWithoutFindings(report: RunReport, plan: ClusterPlan): 
   return summarize(report, plan, { firstFinding: [], preflight: [] });
 }
 
-/** One line that states a cluster's result, for a title. */
+/**
+ * One line that states a cluster's result, for a title. It is the summary's first line, unless there is a more telling
+ * one: the headline of a drift check, the first error of an invalid inventory, or the short form of a situation.
+ */
 export function describeResult(report: RunReport, plan: ClusterPlan): string {
   // A drift check may have put its worst finding into one line already, such as "The Kubernetes API is down."
   if (plan.drift?.headline) return plan.drift.headline;
@@ -45,6 +48,7 @@ export function describeResult(report: RunReport, plan: ClusterPlan): string {
     const [firstError] = selectFindings(plan).errors;
     return lineText(firstError ?? describeInvalidInventory(plan));
   }
+  // A stale commit without any drift does not lead the summary, so it does not become the title either.
   if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   const { previewNotice, body } = summarizeWithFindings(report, plan);
   const firstLine = lineText(body[0] ?? '');

@@ -150,8 +150,10 @@ function isRenamedServer(sources: NameSources, entry: DesiredHost, earlierName: 
   if (sources.servesApi(entry)) return false;
   if (sources.hasDatastore(entry)) return true;
 
-  // The host has no datastore. If only the Node's address links it to the earlier name, it may be a different machine
-  // that has been given that address. It counts as renamed in every other case.
+  // The host has no datastore, so the answer depends on what links it to the earlier name:
+  // - The etcd member's address or the inventory name: it was renamed.
+  // - The Node's address, without those two: it may be a different machine that has been given that address.
+  // - None of the three: only its node password can have led to the earlier name, so it was renamed.
   const evidence = sources.evidence.between(entry, earlierName);
   const isLinkedByPasswordOnly = !hasAnyAddress(evidence) && !evidence.matchesInventoryName;
   return evidence.hasMemberAddress || evidence.matchesInventoryName || isLinkedByPasswordOnly;

@@ -84,6 +84,11 @@ export interface Warning extends WordedDiagnostic, SourceLocation {
   readonly namesFile?: true;
 }
 
+/** A warning about a whole file. The message must name the file. */
+export function warnAboutFile(file: string, { code, message }: Pick<Warning, 'code' | 'message'>): Warning {
+  return { code, message, namesFile: true, file, line: null, hosts: [] };
+}
+
 /** Formats `hosts.yml:12`; null if there is no file. */
 export function locationOf({ file, line }: SourceLocation): string | null {
   return file === null || line === null ? file : `${file}:${line}`;

@@ -3,6 +3,7 @@
 import { credentialIn } from '../../inventory/credentials.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import type { Block } from '../../report/block.js';
+import { textBlocks } from '../../report/block.js';
 import { isCredentialName } from '../../text/secret-names.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
@@ -13,7 +14,7 @@ import { hostIn } from './request.js';
 
 /** A paragraph with these lines, or no block if there are none. */
 export function text(...lines: readonly string[]): readonly Block[] {
-  return lines.length === 0 ? [] : [{ kind: 'text', lines }];
+  return textBlocks(lines);
 }
 
 /** The diff of each edited file. A moved entry may hold a password, so credentials are cut off. */

@@ -11,6 +11,7 @@ import { type CommitFiles, folderOf, type InventorySource } from '../../inventor
 import { isTemplate } from '../../inventory/templates.js';
 import { isValueMap, textsIn, type Value } from '../../inventory/value.js';
 import type { Warning } from '../../messages/problem.js';
+import { warnAboutFile } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { isCredentialName } from '../../text/secret-names.js';
 import { ENABLED, isKnownVariable, PINS, sourceOf, VERSION_VARIABLES } from '../variables.js';
@@ -32,13 +33,9 @@ export async function exportWarnings(
     faults.push(...describeErasableSettings(file, inventory, nodes));
     return faults.length === 0
       ? []
-      : warning('unread-variables', file, [...faults, adviseReplacingDump(dump)].join(' '));
+      : warnAboutFile(file, { code: 'unread-variables', message: [...faults, adviseReplacingDump(dump)].join(' ') });
   });
   return [...(await outdatedExports(files, source, inventory, dumps)), ...ofDumps];
-}
-
-function warning(code: string, file: string, message: string): Warning {
-  return { code, message, namesFile: true, file, line: null, hosts: [] };
 }
 
 export function adviseReplacingDump({ file, origin }: Dump): string {
@@ -66,7 +63,7 @@ async function outdatedExports(
     const [subject, selection] =
       earlier.length === 0 ? [origin, origin] : [`${origin} or a source before it`, source.path || '.'];
     const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(selection)}" and commit the result.`;
-    return warning('unread-inventory', origin, message);
+    return warnAboutFile(origin, { code: 'unread-inventory', message });
   });
 }
 

@@ -18,6 +18,7 @@ import {
 } from '../../inventory/variables-files.js';
 import { option, optionValue } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
+import { warnAboutFile } from '../../messages/problem.js';
 import type { Cluster } from '../fleet.js';
 import { isKnownVariable, VERSION_VARIABLES } from '../variables.js';
 import { exportWarnings } from './export-warnings.js';
@@ -32,7 +33,7 @@ export async function unreadFiles(
 ): Promise<readonly Warning[]> {
   const { entries } = files;
   const links = linkedVariables(entries, source.files, playbookDir).map((file) =>
-    warnAbout(file, {
+    warnAboutFile(file, {
       code: 'not-followed',
       message: `${file} is a symbolic link or a submodule, so its variables are not read. Replace it with a regular directory.`,
     }),
@@ -40,13 +41,13 @@ export async function unreadFiles(
   const upperCase = filesToRead(entries, [source], playbookDir)
     .filter(hasUpperCaseExtension)
     .map((file) =>
-      warnAbout(file, {
+      warnAboutFile(file, {
         code: 'unread-variables',
         message: `${file} is not read, because Ansible accepts only lower-case extensions. Rename the file.`,
       }),
     );
   const ini = iniFilesIn(entries, source).map((file) =>
-    warnAbout(file, {
+    warnAboutFile(file, {
       code: 'unread-inventory',
       message: `${file} is not read. ansible-core reads .ini files in an inventory directory only from 2.19. Rename it to ${file.slice(0, -4)}, which every version reads, or move it out of the directory.`,
     }),
@@ -60,10 +61,6 @@ export async function unreadFiles(
   const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
   const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
   return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
-}
-
-function warnAbout(file: string, { code, message }: Pick<Warning, 'code' | 'message'>): Warning {
-  return { code, message, namesFile: true, file, line: null, hosts: [] };
 }
 
 function unreadFolderWarning(entries: Entries, source: InventorySource, folder: string, file: string): Warning {

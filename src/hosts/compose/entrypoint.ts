@@ -5,7 +5,7 @@ import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote/command.js';
 import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
-import { inspectProject } from './inspect-project.js';
+import { inspectProject, isUnreachable } from './inspect-project.js';
 import { observe } from './observe.js';
 import { type Project, projectPreamble, ROLE_MOUNT } from './project.js';
 import { compose } from './runtime.js';
@@ -23,7 +23,7 @@ export const composeWithEntrypoint: Runtime = {
     const result = await compose.executeStep(connection, host, step, observed, template, inspections);
     if (!result.ok || step.action !== 'install-guards') return result;
     const project = await inspectProject({ connection, host });
-    if ('kind' in project) return failed(project.message);
+    if (isUnreachable(project)) return failed(project.message);
     const script = observed.hasForeignGuards ? restoreScript(project) : installScript(project);
     const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);
     return installed.kind === 'done'

@@ -10,7 +10,6 @@
 
 import { asset } from '../../assets.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
-import type { Unreachable } from '../../state/observed/host.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import type { ImageEvidence, StartEvidence } from '../../state/observed/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
@@ -20,7 +19,7 @@ import { describeFailure } from '../remote/command.js';
 import type { ConnectedHost, StartRequest } from '../runtime.js';
 import { composeCommand } from './advice.js';
 import { variableIn } from './env.js';
-import { inspectProject } from './inspect-project.js';
+import { inspectProject, isUnreachable } from './inspect-project.js';
 import { currentContainer, type Project, projectPreamble } from './project.js';
 
 export const BUILD_SECONDS = 900;
@@ -45,10 +44,6 @@ export async function inspectStart(target: ConnectedHost, request: StartRequest)
   if (found.kind === 'unknown' || found.value.image.state === 'ready') return found;
   // The image is missing or stale. `builds` is the permission to build or pull it.
   return request.builds ? buildOrPull(target, project, service, request, found.value) : found;
-}
-
-function isUnreachable(result: Project | Unreachable): result is Unreachable {
-  return 'kind' in result;
 }
 
 /** Builds or pulls a missing or stale image, and inspects the result. `before` is the inspection that called for it. */

@@ -27,6 +27,11 @@ import {
 
 export const PROJECT_SECONDS = 60;
 
+/** Whether an inspection has failed. */
+export function isUnreachable(result: Project | Unreachable): result is Unreachable {
+  return 'kind' in result;
+}
+
 /** Like `readProject`, except that a status reuses the project that it has observed. */
 export async function inspectProject(own: ConnectedHost): Promise<Project | Unreachable> {
   return own.inspections?.project ?? readProject(own);

@@ -14,7 +14,7 @@ import {
 import { checkSnapshotDir, listSnapshotFiles } from '../probes/snapshot-files.js';
 import type { ConnectedHost, PrepareStep } from '../runtime.js';
 import { HostError } from '../systemd/commands.js';
-import { inspectProject } from './inspect-project.js';
+import { inspectProject, isUnreachable } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, type Project } from './project.js';
 
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
@@ -36,7 +36,7 @@ function dataDirectoryIn({ host, connection }: ConnectedHost, container: Contain
 /** Throws a HostError if the project cannot be inspected or used. */
 async function requireProject(peer: ConnectedHost): Promise<Project> {
   const project = await inspectProject(peer);
-  if ('kind' in project) throw new HostError(project.message);
+  if (isUnreachable(project)) throw new HostError(project.message);
   const error = project.dockerError ?? project.composeError;
   if (error !== null) throw new HostError(`The Compose project on ${peer.host.name} cannot be used: ${error}.`);
   return project;

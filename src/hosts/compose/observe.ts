@@ -7,7 +7,7 @@ import type { Inspections } from '../inspections.js';
 import { confirmingTimeouts } from '../remote/command.js';
 import type { Connection } from '../ssh/connection.js';
 import { locateDatastore } from './datastore.js';
-import { asUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';
+import { asUnreachable, isUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';
 import { buildObservation, isUnprobed } from './observation.js';
 import { parseProbe, probeScript, volumeProbeScript } from './probe.js';
 import { listContainers, type Project, projectPreamble } from './project.js';
@@ -28,7 +28,7 @@ export async function observe(
 ): Promise<HostObservation> {
   const replacesEntrypoint = entrypoint !== undefined;
   const project = await readProject({ connection, host, inspections });
-  if ('kind' in project) return project;
+  if (isUnreachable(project)) return project;
   inspections?.recordProject(project);
   if (project.dockerError !== null) return buildObservation(host, project, '', replacesEntrypoint);
 

@@ -20,7 +20,7 @@ import {
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
-import { inspectProject } from './inspect-project.js';
+import { inspectProject, isUnreachable } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, isUp, projectPreamble, ROLE_MOUNT } from './project.js';
 
 const WRAPPER = 'reset-container.sh';
@@ -36,7 +36,7 @@ interface Server {
 
 async function findServer(own: ConnectedHost): Promise<Known<Server>> {
   const project = await inspectProject(own);
-  if ('kind' in project) return unknown(project.message.replace(/\.$/, ''));
+  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const [definition, container] = [project.definitions.server, project.containers.server];
   if (definition === null || container === null)
     return unknown(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');

@@ -11,7 +11,7 @@ import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
-import { inspectProject } from './inspect-project.js';
+import { inspectProject, isUnreachable } from './inspect-project.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
 import { HOLDER_FILE, projectDirectory, projectPreamble } from './project.js';
@@ -84,7 +84,7 @@ async function inspectAndExecute(
   const changesGuards = step.action === 'install-guards' || step.action === 'remove-guards';
   if (changesGuards) own.inspections?.memory.forget();
   let project = await inspectProject(own);
-  if ('kind' in project) return failed(project.message);
+  if (isUnreachable(project)) return failed(project.message);
 
   // A project in an earlier stored format is upgraded before its guards change.
   const upgrade = changesGuards ? upgradeScript(project) : '';
@@ -93,11 +93,11 @@ async function inspectAndExecute(
     if (!upgraded.ok) return upgraded;
     // The upgrade can shift the line numbers of .env.
     project = await inspectProject(own);
-    if ('kind' in project) return failed(project.message);
+    if (isUnreachable(project)) return failed(project.message);
   }
 
   const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
-  if (peer !== null && 'kind' in peer) return failed(peer.message);
+  if (peer !== null && isUnreachable(peer)) return failed(peer.message);
   const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
   const result = 'script' in work ? await runInProject(own, work.script, work.seconds) : work.result;
   if (!result.ok || step.action !== 'prepare-service') return result;

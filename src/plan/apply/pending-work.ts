@@ -1,3 +1,5 @@
+// What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
+
 import { findUnmetEndState } from '../../diagnosis/views/end-state.js';
 import { type Step, stopsIdleService } from '../../operations/step.js';
 import {
@@ -9,14 +11,8 @@ import {
 } from '../../operations/step-properties.js';
 import type { Facts } from '../../state/facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
-import { hasDeferredWork } from '../../state/lost-hosts/deferred-work.js';
+import { hasDeferredWork, storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { NO_PENDING_WORK, type PendingWork } from '../../state/observed/last-applied-record.js';
-
-// What a run stores next to the last applied commit, so that the next run knows what this one began or left undone.
-
-export function storedWork({ members }: Facts): PendingWork {
-  return members.record?.pending ?? NO_PENDING_WORK;
-}
 
 /** What to store before the steps run, because a run that is killed can store nothing afterwards. */
 export function workBefore(facts: Facts, steps: readonly Step[]): PendingWork {

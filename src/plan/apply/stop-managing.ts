@@ -4,11 +4,11 @@ import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { type HostPlan, type NextSteps, NO_STEPS, proceed, refuseHost, step, stop } from '../host-plan.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import { accessBlocker } from '../rules/host-blockers.js';
-import { storedWork } from './pending-work.js';
 
 // Plans the run that follows `fleet_role_enabled: false`. It removes the guards and the role files from the hosts, and
 // deletes what fleet-role has stored in the cluster. Nothing restarts.

@@ -1,6 +1,7 @@
 import type { MaintenanceRecord } from '../../operations/restart-record.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { assumedNodeName } from '../../state/node-names/host-to-node-mapping.js';
 import { type Member, type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../state/observed/cluster.js';
 import { known } from '../../state/observed/known.js';
 import type { Observation } from '../../state/observed/observation.js';
@@ -28,12 +29,12 @@ export function changeNode(facts: Facts, host: HostFacts, change: Partial<NodeOb
 /** The Nodes, with a change to that of `host`. If the host has no Node, it gets one. */
 export function nodesWith(facts: Facts, host: HostFacts, change: Partial<NodeObservation>): ServerObservation['nodes'] {
   const node = { ...(host.node ?? PLAIN_NODE), ...change };
-  return known(new Map(facts.members.nodes).set(predictNodeName(host), node));
+  return known(new Map(facts.members.nodes).set(assumedNodeName(host.host), node));
 }
 
 export function nodesWithout(facts: Facts, host: HostFacts): ServerObservation['nodes'] {
   const nodes = new Map(facts.members.nodes);
-  nodes.delete(predictNodeName(host));
+  nodes.delete(assumedNodeName(host.host));
   return known(nodes);
 }
 
@@ -72,17 +73,13 @@ export function responseAfterReset({ hosts, members }: Facts, survivor: HostFact
     identity: known(members.recoveries.lastReset?.identity ?? ''),
     members: known([newMember(survivor, 'voter')]),
     ready: known(true),
-    nodes: known(new Map(hosts.map((host) => [predictNodeName(host), PLAIN_NODE]))),
+    nodes: known(new Map(hosts.map((host) => [assumedNodeName(host.host), PLAIN_NODE]))),
     record: known(null),
   };
 }
 
 /** k3s ends a member's name with a random suffix, so the predicted name is a placeholder. */
 export function newMember(host: HostFacts, state: 'learner' | 'voter'): Member {
-  const nodeName = predictNodeName(host);
+  const nodeName = assumedNodeName(host.host);
   return { name: `${nodeName}-new`, nodeName, addresses: [], learner: state === 'learner' };
-}
-
-function predictNodeName({ host }: HostFacts): string {
-  return host.nodeName ?? host.name;
 }

@@ -4,9 +4,10 @@
 // For example, before a run stops k3s on n3, it adds its commit and n3 to the pending work. If it is killed, the next
 // run knows that it has to verify n3. If it finishes, it records its commit and clears that work.
 
-import { storedWork, workAfterPartialRun, workAfterSuccess } from '../../plan/apply/pending-work.js';
+import { workAfterPartialRun, workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
 import { unguardedServers } from '../../plan/plan.js';
+import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { DIVERGENCE_ADVICE, verifyReplication } from '../recovery/verify-replication.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';

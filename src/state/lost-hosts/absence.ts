@@ -3,10 +3,9 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { memoize } from '../memoize.js';
-import { NO_PENDING_WORK, type PendingWork } from '../observed/last-applied-record.js';
 import { isDriftCheck, runOf } from '../run-kind.js';
 import { isDeadVoter } from './dead-voters.js';
-import { wasServer } from './deferred-work.js';
+import { storedWork, wasServer } from './deferred-work.js';
 import { mayGiveUp } from './giving-up.js';
 
 // Answers one question for every command: may the run continue without a host that it cannot work with? The answer has
@@ -166,21 +165,16 @@ function isServerGivenUpInThisRun({ state }: Facts, host: HostFacts, isLost: boo
   return wasServer(host) && (isLost || hasFailedStep);
 }
 
-/** What runs have left unfinished. They record it in the cluster, beside the last applied commit. */
-function pendingWorkOf({ members }: Facts): PendingWork {
-  return members.record?.pending ?? NO_PENDING_WORK;
-}
-
 /** A run has stopped or started k3s on the host, and has not seen the node work since. */
 function wasLeftUnverified(facts: Facts, { name }: HostFacts): boolean {
-  return pendingWorkOf(facts).unverified.includes(name);
+  return storedWork(facts).unverified.includes(name);
 }
 
 /** The Node still has a server's labels because an earlier run deferred its demotion, not because of this edit. */
 function wasDemotionDeferredEarlier(facts: Facts, { name, node, entry }: HostFacts): boolean {
   const isDemotedByThisEdit = entry.before?.role === 'server';
   if (!node?.hasServerMetadata || isDemotedByThisEdit) return false;
-  return pendingWorkOf(facts).deferred.includes(name);
+  return storedWork(facts).deferred.includes(name);
 }
 
 /** fleet-role has left the Node cordoned, or the Node is Ready and still has a server's labels. */
@@ -202,7 +196,7 @@ function mayFinishChangeLater(facts: Facts, host: HostFacts): boolean {
   if (isAddedAgent(host)) return true;
   // An apply that has yet to change any role is refused without the host. One that is under way, on whichever host,
   // may finish. That is safe, because rule 1 of `mayDeferAgent` has shown that this host has no etcd member.
-  const unfinishedRoleChangeCommit = pendingWorkOf(facts).latest;
+  const unfinishedRoleChangeCommit = storedWork(facts).latest;
   return unfinishedRoleChangeCommit !== null;
 }
 

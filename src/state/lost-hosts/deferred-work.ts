@@ -1,5 +1,6 @@
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import { NO_PENDING_WORK, type PendingWork } from '../observed/last-applied-record.js';
 
 // A run may finish without an agent that is unreachable, such as a laptop that sleeps. These functions tell what is
 // left for a later run to do there.
@@ -28,4 +29,9 @@ export function hasDeferredWork({ members: { record }, state }: Facts, agent: Ho
 export function hasLostNode({ members }: Facts, { name, node, desiredRole, runningRole }: HostFacts): boolean {
   const wasRemoved = members.record?.pending?.removed.some(({ host }) => host === name) === true;
   return wasRemoved && node === null && desiredRole === 'agent' && runningRole === 'agent';
+}
+
+/** What runs have left unfinished. They record it in the cluster, beside the last applied commit. */
+export function storedWork({ members }: Facts): PendingWork {
+  return members.record?.pending ?? NO_PENDING_WORK;
 }

@@ -125,8 +125,8 @@ async function updateIssue(options: DriftIssueOptions, issue: Issue, drift: Drif
   const before = readIssue(issue.title, issue.body ?? '');
   const now = stateOf(drift);
   const report = formatReport(drift, runUrl);
-  // An edit notifies nobody, so a worse state also gets a comment. The comment comes before the edit, so that the next
-  // run repeats it if it fails.
+  // An edit sends no notification, so a worse state also gets a comment. The comment comes before the edit, so that the
+  // next run repeats it if it fails.
   if (hasWorsened(before, now)) await issues.createComment({ ...target, body: report });
   if (now.isUnchecked && isWorse(before.severity, 'unknown')) {
     // An inconclusive check never replaces a report of known drift.

@@ -1,8 +1,8 @@
 // Sets and lifts cordons, and tells fleet-role's own cordon from that of another client.
 //
 // fleet-role lifts only a cordon that it has set, which it marks with the annotation `CORDON`. That annotation can
-// outlive its cordon. For example, a run is killed during a drain, an operator runs `kubectl uncordon`, and somebody
-// later cordons the node for a repair. The Node's `managedFields` then show that the cordon is not fleet-role's.
+// outlive its cordon. For example, a run is killed during a drain, an operator runs `kubectl uncordon`, and later
+// cordons the node again for a repair. The Node's `managedFields` then show that the cordon is not fleet-role's.
 
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { TakenOut } from '../../state/observed/cluster.js';

@@ -13,7 +13,7 @@ import { finding, findingToNotice } from '../finding.js';
 import { type FailedVoterSummary, summarizeFailedVoters } from '../lost-hosts/failed-voters.js';
 import { asSymptom, causeOnly, dependsOnCommit, type Situation } from '../situation.js';
 
-// Rates the result of a drift check. Nobody watches such a check, so its first line has to say how bad things are. The
+// Rates the result of a drift check. Such a check runs unattended, so its first line has to state the severity. The
 // plan's steps, refusals and notes have the causes and fixes, and this view picks the worst of them.
 //
 // For example, one of three servers is down and a rollout is pending. The severity is `degraded`, and the headline

@@ -149,7 +149,7 @@ function startService(context: WorkContext, role: Role): Work {
   return { script: createContainerScript(project, role) + startScript(role), seconds: BUILD_SECONDS };
 }
 
-/** Null unless somebody has started the container since the step was planned, which a stop must not undo. */
+/** Null unless the container has been started since the step was planned. A stop must not undo that start. */
 function refuseIfStartedSince(context: WorkContext, role: Role): Work | null {
   const container = context.project.containers[role];
   const before = observedService(context, role);

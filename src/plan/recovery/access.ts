@@ -19,12 +19,6 @@ export function checkAccess(facts: Facts, host: HostFacts): readonly Refusal[] {
   return unknownDatastore === null ? [] : [unknownDatastore];
 }
 
-// Why a recovery keeps other runs from changing the cluster: it is unfinished, its files cannot be trusted, or it has
-// left superseded servers behind, whose datastores are from before its reset.
-//
-// For example, a recovery from n1 is killed after it has stopped the servers. An apply would start them again, so it
-// is refused until the operator continues the recovery or gives it up.
-
 /** Whether the host's state is known, and steps can run on it. No step touches the datastore of a running agent. */
 export function isWritable(host: HostFacts): boolean {
   return (

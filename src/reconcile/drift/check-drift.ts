@@ -1,8 +1,8 @@
 // A drift check makes two comparisons. It compares the hosts with the last applied commit, and any step that this would
 // need is drift. It also compares that commit with the head, and reports an edit that has not been applied yet.
 //
-// For example, somebody has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has a
-// step that starts n2, and a note about the edit of n4.
+// For example, an operator has stopped k3s on n2, and a merged promotion of n4 is waiting for its apply. The plan has
+// a step that starts n2, and a note about the edit of n4.
 
 import { isCommitStale } from '../../diagnosis/cluster/stale-commit.js';
 import type { Situation } from '../../diagnosis/situation.js';

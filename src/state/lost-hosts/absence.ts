@@ -147,11 +147,11 @@ function mayRemoveWithoutContact({ members }: Facts, host: HostFacts, isLost: bo
 function mayDeferAgent(facts: Facts, host: HostFacts, isLost: boolean): boolean {
   // 1. A possible etcd member and a wrong inventory entry must be dealt with now, whatever else is true.
   if (!isListedWithoutMember(facts, host) || hasInventoryProblem(facts, host)) return false;
-  // 2. This run has given up the server n3. Its demotion is bound to be half done, so rules 3 and 5 are skipped.
+  // 2. This run has given up a former server. No step can finish or verify its demotion, so neither is required.
   if (isServerGivenUpInThisRun(facts, host, isLost)) return true;
   // 3. A run stopped or started k3s here and may have broken the node, so it must be seen to work.
   if (wasLeftUnverified(facts, host)) return false;
-  // 4. An earlier run gave up n3. Its Node still has a server's labels, so rule 5 is skipped.
+  // 4. An earlier run gave up a former server. The server labels that remain on its Node are therefore expected.
   if (wasDemotionDeferredEarlier(facts, host)) return true;
   // 5. Any other half-done change has to be finished, and a drift check has to report a lasting fault.
   if (showsHalfDoneChange(host) || isFaultForDriftCheck(facts, host)) return false;

@@ -2,19 +2,28 @@ import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent } from '../helpers/events.js';
 import { unwrapped, Workstation } from '../helpers/workstation.js';
-import { type Fleet, isNative } from '../test-fleet/fleet.js';
+import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
-import { fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
+import { DOMAIN } from '../test-fleet/tools/tool.js';
+import { expectAsProvisioned, fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
 // One fleet loses two of its three servers. The full suite does so twice, and restores a snapshot the second time.
+//
+// With k3s-ansible, the inventory lists the hosts by DNS names, and the certificate has only that of the first server.
+// That server is rejoined and moved before the outage, so that every kind of join meets those names.
 
 const tool = inject('tool');
 const stage = stages();
-const SERVERS = ['mini-1', 'mini-2', 'mini-3'];
-const LOST = ['mini-1', 'mini-3'];
+const hasSshNames = tool === 'k3s-ansible';
+const MOVED: Roles = { 'mini-1': 'agent', 'mini-4': 'server' };
+const SERVERS = hasSshNames ? ['mini-2', 'mini-3', 'mini-4'] : ['mini-1', 'mini-2', 'mini-3'];
+const AGENT = hasSshNames ? 'mini-1' : 'mini-4';
+const [FIRST, SURVIVOR, LAST] = SERVERS;
+const LOST = [FIRST, LAST];
 const DATA = '/var/lib/rancher/k3s/server';
+const JOIN_FILE = '/etc/github-runner/join.env';
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const OBJECTS = Array.from({ length: 20 }, (_, index) => `object-${index + 10}`);
 
@@ -22,20 +31,20 @@ let managed: ManagedFleet;
 let fleet: Fleet;
 let cluster: string;
 beforeAll(async () => {
-  managed = await ManagedFleet.start({ tool, servers: 3, agents: 1 });
+  managed = await ManagedFleet.start({ tool, servers: 3, agents: 1, jumpHost: hasSshNames ? SURVIVOR : undefined });
   fleet = managed.fleet;
 });
 afterAll(() => managed?.close());
 
 const inputsOf = (more = {}) => ({
   mode: 'recover',
-  host: fleet.calls('mini-2'),
+  host: fleet.calls(SURVIVOR),
   'force-unreachable': 'true',
   confirm: cluster,
   ...more,
 });
 const recover = (inputs = {}, diesAt?: RegExp) => managed.dispatch({}, inputsOf(inputs), diesAt);
-const onSurvivor = (script: string) => runInNode(fleet.machine('mini-2'), tool, 'server', script);
+const onSurvivor = (script: string) => runInNode(fleet.machine(SURVIVOR), tool, 'server', script);
 const write = (name: string) =>
   fleet.create(CONFIG_MAPS, { metadata: { name, labels: { written: 'yes' } }, data: { name } });
 const objectsOn = async (name: string) =>
@@ -43,10 +52,10 @@ const objectsOn = async (name: string) =>
 
 async function powerOff(): Promise<void> {
   // The read shows that the survivor has every write.
-  expect(await objectsOn('mini-2')).toEqual(expect.arrayContaining(OBJECTS));
+  expect(await objectsOn(SURVIVOR)).toEqual(expect.arrayContaining(OBJECTS));
   await Promise.all(LOST.map((name) => fleet.machine(name).kill()));
   // The collection's units wait for their join host, which may have left the tailnet.
-  if (tool === 'collection-native') await onSurvivor('echo mini-1 >/opt/stand-in/deleted-devices');
+  if (tool === 'collection-native') await onSurvivor(`echo ${FIRST} >/opt/stand-in/deleted-devices`);
 }
 
 async function powerOn(): Promise<void> {
@@ -77,6 +86,28 @@ stage('the cluster is adopted, and an application writes to it', async () => {
   for (const name of OBJECTS) await write(name);
 });
 
+if (hasSshNames) {
+  stage('the first server rejoins, although 92881695 gave it a join URL that the certificate lacks', async () => {
+    const machine = fleet.machine('mini-1');
+    expect(await machine.read(JOIN_FILE)).toBe(`K3S_URL=https://${fleet.machine('mini-2').address}:6443\n`);
+    await machine.run(`echo K3S_URL=https://mini-2.${DOMAIN}:6443 >${JOIN_FILE}`);
+    await fleet.loseDatastore('mini-1');
+    expectResult(await managed.dispatch({}, { mode: 'rejoin', host: 'mini-1' }), 'applied');
+    expect(await fleet.voters('mini-1')).toEqual(['mini-1', 'mini-2', 'mini-3']);
+  });
+
+  stage('the first server moves, and the new one adds the endpoint to the certificate', async () => {
+    expectResult(await managed.dispatch(MOVED), 'applied');
+    fleet.cluster = fleet.declared(MOVED);
+    await expectOneCluster();
+    for (const name of ['mini-1', 'mini-2', 'mini-3']) await expectAsProvisioned(fleet, name, {}, []);
+    expect((await fleet.files('mini-4')).found['/etc/rancher/k3s/config.yaml']).toMatchObject({
+      server: `https://${fleet.machine('mini-2').address}:6443`,
+      'tls-san': `mini-2.${DOMAIN}`,
+    });
+  });
+}
+
 if (inject('isFullSuite')) {
   stage('a cluster with quorum is not recovered', async () => {
     const before = await fileTimes(fleet);
@@ -94,24 +125,24 @@ stage('without a confirmation, the plan is only shown', async () => {
   const run = await recover({ confirm: '' });
   expectRefusal(run, 'unconfirmed', []);
   expect(unwrapped(run.log)).toMatch(/experimental.*will be lost.*behind a network partition/s);
-  expect(await roleFile(fleet.machine('mini-2'), tool)).toBe('server');
+  expect(await roleFile(fleet.machine(SURVIVOR), tool)).toBe('server');
 });
 
 stage('the survivor gets every object back, although the first run is killed after the reset', async () => {
   const killed = await recover({}, /^::group::.*Record the recovery/m);
   expect(killed.exitCode, killed.log).toBeNull();
-  expectRefusal(await managed.dispatch({}), 'recovery-pending', [fleet.calls('mini-2')]);
+  expectRefusal(await managed.dispatch({}), 'recovery-pending', [fleet.calls(SURVIVOR)]);
   const resumed = Math.floor(Date.now() / 1000);
   expectResult(await recover(), 'applied');
-  expect({ voters: await fleet.voters('mini-2'), objects: await objectsOn('mini-2') }).toEqual({
-    voters: ['mini-2'],
+  expect({ voters: await fleet.voters(SURVIVOR), objects: await objectsOn(SURVIVOR) }).toEqual({
+    voters: [SURVIVOR],
     objects: OBJECTS,
   });
   // A second reset would have renamed the member again.
   expect(Number(await onSurvivor(`date -r ${DATA}/db/etcd/name +%s`))).toBeLessThan(resumed);
   expect(await onSurvivor(`ls ${DATA}/db.before-recovery-*/etcd/member`)).toBe('snap\nwal\n');
-  const [url] = await joinUrls(fleet.machine('mini-4'), tool, 'agent');
-  expect(url).toMatch(new RegExp(`//(mini-2|${fleet.machine('mini-2').address}|${fleet.cluster.virtual})`));
+  const [url] = await joinUrls(fleet.machine(AGENT), tool, 'agent');
+  expect(url).toMatch(new RegExp(`//(${SURVIVOR}|${fleet.machine(SURVIVOR).address}|${fleet.cluster.virtual})`));
 });
 
 stage('the next apply rejoins the old servers', async () => {
@@ -128,11 +159,11 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     snapshot = (await onSurvivor(`cd ${DATA}/db/snapshots && head -c 4128 chosen-* >truncated && ls chosen-*`)).trim();
     await write('after-the-snapshot');
     await powerOff();
-    expectRefusal(await recover({ snapshot: 'truncated' }), 'unusable-snapshot', ['mini-2']);
+    expectRefusal(await recover({ snapshot: 'truncated' }), 'unusable-snapshot', [SURVIVOR]);
   });
 
   stage('an abandoned restore is undone, once the name of the cluster is typed', async () => {
-    const machine = fleet.machine('mini-2');
+    const machine = fleet.machine(SURVIVOR);
     const server = isNative(tool) ? DATA : '/var/lib/docker/volumes/github-runner_k3s-data/_data/server';
     const member = await machine.read(`${server}/db/etcd/name`);
     // A directory in place of the temporary file makes the step after the restore fail.
@@ -142,7 +173,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     await machine.run(`mkdir ${unwritable}`);
     const failed = await recover({ snapshot });
     await machine.run(`rm -r ${unwritable}`);
-    expect(failed.outputs['failed-step'], failed.log).toBe('record-recovery mini-2');
+    expect(failed.outputs['failed-step'], failed.log).toBe(`record-recovery ${SURVIVOR}`);
     expect(await machine.read(`${server}/db/etcd/name`)).not.toBe(member);
 
     const user = await Workstation.create();
@@ -152,7 +183,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
       await user.write('../.ssh/known_hosts', keys);
       const args = [
         'recover',
-        'mini-2',
+        SURVIVOR,
         '--abandon',
         '--yes',
         '--repository',
@@ -187,7 +218,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     const restores = async (): Promise<number> =>
       Number(
         await fleet
-          .machine('mini-2')
+          .machine(SURVIVOR)
           .run("find /var/lib/rancher /var/lib/docker/volumes -name 'etcd-old-*' 2>/dev/null | wc -l"),
       );
     const before = await restores();
@@ -202,7 +233,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
     expect([...seen]).toEqual(
       expect.arrayContaining(['Copy the datastore', 'Restore etcd', 'Remove the recovery marker']),
     );
-    expect({ restores: await restores(), objects: await objectsOn('mini-2') }).toEqual({
+    expect({ restores: await restores(), objects: await objectsOn(SURVIVOR) }).toEqual({
       restores: before + 1,
       objects: OBJECTS,
     });
@@ -210,17 +241,15 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
 
   stage('old servers that come back with a quorum of their own are reported, fenced and rejoined', async () => {
     await powerOn();
-    await fleet.until('the old cluster responds', async () =>
-      (await objectsOn('mini-1'))?.includes('after-the-snapshot'),
-    );
+    await fleet.until('the old cluster responds', async () => (await objectsOn(FIRST))?.includes('after-the-snapshot'));
     const status = await managed.dispatch({}, { mode: 'status' });
     expect({ exitCode: status.exitCode, log: unwrapped(status.log) }).toEqual({
       exitCode: 1,
-      log: expect.stringMatching(/mini-1, mini-3 have a datastore from before/),
+      log: expect.stringContaining(`${FIRST}, ${LAST} have a datastore from before`),
     });
     const run = await managed.dispatch({});
     expectResult(run, 'applied');
-    expect(stepsOf(run)).not.toContain('stop-service mini-2');
+    expect(stepsOf(run)).not.toContain(`stop-service ${SURVIVOR}`);
     await expectOneCluster();
   });
 
@@ -244,18 +273,18 @@ stage('after a power cut has damaged two databases, the advice leads to the thir
       return fleet.machine(name).run(`${damage} && ${restart}`);
     }),
   );
-  const advice = `fleet-role recover ${fleet.calls('mini-2')}`;
+  const advice = `fleet-role recover ${fleet.calls(SURVIVOR)}`;
   const [status, refused] = [
     await managed.dispatch({}, { mode: 'status' }),
-    await recover({ host: fleet.calls('mini-1'), 'force-unreachable': 'false' }),
+    await recover({ host: fleet.calls(FIRST), 'force-unreachable': 'false' }),
   ];
   expect(unwrapped(status.log)).toContain(
     `database is damaged on ${LOST.map((name) => fleet.calls(name)).join(', ')}.`,
   );
   expect(unwrapped(status.log)).toContain(advice);
-  expectRefusal(refused, 'unusable-survivor', [fleet.calls('mini-1')]);
+  expectRefusal(refused, 'unusable-survivor', [fleet.calls(FIRST)]);
   expect(unwrapped(refused.log)).toContain(advice);
-  expect(await roleFile(fleet.machine('mini-2'), tool)).toBe('server');
+  expect(await roleFile(fleet.machine(SURVIVOR), tool)).toBe('server');
   // Putting the files back takes much less time than a second recovery. A run would watch a unit with recent crashes.
   const restore = `systemctl stop k3s && mv ${database}.intact ${database} &&
     systemctl reset-failed && systemctl start --no-block k3s`;

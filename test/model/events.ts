@@ -10,6 +10,7 @@ import {
   start,
   UNMANAGED,
   withMachine,
+  withTlsSan,
 } from './fleet.js';
 
 // What happens to a fleet without fleet-role: faults, an operator's own commands, and k3s-ansible's playbooks.
@@ -150,7 +151,8 @@ export function behindLoadBalancer(state: State): State {
 
 /**
  * `site.yml` configures and restarts each reachable host in `limit`. The first server gets no URL, and `cluster-init`
- * if there are other servers. Every other host joins it. The unit of a host's former role is left as it is.
+ * if there are other servers. Every other host joins it, and each server has that address in its `tls-san`. The unit of
+ * a host's former role is left as it is.
  */
 export function playbook(state: State, { servers, agents }: Inventory, limit = [...servers, ...agents]): State {
   const [first = ''] = servers;
@@ -165,6 +167,6 @@ export function playbook(state: State, { servers, agents }: Inventory, limit = [
       initsEtcd: name === first && servers.length > 1,
       serverConfig: role === 'server' && agent !== 'absent',
     });
-    return quiesce(start(configured, name, role));
+    return quiesce(start(role === 'server' ? withTlsSan(configured, first) : configured, name, role));
   }, state);
 }

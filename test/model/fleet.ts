@@ -126,6 +126,10 @@ export interface State {
   readonly pending?: PendingWork | undefined;
   /** The load balancer that the playbook points hosts at, instead of the first server. */
   readonly endpoint?: string;
+  /** The machines' SSH names that some server has had in its `tls-san`. k3s shares them, and never drops one. */
+  readonly tlsSans?: readonly string[];
+  /** No server has had the load balancer in its `tls-san`. */
+  readonly lacksEndpointSan?: boolean;
   readonly nextId: number;
 }
 
@@ -179,8 +183,19 @@ export const nodeNameOf = (state: State, name: string): string =>
 /** The address of the machine's member and Node. */
 export const nodeAddressOf = (state: State, name: string): string => (state.isOnMesh ? `mesh-${name}` : name);
 
-/** The machine that has this address on either network. Any other address is returned as it is. */
-export const ownerOf = (address: string): string => address.replace(/^mesh-/, '');
+/** The machine that has this address on either network, or this DNS name. Any other address is returned as it is. */
+export const ownerOf = (address: string): string => address.replace(/^mesh-|\.example\.net$/, '');
+
+/** Whether the servers' certificate has this name. A joining server verifies it, whereas an agent does not. */
+export function isInCertificate(state: State, name: string): boolean {
+  const owner = ownerOf(name);
+  if (!(owner in state.machines)) return !state.lacksEndpointSan;
+  return [nodeNameOf(state, owner), nodeAddressOf(state, owner), ...(state.tlsSans ?? [])].includes(name);
+}
+
+export function withTlsSan(state: State, name: string): State {
+  return isInCertificate(state, name) ? state : { ...state, tlsSans: [...(state.tlsSans ?? []), name] };
+}
 
 /** Neither a name nor an address ties a host to its Node, so only the node password can. */
 export const isTiedByPasswordOnly = ({ hasAliases, isOnMesh }: State): boolean => Boolean(hasAliases && isOnMesh);
@@ -256,10 +271,11 @@ function connectAgent(before: State, name: string, host: string): State {
   // k3s retries a rejected node password indefinitely.
   if (state === null) return withMachine(before, name, { agent: 'waits', dialled: { host, answered } });
   // A container that has registered before is assumed to know a live server.
-  const isStranded = !(name in state.nodes) && host in state.machines && servedBy(state, host) === null;
+  const target = ownerOf(host);
+  const isStranded = !(name in state.nodes) && target in state.machines && servedBy(state, target) === null;
   if (!systemd && !isStranded) return withMachine(withNode(state, name, {}), name, { agent: 'runs' });
   // An address that belongs to no machine is a load balancer in front of the managed cluster.
-  const direct = host in state.machines ? servedBy(state, host) : host !== '' && hasQuorum(state, 0) ? 0 : null;
+  const direct = target in state.machines ? servedBy(state, target) : host !== '' && hasQuorum(state, 0) ? 0 : null;
   const cluster = direct ?? (answered && hasQuorum(state, trusts) ? trusts : null);
   if (cluster === null) return withMachine(state, name, { agent: 'waits', dialled: { host, answered } });
   const connected = { agent: 'runs', dialled: { host, answered: true }, trusts: identityOf(state, cluster) } as const;
@@ -304,7 +320,9 @@ function launch(state: State, name: string, role: Role): State {
   const running = withMachine(state, name, { server: 'runs' });
   if (machine.data?.sqlite && machine.initsEtcd)
     return withMachine(running, name, { data: { cluster: machine.data.cluster, member: machine.data.member } });
-  if (machine.data !== null || (machine.join !== '' && machine.token)) return settle(running);
+  if (machine.data !== null) return settle(running);
+  if (machine.join !== '' && machine.token)
+    return isInCertificate(state, machine.join) ? settle(running) : withMachine(state, name, { server: 'loops' });
   // Without a datastore or a usable join URL, k3s bootstraps a new cluster.
   const cluster = state.clusters.length;
   const id = state.nextId;
@@ -339,8 +357,9 @@ export function transitions(state: State): readonly (readonly [string, State])[]
       if (machineOf(next, name)[role] !== service) found.push([`${name} retries its ${role}`, next]);
     }
     if (machine.server !== 'runs') continue;
-    const mayJoin = machine.data === null && machine.join !== '';
-    const target = !mayJoin ? null : machine.join in state.machines ? servedBy(state, machine.join) : 0;
+    const mayJoin = machine.data === null && machine.join !== '' && isInCertificate(state, machine.join);
+    const through = ownerOf(machine.join);
+    const target = !mayJoin ? null : through in state.machines ? servedBy(state, through) : 0;
     const members = target === null ? [] : (state.clusters[target] ?? []);
     // A join requires that there is no learner, no member with the same name and no unhealthy voter.
     const isBlocked =

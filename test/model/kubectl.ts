@@ -3,6 +3,7 @@ import { valueOr } from '../../src/state/observed/known.js';
 import {
   hasKubelet,
   identityOf,
+  isInCertificate,
   isOperable,
   machineAt,
   machineOf,
@@ -43,6 +44,11 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
   if (args[0] === 'config') return ok('https://127.0.0.1:6443');
   const cluster = servedBy(state, host);
   if (cluster === null) return refused(`${host}: the connection to the server was refused`);
+  const serverName = option('tls-server-name');
+  if (serverName !== undefined && !isInCertificate(state, serverName))
+    return refused(
+      `${host}: Unable to connect to the server: x509: certificate is valid for ${host}, not ${serverName}`,
+    );
   const print = (objects: readonly Fields[]): KubectlResult => {
     const paths = [...(option('output') ?? '').matchAll(/\{(\.[^}]+)\}/g)].map(([, path = '']) => path);
     const name = option('field-selector=metadata.name');
@@ -50,6 +56,8 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
     return ok(selected.map((object) => `${paths.map((path) => object[path] ?? '').join('\t')}\n`).join(''));
   };
   switch (args[1] === '--raw' ? args[2] : `${args[0]} ${args[1]}`) {
+    case '/ping':
+      return ok('pong');
     case '/readyz':
     case '/livez':
       return ok('ok');

@@ -31,6 +31,7 @@ import {
   nodeAddressOf,
   nodeNameOf,
   originalNameOf,
+  ownerOf,
   reset,
   type State,
   servedBy,
@@ -263,8 +264,8 @@ function observeNode(state: State, name: string): ReachedHost {
     machine.agent === 'waits' &&
     !answered &&
     !(name in state.nodes) &&
-    host in state.machines &&
-    servedBy(state, host) === null;
+    ownerOf(host) in state.machines &&
+    servedBy(state, ownerOf(host)) === null;
   const service = (role: Role): ServiceObservation => {
     const common = {
       state: role === 'agent' && isUnanswered && !machine.systemd ? 'running' : SERVICE_STATES[machine[role]],
@@ -368,7 +369,7 @@ function serverOf(state: State, cluster: number): ServerObservation {
         version: k3s?.running ?? null,
         hasBaseline: node.hasBaseline,
         beforeRestart: node.beforeRestart,
-        address: node.address,
+        address: node.address ?? (state.isOnMesh ? nodeAddressOf(state, name) : undefined),
         ...(showsPassword(state, name, ready) && { acceptsPassword: (password) => password === name }),
       },
     ] as const;

@@ -13,6 +13,7 @@ import {
   type State,
   start,
   withMachine,
+  withTlsSan,
 } from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
 import { withVersions } from './maintenance.js';
@@ -210,7 +211,7 @@ export function worldOf(
   const traits: readonly (readonly [boolean, string, (state: State) => State])[] = [
     [!adopted, 'before adoption', (state) => events.beforeAdoption(state, inventory)],
     [aliases, 'with aliases', (state) => ({ ...state, hasAliases: true })],
-    [mesh, 'on a mesh', (state) => ({ ...state, isOnMesh: true })],
+    [mesh, 'on a mesh', (state) => withTlsSan({ ...state, isOnMesh: true }, servers[0])],
     [systemd, 'under systemd', (state) => named('-').reduce(events.wipe, state)],
     [sqlite && servers.length === 1, 'on SQLite', (state) => events.onSqlite(state, 'n1')],
     [virtual && systemd, 'behind a load balancer', events.behindLoadBalancer],

@@ -20,7 +20,7 @@ import { installScript } from './tools/install-script.js';
 import { k3sAnsible, k3sAnsibleOld } from './tools/k3s-ansible.js';
 import { pyratLabs } from './tools/pyratlabs.js';
 import { technoTim } from './tools/techno-tim.js';
-import { type Cluster, file, first, type Left, type Node, type Role, type Tool } from './tools/tool.js';
+import { type Cluster, DOMAIN, file, first, type Left, type Node, type Role, type Tool } from './tools/tool.js';
 import * as workloads from './workloads.js';
 
 const TOOLS = {
@@ -73,6 +73,8 @@ export interface FleetOptions {
   readonly agentTaints?: readonly string[];
   /** Variables of every host's `.env`. Only for the collection's Compose layouts. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Lists the hosts by DNS names that their nodes do not have, behind this jump host. Only for k3s-ansible. */
+  readonly jumpHost?: string | undefined;
   /** Runs kubelets, containerd, the scheduler and the controller manager. Only for systemd layouts. */
   readonly workloads?: boolean;
   /** Keeps k3s's data in memory and lets etcd call fsync, so that disk latency can be measured. */
@@ -163,6 +165,7 @@ export class Fleet {
       hasController,
       hasEtcdLan,
       agentTaints,
+      jumpHost: options.jumpHost,
     };
     return new Fleet(folder, network, cluster, options, k3s);
   }
@@ -401,7 +404,8 @@ export class Fleet {
   async knownHosts(): Promise<string> {
     const lines = [...this.machines.values()].map(async (machine) => {
       const [type, key] = ((await machine.read('/etc/ssh/ssh_host_ed25519_key.pub')) ?? '').split(' ');
-      return `${machine.address} ${type} ${key}\n`;
+      const byName = this.cluster.jumpHost === undefined ? '' : `${machine.name}.${DOMAIN} ${type} ${key}\n`;
+      return `${machine.address} ${type} ${key}\n${byName}`;
     });
     return (await Promise.all(lines)).join('');
   }

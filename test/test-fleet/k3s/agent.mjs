@@ -14,6 +14,8 @@ import { DATA, fatal, fullToken, LOCAL_API_PORT, NODE, option, TIMES, token } fr
 
 /** The server addresses that the agent has learned. They apply only while its join URL stays the same. */
 const STATE = `${DATA}/agent/etc/k3s-agent-load-balancer.json`;
+/** An agent connects to its own load balancer, so it verifies a loopback name and not the one in its join URL. */
+const VERIFIED_NAME = { servername: 'localhost' };
 export const forgetServers = () => rmSync(STATE, { force: true });
 
 /** Resolves once the agent is up. Even a rejected node password is retried indefinitely. */
@@ -60,8 +62,13 @@ class LoadBalancer {
     let failure;
     for (const url of new Set([this.#current, ...this.#addresses.map((each) => `https://${each}`), this.#url])) {
       try {
-        if (isStarting) await trustCluster(url, fullToken());
-        const text = await callSupervisor(url, path, { auth: `node:${token()}`, body, timeout: 6000 });
+        if (isStarting) await trustCluster(url, fullToken(), VERIFIED_NAME);
+        const text = await callSupervisor(url, path, {
+          ...VERIFIED_NAME,
+          auth: `node:${token()}`,
+          body,
+          timeout: 6000,
+        });
         if (url !== this.#current) for (const connection of this.#connections) connection.destroy();
         this.#current = url;
         return JSON.parse(text);

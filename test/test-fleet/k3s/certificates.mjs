@@ -12,6 +12,7 @@ export const SERVER_CA = pair('server-ca');
 export const ETCD_CA = pair('etcd/server-ca');
 export const PEER_CA = pair('etcd/peer-ca');
 export const SERVING = pair('serving-kube-apiserver', SERVER_CA);
+const LISTENER = { cert: `${RUN}/listener.crt`, key: `${RUN}/listener.key`, ca: SERVER_CA };
 export const ETCD_SERVER = pair('etcd/server-client', ETCD_CA);
 export const ETCD_CLIENT = pair('etcd/client', ETCD_CA);
 export const ETCD_PEER = pair('etcd/peer-server-client', PEER_CA);
@@ -83,11 +84,24 @@ function takeNextExpiry() {
   return time;
 }
 
+/** The names that this server contributes. (pkg/cli/server/server.go, pkg/cluster/https.go) */
+export function ownNames() {
+  const advertised = option('advertise-address') || optionList('node-external-ip')[0];
+  const configured = [option('bind-address'), advertised, ...optionList('node-ip'), ...optionList('tls-san')];
+  return [...new Set(['localhost', '127.0.0.1', '::1', NODE, ADDRESS, ...configured.filter(Boolean)])];
+}
+
+/** Returns the TLS options of the supervisor's port with these names. */
+export function issueListenerCertificate(names) {
+  if (names.every((name) => ownNames().includes(name))) return SERVING.tls;
+  createLeaf(LISTENER, names, Date.parse(new X509Certificate(SERVING.tls.cert).validTo));
+  return { cert: readFileSync(LISTENER.cert, 'utf8'), key: readFileSync(LISTENER.key, 'utf8'), ca: SERVING.tls.ca };
+}
+
 /** Keeps existing authorities. */
 export function issueCertificates() {
   for (const ca of [SERVER_CA, ETCD_CA, PEER_CA]) if (!existsSync(ca.cert)) createAuthority(ca);
-  const configured = [option('bind-address'), ...optionList('tls-san')].filter(Boolean);
-  const hosts = ['localhost', '127.0.0.1', '::1', NODE, ADDRESS, ...configured];
+  const hosts = ownNames();
   const forced = takeNextExpiry();
   for (const each of [SERVING, ETCD_SERVER, ETCD_CLIENT, ETCD_PEER]) {
     if (forced !== null || needsRenewal(each, hosts)) createLeaf(each, hosts, forced ?? Date.now() + LIFETIME);

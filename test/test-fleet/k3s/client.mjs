@@ -13,8 +13,7 @@ export class HttpError extends Error {
   }
 }
 
-/** Host names are not verified: k3s adds names to its certificate at run time, and the stand-in does not. */
-const agent = new https.Agent({ keepAlive: true, timeout: 60_000, checkServerIdentity: () => undefined });
+const agent = new https.Agent({ keepAlive: true, timeout: 60_000 });
 let trustedCa;
 
 /** From now on, this process accepts only servers with a certificate from this authority. */
@@ -22,11 +21,17 @@ export function trust(ca) {
   trustedCa = ca;
 }
 
-/** Trusts the cluster at `url`, unless the token names another authority. Returns the CA certificate. */
-export async function trustCluster(url, token) {
-  const ca = await callSupervisor(url, '/cacerts', { rejectUnauthorized: false, timeout: 10_000 }).catch((error) => {
-    throw new HttpError(0, `failed to get CA certs: ${error.message}`);
-  });
+/**
+ * Trusts the cluster at `url`, unless its certificate lacks the name or the token names another authority. Returns the
+ * CA certificate. `options` are those of the request that verifies it. (`getCACerts` in pkg/clientaccess/token.go)
+ */
+export async function trustCluster(url, token, options = {}) {
+  const download = (more, failure) =>
+    callSupervisor(url, '/cacerts', { ...more, timeout: 10_000 }).catch((error) => {
+      throw new HttpError(0, `${failure}: ${error.message}`);
+    });
+  const ca = await download({ rejectUnauthorized: false }, 'failed to get CA certs');
+  await download({ ...options, ca }, 'CA cert validation failed');
   const hash = createHash('sha256').update(ca).digest('hex');
   const [, expected = hash] = /^K10(\w+)::/.exec(token) ?? [];
   if (hash !== expected) {

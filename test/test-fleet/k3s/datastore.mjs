@@ -77,7 +77,7 @@ export async function discardRemovedMember(url) {
   member.backUp();
 }
 
-/** k3s exits if the join URL does not respond. */
+/** k3s exits if the join URL does not respond, or if the certificate there lacks its name. */
 async function requireServer(url) {
   await trustCluster(url, fullToken()).catch((error) => fatal(`failed to validate token: ${error.message}`));
 }

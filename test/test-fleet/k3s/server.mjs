@@ -14,6 +14,7 @@ import { checkQuorum, LOCAL_ETCD, LOCAL_GRPC, reclaimSpace } from './etcd.mjs';
 import { manageLearners, updateVoterConditions } from './etcd-leader.mjs';
 import { checkMembership, exitWithoutQuorum, memberName } from './etcd-member.mjs';
 import { useApiToken, writeKubeconfig } from './kubernetes.mjs';
+import { shareNames } from './listener.mjs';
 import { every, retry } from './loops.mjs';
 import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
 import { applyPackagedManifests } from './packaged.mjs';
@@ -59,6 +60,7 @@ export async function runServer(startNode) {
   await startControlPlane(hasEtcd ? LOCAL_GRPC : KINE_URL, server.apiToken);
   server.isApiReady = true;
   if (hasEtcd) exitWithoutQuorum();
+  every(TIMES.namesTick, shareNames);
   if (wasReset) await retry('the deletion of the node password', () => deletePassword(NODE));
   // Unlike an agent, a server starts even with a wrong node password.
   const isVerified = await retry('the node password', () => verifyPassword(NODE, nodePassword()));

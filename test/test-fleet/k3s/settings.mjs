@@ -80,6 +80,8 @@ export const TIMES = {
   learnerStall: 60_000,
   /** How often the controllers list the Nodes and claims (k3s watches them). */
   controllerTick: 2000,
+  /** How often a server reads the other servers' certificate names (k3s watches them). */
+  namesTick: 8000,
   /** The duration of the controllers' Lease (45 s). */
   lease: 12_000,
   /** How often a node renews its Lease (10 s), and how long it stays Ready without a renewal (50 s). */

@@ -1,7 +1,6 @@
 // A server's port 6443: k3s's own endpoints, and a proxy to the API server for everything else.
 
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import https from 'node:https';
 import { json } from 'node:stream/consumers';
 import { loadBootstrap, rotateToken, serverCa } from './bootstrap.mjs';
@@ -9,8 +8,9 @@ import { SERVING } from './certificates.mjs';
 import { HttpError } from './client.mjs';
 import * as etcd from './etcd.mjs';
 import * as api from './kubernetes.mjs';
+import { listen } from './listener.mjs';
 import { verifyPassword } from './node-password.mjs';
-import { criticalOptions, isOn, LOCAL_API_PORT, option, PORT } from './settings.mjs';
+import { criticalOptions, isOn, LOCAL_API_PORT, PORT } from './settings.mjs';
 import { handleSnapshot } from './snapshots.mjs';
 import { KINE_URL } from './sqlite.mjs';
 
@@ -27,13 +27,9 @@ const ROUTES = {
   '/v1-k3s/apiservers': { roles: ['server', 'agent'], handle: listApiServers },
 };
 
-/** With `bind-address`, k3s listens on that address and on loopback. `server` is the state that server.mjs keeps. */
-export async function startSupervisor(server) {
-  const bound = option('bind-address');
-  const hosts = ['', '0.0.0.0', '::'].includes(bound) ? [undefined] : new Set([bound, '127.0.0.1']);
-  const options = { ...SERVING.tls, keepAliveTimeout: 120_000 };
-  const listener = (request, response) => serve(server, request, response).catch((error) => sendError(response, error));
-  for (const host of hosts) await once(https.createServer(options, listener).listen(PORT, host), 'listening');
+/** `server` is the state that server.mjs keeps. */
+export function startSupervisor(server) {
+  return listen((request, response) => serve(server, request, response).catch((error) => sendError(response, error)));
 }
 
 async function serve(server, request, response) {

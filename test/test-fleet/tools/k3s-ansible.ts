@@ -10,14 +10,18 @@ import {
   SERVICE,
   SYSTEMD,
   servers,
+  sshAddress,
   type Tool,
 } from './tool.js';
 
-const url = (cluster: Cluster): string => `https://${first(cluster).address}:6443`;
+const endpoint = (cluster: Cluster): string => sshAddress(cluster, first(cluster));
+const url = (cluster: Cluster): string => `https://${endpoint(cluster)}:6443`;
 
 function inventory(cluster: Cluster): string {
   const hosts = (nodes: readonly Node[]) =>
-    nodes.map(({ name, address }) => `        ${name}:\n          ansible_host: ${address}\n`).join('');
+    nodes.map((node) => `        ${node.name}:\n          ansible_host: ${sshAddress(cluster, node)}\n`).join('');
+  const jumpHost = cluster.nodes.find(({ name }) => name === cluster.jumpHost);
+  const jump = jumpHost === undefined ? '' : `    ansible_ssh_common_args: -J fleet@${jumpHost.address}\n`;
   return `k3s_cluster:
   children:
     server:
@@ -26,7 +30,7 @@ ${hosts(servers(cluster))}    agent:
       hosts:
 ${hosts(agents(cluster))}  vars:
     ansible_user: fleet
-    k3s_version: v1.33.6+k3s1
+${jump}    k3s_version: v1.33.6+k3s1
     token: ${cluster.token}
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `;
@@ -63,7 +67,7 @@ export const k3sAnsible: Tool = {
     const config = [
       ...(several && isFirst ? ['cluster-init: true'] : []),
       ...(several && !isFirst ? [`server: ${url(cluster)}`] : []),
-      `tls-san: ${first(cluster).address}`,
+      `tls-san: ${endpoint(cluster)}`,
       `token: ${cluster.token}`,
     ];
     const left = installed('server', []);
@@ -103,7 +107,7 @@ ${SERVICE}ExecStartPre=-/sbin/modprobe br_netfilter
 ExecStartPre=-/sbin/modprobe overlay
 ExecStart=/usr/local/bin/k3s server --data-dir /var/lib/rancher/k3s ${several && isFirst ? '--cluster-init ' : ''} \\
     ${several && !isFirst ? `--server ${url(cluster)} ` : ''} \\
-    --tls-san=${first(cluster).address} \\
+    --tls-san=${endpoint(cluster)} \\
     
 `;
     return { files: { [`${SYSTEMD}/k3s.service`]: file(unit), ...environment }, enabled: ['k3s.service'] };

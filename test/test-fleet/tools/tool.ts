@@ -31,6 +31,8 @@ export interface Cluster {
   readonly hasEtcdLan?: boolean;
   /** The collection's `node_taints` on every agent. */
   readonly agentTaints?: readonly string[];
+  /** Set if the inventory lists the hosts by DNS names. Only this machine resolves them, so SSH goes through it. */
+  readonly jumpHost?: string | undefined;
   /** An address that always leads to a server that answers, for the tools that want one. */
   readonly virtual: string;
 }
@@ -106,6 +108,10 @@ export function first(cluster: Cluster): Node {
 
 /** Every machine is known by its name, and by its name in this domain, as on a tailnet. */
 export const DOMAIN = 'example.ts.net';
+
+/** The host's `ansible_host`. */
+export const sshAddress = ({ jumpHost }: Cluster, { name, address }: Node): string =>
+  jumpHost === undefined ? address : `${name}.${DOMAIN}`;
 
 export const SYSTEMD = '/etc/systemd/system';
 

@@ -6,6 +6,7 @@ import type { Known } from '../state/observed/known.js';
 import type { PendingWork } from '../state/observed/last-applied-record.js';
 import type { ClusterEvidence } from '../state/observed/preflight-evidence.js';
 import type { Workloads } from '../state/pods/workloads.js';
+import { verifyCertificateName } from './certificate.js';
 import { type SnapshotResult, saveSnapshot } from './etcd/snapshot.js';
 import { executeStep } from './execute-step.js';
 import { Servers } from './kubectl/failover.js';
@@ -62,6 +63,8 @@ export interface ClusterApi {
   observeWorkloads(through: readonly Host[]): Promise<Workloads>;
   /** Reads the evidence for the other preflight checks. The Nodes are not listed if their `addresses` are given. */
   probe(through: readonly Host[], addresses?: ReadonlyMap<string, string>): Promise<ClusterEvidence>;
+  /** Whether this server's certificate is valid for a name or an IP address. */
+  verifyCertificateName(server: Host, name: string): Promise<Known<boolean>>;
   /** The fitness JSON that the exadev.github_runner collection publishes, or null if there is none. */
   publishedFitness(through: readonly Host[]): Promise<string | null>;
 }
@@ -96,6 +99,7 @@ export function createClusterApi(kubectlOf: (host: Host) => Kubectl, options: Cl
       }),
     lockState: (through) => readLockState(serversOf(through)),
     probe: (through, addresses) => probeCluster(serversOf(through), addresses),
+    verifyCertificateName: (server, name) => verifyCertificateName(kubectlOf(server), name),
     ownNodes: (through) => findOwnNodes(serversOf(through), options.runner),
     observeWorkloads: (through) => observeWorkloads(serversOf(through), options.runnerSelector),
     async publishedFitness(through) {

@@ -8,14 +8,18 @@ export function isMeshAddress(address: string): boolean {
   return MESH_ADDRESS.test(address);
 }
 
-/** Whether a host's node address is only assumed from its SSH address, which other nodes may be unable to reach. */
-export function isAddressAssumed({ sources, address }: Host): boolean {
-  return (
-    sources.has(ROLE_SOURCE) &&
-    !sources.has(`${PREFIX}node_address`) &&
-    !sources.has(`${PREFIX}tailnet_domain`) &&
-    !ENDPOINT_VARIABLES.some((name) => sources.get(name)?.value === address)
-  );
+/** Whether the inventory has no other address for the host than its SSH address. */
+export function hasOnlySshAddress({ sources }: Host): boolean {
+  return sources.has(ROLE_SOURCE) && !sources.has(`${PREFIX}node_address`) && !sources.has(`${PREFIX}tailnet_domain`);
+}
+
+/**
+ * Whether a host's node address is only assumed from its SSH address, which other nodes may be unable to reach. It is
+ * not if the inventory also tells the nodes to join through that address.
+ */
+export function isAddressAssumed(host: Host): boolean {
+  const isEndpoint = ENDPOINT_VARIABLES.some((name) => host.sources.get(name)?.value === host.address);
+  return hasOnlySshAddress(host) && !isEndpoint;
 }
 
 /** Whether a server's node address changed only as a side effect of a new SSH address. */

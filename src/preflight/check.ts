@@ -16,6 +16,7 @@ export const CHECKS = {
   command: { title: 'Command', level: 'blocking' },
   'runner-selector': { title: 'Runner selector', level: 'blocking' },
   ports: { title: 'API and etcd ports', level: 'blocking' },
+  'tls-san': { title: 'Name in the join URL', level: 'blocking' },
   'disk-space': { title: 'Free disk space', level: 'blocking' },
   image: { title: 'Container image', level: 'blocking' },
   binary: { title: 'k3s binary', level: 'mandatory' },

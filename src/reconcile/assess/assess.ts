@@ -18,7 +18,7 @@ import { known, valueOr } from '../../state/observed/known.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 import type { Observation } from '../../state/observed/observation.js';
 import type { Clients } from '../clients.js';
-import { observeEndpoints } from '../join-urls/endpoints.js';
+import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
 import { observe, readLastApplied } from '../observe/observe-cluster.js';
 import { type Ancestry, findAncestry } from './ancestry.js';
@@ -105,7 +105,7 @@ async function updateObservation(
     return observe(to.desired, clients, { done: [] }, observed.hosts);
   // A host's former address decides only whether a join URL names that host, and so which URLs are probed.
   if (describeFormerAddresses(to.desired) === describeFormerAddresses(from.desired)) return observed;
-  return { ...observed, endpoints: await observeEndpoints(to.desired, observed, clients.hosts, clients.sleep) };
+  return withJoinUrlProbes(to.desired, observed, clients);
 }
 
 /** A key for comparison, with all that decides which hosts and servers are asked. */

@@ -17,6 +17,7 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
 import { isNodeOperation } from '../../state/run-kind.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
+import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
 import { reachBeforeWriting } from '../join-urls/reachability.js';
 import { observe } from '../observe/observe-cluster.js';
 import { withCheckpoints } from '../restart/checkpoints.js';
@@ -82,6 +83,8 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
 
   const reached = await reachBeforeWriting(facts, step, clients);
   if (!reached.ok) return reached;
+  const verified = await verifyBeforeJoining(facts, step, clients);
+  if (!verified.ok) return verified;
 
   // `like` names the host whose configuration the step takes as its template.
   const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;

@@ -10,6 +10,8 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { unknown, valueOr } from '../../state/observed/known.js';
 import type { Observation, UrlProbe } from '../../state/observed/observation.js';
 import { type Sleep, waitFor } from '../../system/wait.js';
+import type { Clients } from '../clients.js';
+import { observeCertificateNames } from './certificate-names.js';
 
 /** A URL is tried from this many hosts at most. */
 const MAX_ORIGINS = 3;
@@ -28,6 +30,17 @@ const ANY_INTENT: Intent = {
   relation: 'unknown',
   runsOn: [],
 };
+
+/** Adds to an observation what the choice of join URLs depends on. */
+export async function withJoinUrlProbes(
+  desired: Desired,
+  observed: Observation,
+  { hosts, cluster, sleep }: Clients,
+): Promise<Observation> {
+  const endpoints = await observeEndpoints(desired, observed, hosts, sleep);
+  const facts = new Facts({ desired, observed: { ...observed, endpoints }, intent: ANY_INTENT });
+  return { ...observed, endpoints, certificateNames: await observeCertificateNames(facts, cluster) };
+}
 
 /**
  * Probes each join URL that does not name a server's API port. Undefined if the hosts have no network, as in a test.

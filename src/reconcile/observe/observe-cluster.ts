@@ -7,7 +7,7 @@ import type { LastAppliedRecord } from '../../state/observed/last-applied-record
 import type { Observation } from '../../state/observed/observation.js';
 import { isInQuorum } from '../../state/observed/status-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
-import { observeEndpoints } from '../join-urls/endpoints.js';
+import { withJoinUrlProbes } from '../join-urls/endpoints.js';
 import { observeMemberActivity } from '../lost-hosts/member-activity.js';
 import { observeUntilStable } from './crash-loops.js';
 import { type EarlierAnswers, memberListKey, observeServers } from './observe-servers.js';
@@ -18,18 +18,18 @@ const PROPAGATION_MILLISECONDS = 3000;
 
 /**
  * Observes a cluster. Nothing is written.
- * @param history What the run has done so far, and the endpoints that it has probed.
+ * @param history What the run has done so far, and the join URLs that it has probed.
  * @param reusedHosts These hosts are not observed again.
  * @param earlier The servers' earlier answers, which say themselves how far they may be reused.
  */
 export async function observe(
   desired: Desired,
   clients: Clients,
-  history: Pick<Observation, 'done' | 'endpoints'> = { done: [] },
+  history: Pick<Observation, 'done' | 'endpoints' | 'certificateNames'> = { done: [] },
   reusedHosts: ReadonlyMap<string, HostObservation> = new Map(),
   earlier?: EarlierAnswers,
 ): Promise<Observation> {
-  const { done, endpoints } = history;
+  const { done, endpoints, certificateNames } = history;
   const time = clients.clock();
   const limit = hostLimit(clients);
 
@@ -58,9 +58,9 @@ export async function observe(
   const inspectedHosts = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
 
-  // 4. Probe the join URLs that name no server.
-  const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints };
-  return { ...observed, endpoints: await observeEndpoints(desired, observed, clients.hosts, clients.sleep) };
+  // 4. Probe the join URLs that name no server, and those that the servers' certificate may lack.
+  const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
+  return withJoinUrlProbes(desired, observed, clients);
 }
 
 function runsServer(observation: HostObservation | undefined): boolean {

@@ -20,6 +20,7 @@ import { valueOr } from '../../state/observed/known.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
+import { checkJoinNames } from '../join-urls/certificate-names.js';
 import { checkNewJoinUrls } from '../join-urls/reachability.js';
 import { inspectStarts, probeHosts, readConfigs } from './probes.js';
 import { checkStorage } from './volumes.js';
@@ -55,6 +56,7 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
     ...maintenanceResults,
     ...nodeResults,
     ...(await checkNewJoinUrls(scope, clients)),
+    ...(await checkJoinNames(scope, clients)),
     ...checkClientEndpoints(scope),
   ]);
   const preflight = { ran: results.length > 0, results };

@@ -22,6 +22,8 @@ interface Situation {
   readonly currentTarget: HostFacts | undefined;
   /** The declared URL is a shared endpoint that was observed not to answer. */
   readonly isEndpointDead: boolean;
+  /** The host has to join as a server, and the certificate was observed to lack the name in the declared URL. */
+  readonly isNameRejected: boolean;
 }
 
 /** A URL, or the server to join. */
@@ -52,6 +54,8 @@ function hasUsableFixedUrl(situation: Situation): boolean {
 
   // During a recovery, such a URL may lead to a lost server or to the old cluster.
   const isRecovering = members.recoveries.pending.length > 0;
+  // A URL that the inventory sets is the operator's to correct, but a recovery cannot stop for that after its reset.
+  if (situation.isNameRejected && (isRecovering || !host.host.joinAddressVariable)) return false;
   if (target === undefined) {
     const isJoiningServer = host.desiredRole === 'server' && !host.isMember;
     return !(isRecovering && isJoiningServer) && !bypassesEndpoint(situation);

@@ -1,10 +1,12 @@
-import { hasNewSshAddress, isAddressAssumed } from '../../fleet/addresses.js';
+import { hasNewSshAddress, hasOnlySshAddress, isAddressAssumed } from '../../fleet/addresses.js';
 import type { Host } from '../../fleet/fleet.js';
 import { formatJoinUrl, parseJoinUrl, sameJoinUrl } from '../../fleet/join-urls.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { Members } from '../etcd/members.js';
 import type { HostFacts } from '../host-facts.js';
+import { isDriftCheck } from '../run-kind.js';
 import { inferApiPort } from './api-port.js';
+import { CertificateNames, mustJoinAsServer } from './certificate-names.js';
 import { chooseJoinUrl } from './choose-url.js';
 import { Endpoints } from './endpoints.js';
 
@@ -21,7 +23,9 @@ export class JoinUrls {
   readonly #members: Members;
   readonly #apiPort: number;
   readonly #endpoints: Endpoints;
+  readonly #certificate: CertificateNames;
   readonly #isObserved: boolean;
+  readonly #isDriftCheck: boolean;
   // Most hosts have the same few URLs, so each URL is resolved once.
   readonly #byAddress = new Map<string, HostFacts | undefined>();
   readonly #byAlias = new Map<string, HostFacts | undefined>();
@@ -33,7 +37,9 @@ export class JoinUrls {
     this.#members = members;
     this.#apiPort = inferApiPort({ hosts, members, state });
     this.#endpoints = new Endpoints({ hosts, members, state });
+    this.#certificate = new CertificateNames({ hosts, members, state });
     this.#isObserved = state.observed.isLive;
+    this.#isDriftCheck = isDriftCheck(state.intent);
   }
 
   /** The URL of a server, by name or by address to match the cluster's existing join URLs. */
@@ -212,9 +218,63 @@ export class JoinUrls {
       declaredTarget: this.#hostAt(declared),
       currentTarget,
       isEndpointDead: this.isDead(declared),
+      isNameRejected: mustJoinAsServer(host) && this.#certificate.has(declared) === false,
     });
     if (typeof choice === 'string') return choice;
     // Keep the provisioning tool's spelling of a URL that already points to the right server.
-    return choice === currentTarget ? written : this.#urlOf(choice.host);
+    const usual = choice === currentTarget ? written : this.#urlOf(choice.host);
+    return this.#needsNodeAddress(host, choice, usual) ? (this.atNodeAddress(choice) ?? usual) : usual;
+  }
+
+  /** The URL of a server at the address of its Node; undefined if that is not known. */
+  atNodeAddress(server: HostFacts): string | undefined {
+    const address = this.#certificate.nodeAddressOf(server);
+    return address === undefined ? undefined : this.#urlAt(address);
+  }
+
+  /** Whether the host must join `server` through the address of its Node, instead of the `usual` URL. */
+  #needsNodeAddress(host: HostFacts, server: HostFacts, usual: string): boolean {
+    const isDeclared = Boolean(host.host.joinAddressVariable) && server === this.#hostAt(this.#declaredFor(host));
+    const isAssumed = isAddressAssumed(server.host) && !isDeclared;
+    const isNew = usual !== host.current?.joinUrl;
+    if (isAssumed && isNew && this.#joinsByNodeAddress(host)) return true;
+    if (host.desiredRole !== 'server') return false;
+
+    const isInCertificate = this.#certificate.has(usual, server);
+    if (isInCertificate === true) return false;
+    if (mustJoinAsServer(host)) {
+      // k3s-ansible declares the first server's SSH address, which the certificate lacks right after that server has
+      // changed. Any other declared address is replaced only if a recovery would fail with it.
+      const isRecovering = this.#members.recoveries.pending.length > 0;
+      return hasOnlySshAddress(server.host) || (isRecovering && isInCertificate === false);
+    }
+    if (!isAssumed) return false;
+    if (isNew) return true;
+    // An earlier release may have written this URL. A member does not use it, and a rejoin would correct it. So it is
+    // not drift, and it stays where a rollout would recreate the container for the change.
+    return isInCertificate === false && !this.#isDriftCheck && !host.current?.containerJoinUrl;
+  }
+
+  /** Whether the host joins through a Node's address that is not that server's SSH address, as behind NAT or a VPN. */
+  #joinsByNodeAddress(host: HostFacts): boolean {
+    // A first server has no URL yet, and does as the others do.
+    const examples = host.current?.joinUrl ? [host] : this.#hosts;
+    return examples.some((each) => {
+      const url = each.current?.joinUrl ?? '';
+      const target = this.#joinTarget(each);
+      return target !== undefined && this.#hostAt(url) === undefined && url === this.atNodeAddress(target);
+    });
+  }
+
+  /** The URLs that a server may keep or get, if the certificate turns out to have their names. */
+  listUnverified(): readonly string[] {
+    const isRecovering = this.#members.recoveries.pending.length > 0;
+    const servers = this.#hosts.filter(({ desiredRole, current }) => desiredRole === 'server' && current !== null);
+    const urls = servers.flatMap((host) => [host.current?.joinUrl ?? '', this.#declaredFor(host)]);
+    return [...new Set(urls)].filter((url) => {
+      const target = this.targetOf(url);
+      const isReplaceable = isRecovering || target === undefined || hasOnlySshAddress(target.host);
+      return url !== '' && isReplaceable && this.#certificate.has(url, target) === null;
+    });
   }
 }

@@ -15,6 +15,8 @@ export interface Observation {
   readonly servers: ReadonlyMap<string, ServerObservation>;
   /** By URL, for the hosts' join URLs that the inventory does not account for. */
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;
+  /** By name, whether the servers' certificate has it. Only for names on which the choice of a join URL depends. */
+  readonly certificateNames?: ReadonlyMap<string, Known<boolean>> | undefined;
   /** By member name. Measured only while a host that is declared lost may be a member. */
   readonly activity?: ReadonlyMap<string, MemberActivity> | undefined;
   /** By inventory name, why a step of this run has failed on a lost host. The run then continues without that host. */

@@ -77,10 +77,10 @@ function inK3sAnsiblePosition(
   url: string,
   member: Machine,
 ): K3sService {
-  // The playbook adds the address that nodes join to the TLS SANs.
+  // The playbook adds the endpoint to the TLS SANs. `url` differs from it while the certificate lacks that name.
   const formerUrl = valueOfFlag(service, 'server');
   const formerSan = formerUrl === null ? member.host.address : hostOf(formerUrl);
-  const withNewSan = replaceTlsSan(service, formerSan, isFirst ? endpoint : hostOf(url));
+  const withNewSan = replaceTlsSan(service, formerSan, endpoint);
   const config = configOf(withNewSan);
   const settings = config.settings.filter((each) => !dependsOnPosition(each));
   if (!isFirst) settings.unshift({ flag: 'server', values: [url], text: `server: ${url}\n` });

@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 to 2756eb0) are verbatim copies.
+// format-2-recovery/ (8edb098 to 9288169) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 

@@ -35,7 +35,12 @@ const DRIFT_ISSUE_LINES = /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n
 const FORM_LINES = /^ {2}workflow_dispatch:\n(?: {4}.*\n)+|^ {10}[\w-]+: \$\{\{.*\binputs\..*\n/gm;
 
 /** The `formDigest` of each workflow in test/cli/init/released-workflows. */
-const RELEASED_FORMS: readonly string[] = ['1d9915c02c61f86f', '37d640c860653f9f', '20fedef8c3b53660'];
+const RELEASED_FORMS: readonly string[] = [
+  '1d9915c02c61f86f',
+  '37d640c860653f9f',
+  '20fedef8c3b53660',
+  'aa4ce1c3709e6846',
+];
 
 /** Identifies a version of the form. The workflow's name is part of `check-name`, and does not count. */
 export function formDigest(text: string, { name }: Names): string {

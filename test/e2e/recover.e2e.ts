@@ -87,10 +87,19 @@ stage('the cluster is adopted, and an application writes to it', async () => {
 });
 
 if (hasSshNames) {
-  stage('the first server rejoins, although 92881695 gave it a join URL that the certificate lacks', async () => {
-    const machine = fleet.machine('mini-1');
-    expect(await machine.read(JOIN_FILE)).toBe(`K3S_URL=https://${fleet.machine('mini-2').address}:6443\n`);
-    await machine.run(`echo K3S_URL=https://mini-2.${DOMAIN}:6443 >${JOIN_FILE}`);
+  /** Only this file differs after an adoption by 92881695. The certificate lacks the name in it. */
+  const writeReleasedUrl = () =>
+    fleet.machine('mini-1').run(`echo K3S_URL=https://mini-2.${DOMAIN}:6443 >${JOIN_FILE}`);
+
+  stage('an apply corrects the join URL that 92881695 gave the first server, and restarts nothing', async () => {
+    await writeReleasedUrl();
+    expect(stepsOf(await managed.dispatch({}))).toEqual(['write-join-url mini-1']);
+    const { address } = fleet.machine('mini-2');
+    expect(await fleet.machine('mini-1').read(JOIN_FILE)).toBe(`K3S_URL=https://${address}:6443\n`);
+  });
+
+  stage('the first server rejoins, although it still has that URL', async () => {
+    await writeReleasedUrl();
     await fleet.loseDatastore('mini-1');
     expectResult(await managed.dispatch({}, { mode: 'rejoin', host: 'mini-1' }), 'applied');
     expect(await fleet.voters('mini-1')).toEqual(['mini-1', 'mini-2', 'mini-3']);

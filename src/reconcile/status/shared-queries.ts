@@ -7,12 +7,14 @@ import type { Scope } from '../../preflight/scope.js';
 import type { Facts } from '../../state/facts.js';
 import { type Clients, hostLimit } from '../clients.js';
 
-/** The cluster's probe and its workloads cover the whole cluster, so they serve the status and every candidate. */
+/** The cluster's probe, its workloads and its certificate cover the whole cluster, so they serve the status and every candidate. */
 export function withSharedQueries(clients: Clients, facts: Facts): Clients {
   const { cluster } = clients;
   const addresses = collectNodeAddresses(facts);
   const probe = once((through: readonly Host[]) => cluster.probe(through, addresses));
-  return { ...clients, cluster: { ...cluster, probe, observeWorkloads: once(cluster.observeWorkloads) } };
+  const observeWorkloads = once(cluster.observeWorkloads);
+  const verifyCertificateName = once(cluster.verifyCertificateName, (_server, name) => name);
+  return { ...clients, cluster: { ...cluster, probe, observeWorkloads, verifyCertificateName } };
 }
 
 /** With these, the probe need not list the Nodes again. Undefined if the observation could not list them. */
@@ -37,17 +39,17 @@ export function withSharedProbes(clients: Clients, { members }: Facts, scopes: r
     const endpoints = routes.map(({ endpoint }) => endpoint);
     return limit(() => clients.hosts.probe(host, { ...request, endpoints }));
   };
-  return { ...clients, hosts: { ...clients.hosts, probe: once(probeForAllPlans, ({ name }) => name) } };
+  return { ...clients, hosts: { ...clients.hosts, probe: once(probeForAllPlans, ({ name }, _request) => name) } };
 }
 
-/** Caches `work` by a key of its first argument. Without `keyOf`, every call gets the result of the first. */
+/** Caches `work` by a key of its arguments. Without `keyOf`, every call gets the result of the first. */
 function once<Args extends readonly unknown[], Result>(
   work: (...args: Args) => Result,
-  keyOf: (first: NoInfer<Args[0]>) => string = () => '',
+  keyOf: (...args: NoInfer<Args>) => string = () => '',
 ): (...args: Args) => Result {
   const results = new Map<string, Result>();
   return (...args) => {
-    const key = keyOf(args[0]);
+    const key = keyOf(...args);
     const result = results.get(key) ?? work(...args);
     results.set(key, result);
     return result;

@@ -7,7 +7,7 @@ import type { Scope } from '../../../src/preflight/scope.js';
 import type { Clients } from '../../../src/reconcile/clients.js';
 import { runPreflight } from '../../../src/reconcile/preflight/run-checks.js';
 import { describePurpose } from '../../../src/report/summary/purpose.js';
-import { known, unknown } from '../../../src/state/observed/known.js';
+import { type Known, known, unknown } from '../../../src/state/observed/known.js';
 import {
   type ClusterEvidence,
   formatEndpoint,
@@ -38,6 +38,7 @@ interface Faults {
   readonly ports?: Readonly<Record<string, PortState>>;
   readonly cluster?: Partial<ClusterEvidence>;
   readonly starts?: Readonly<Record<string, object>>;
+  readonly certificate?: Known<boolean>;
   readonly config?: readonly ConfigProblem[];
   readonly workloads?: Partial<Workloads>;
 }
@@ -70,6 +71,7 @@ function clientsWith(faults: Faults, { facts }: Scope): Clients {
     },
     cluster: {
       probe: async () => ({ addresses, apiPort: known(6443), ...upgrading(), ...faults.cluster }),
+      verifyCertificateName: async () => faults.certificate ?? known(true),
       observeWorkloads: async () => ({ ...NO_WORKLOADS, ...faults.workloads }),
     },
   } as unknown as Clients;
@@ -98,6 +100,8 @@ test.each<[string, Faults]>([
   ['ports failure', { ports: { 'n2 n1:6443': 'unresolved' } }],
   ['ports unknown', { hosts: { n3: { ports: new Map() } } }],
   ['ports unknown', { cluster: { addresses: unknown('timeout') } }],
+  ['tls-san failure', { certificate: known(false) }],
+  ['tls-san unknown', { certificate: unknown('timeout') }],
   ['disk-space failure', { hosts: { n4: free(700) } }],
   ['disk-space failure', { hosts: { n1: free(100) } }],
   ['disk-space failure', { hosts: { n2: free(1) } }],

@@ -134,6 +134,10 @@ async function statusOf(scenario: Scenario = {}) {
       apiPort: known(6443),
       upgrades: known([]),
     }),
+    async verifyCertificateName(_, name) {
+      calls.push(`certificate ${name}`);
+      return known(true);
+    },
     async observeWorkloads() {
       calls.push('workloads');
       return NO_WORKLOADS;
@@ -365,7 +369,7 @@ describe('candidates', () => {
 
   test('share their probes and queries', async () => {
     const { calls } = await statusOf();
-    expect(calls).toEqual(expect.arrayContaining(['probe n1', 'workloads']));
+    expect(calls).toEqual(expect.arrayContaining(['probe n1', 'workloads', 'certificate n1']));
     expect(calls).toEqual([...new Set(calls)]);
   });
 

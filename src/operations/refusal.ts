@@ -129,6 +129,7 @@ export const NOTE_CODES = [
   'superseded',
   'data-loss',
   'unfenced',
+  'setting-differs',
   'datastore-copy',
   'not-ready',
   'unlisted-node',

@@ -4,6 +4,7 @@
 // An optional flag is either true or absent, so some code tests for one with `'flag' in step`. step-properties.ts says
 // what each kind of step disrupts.
 
+import type { JoinTarget } from '../fleet/critical-flags.js';
 import type { Role } from '../fleet/fleet.js';
 import type { FlagChange } from '../fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
@@ -80,6 +81,8 @@ interface PrepareService {
   readonly flags?: FlagChange;
   /** Set for a joining server whose provisioning tool distinguishes positions. Its files are written for this one. */
   readonly position?: ServerPosition;
+  /** The servers that `joinUrl` may lead to. Empty for a server that does not join, and absent if none is known. */
+  readonly targets?: readonly JoinTarget[];
 }
 
 /**

@@ -5,6 +5,7 @@ import { type Known, valueOr } from '../state/observed/known.js';
 import { type HostProbes, measured } from '../state/observed/preflight-evidence.js';
 import { findCommonCommands } from '../state/role-change/agent-commands.js';
 import type { ConfigProblem } from '../state/role-change/config-problem.js';
+import { checkCriticalFlags } from '../state/role-change/critical-flags.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
 
@@ -178,8 +179,17 @@ export function checkConfiguration(scope: Scope, configs: ConfigEvidence): reado
       return result('unknown', [name], evidence, 'Fix that, then run this again.');
     }
     // A command that most running agents have is not specific to the template's host, so it is no problem.
-    const found = problems.value.filter(({ command }) => command === undefined || !common.has(command));
+    const specific = problems.value.filter(({ command }) => command === undefined || !common.has(command));
+    const found = [...specific, ...checkComposeFlags(scope, name)];
     if (found.length === 0) return result('pass', [name], `The new configuration of ${name} can be generated.`);
     return found.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));
   });
+}
+
+/** A Compose project defines its server in advance, so the observation has the flags with which it would join. */
+function checkComposeFlags(scope: Scope, name: string): readonly ConfigProblem[] {
+  const host = scope.facts.host(name);
+  if (host === undefined || host.runsUnderSystemd) return [];
+  const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
+  return checkCriticalFlags({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
 }

@@ -59,6 +59,7 @@ const GROUP_BY_CODE: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'playbook-restarts': 'warnings',
   'data-loss': 'risks',
   unfenced: 'risks',
+  'setting-differs': 'risks',
   'leftover-keys': 'leftoverKeys',
   'node-state': 'nodeStates',
 };

@@ -1,5 +1,6 @@
 // The fields that an observation reads from each Node, and their parser. Each field is a JSONPath for kubectl.
 
+import { type CriticalFlags, parseCriticalFlags } from '../../fleet/critical-flags.js';
 import { type Flag, itemsIn, NODE_FLAGS } from '../../fleet/node-flags.js';
 import { type NodeObservation, PRESSURES } from '../../state/observed/cluster.js';
 import { ETCD_LABEL, SERVER_LABELS } from '../../state/pods/node-changes.js';
@@ -54,6 +55,7 @@ export function parseNodeRow(
     pressures: pressures.length === 0 ? undefined : pressures,
     ...splitTaints((parseTaints(row.get(TAINTS)) ?? []).map(formatTaint)),
     flags: parseNodeArgs(text(NODE_ARGS)),
+    criticalFlags: parseServerArgs(text(NODE_ARGS)),
     acceptsPassword: passwordVerifier(passwordHashes.get(passwordSecretOf(row.get('.metadata.name') ?? ''))),
     ready,
     notReadySince: ready ? undefined : (text(condition('Ready', 'lastTransitionTime')) ?? undefined),
@@ -90,19 +92,28 @@ const MACHINE_SPECIFIC_FLAG = /^(?:node-(?!label|taint)|bind-address|flannel-ifa
  * and its value as separate words, as in `["agent", "--node-label", "disk=ssd"]`. Undefined if the text is malformed.
  */
 export function parseNodeArgs(text: string | null): readonly Flag[] | undefined {
-  let words: readonly string[];
-  try {
-    words = JSON.parse(text ?? '').map(String);
-  } catch {
-    return undefined;
-  }
-  return words.flatMap((word, index) => {
+  const words = parseWords(text);
+  return words?.flatMap((word, index) => {
     const flag = word.slice(2);
     if (!word.startsWith('--') || !NODE_FLAGS.has(flag) || MACHINE_SPECIFIC_FLAG.test(flag)) return [];
     return itemsIn(flag, readValue(flag, words[index + 1], words[index + 2]))
       .filter((value) => !hasRoleKey(value))
       .map((value) => ({ flag, value }));
   });
+}
+
+/** Reads the critical flags from `k3s.io/node-args`. Undefined unless those are a server's arguments. */
+export function parseServerArgs(text: string | null): CriticalFlags | undefined {
+  const words = parseWords(text);
+  return words?.[0] === 'server' ? parseCriticalFlags(words) : undefined;
+}
+
+function parseWords(text: string | null): readonly string[] | undefined {
+  try {
+    return JSON.parse(text ?? '').map(String);
+  } catch {
+    return undefined;
+  }
 }
 
 /** The value of a flag, given the two words after it. */

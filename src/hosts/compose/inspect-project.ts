@@ -214,6 +214,9 @@ function readOtherServices(services: Services): readonly OtherService[] {
   });
 }
 
+/** In the JSON of a service: a mount at or above k3s's configuration, or a setting that moves it. */
+const CONFIG_FILE = /\/etc\/rancher(?:\/k3s)?\/?[":]|\/etc\/rancher\/k3s\/config|K3S_CONFIG_FILE|[" ](?:--config|-c=)/;
+
 function readServices(services: Services): (Definition & { readonly role: Role })[] {
   return Object.entries(services).flatMap(([service, definition]) => {
     const words = [definition.entrypoint, definition.command].flat().flatMap((word) => String(word ?? '').split(/\s+/));
@@ -222,6 +225,8 @@ function readServices(services: Services): (Definition & { readonly role: Role }
     return {
       service,
       ...runs,
+      words,
+      hasConfigFile: CONFIG_FILE.test(JSON.stringify(definition)),
       volumes: (definition.volumes ?? []) as Definition['volumes'],
       profiles: profilesOf(definition),
     };

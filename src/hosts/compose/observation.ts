@@ -2,6 +2,7 @@
 // datastore, and anything that keeps steps from changing it. The inputs are the inspected Compose project and the
 // output of the probes that ran in its containers. observe.ts collects both, and this file contacts no host.
 
+import { parseCriticalFlags } from '../../fleet/critical-flags.js';
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import {
@@ -25,6 +26,7 @@ import {
   type Container,
   currentContainer,
   type Definition,
+  INSTALLED_ENTRYPOINT,
   instanceOf,
   isMounted,
   isUp,
@@ -115,7 +117,33 @@ function observeService(project: Project, probe: Probes, role: Role): ServiceObs
     taints: probe[role].taints,
     splitFlag: probe[role].splitFlag ?? (regradeLevel === 'etcd-only' ? 'disable-apiserver' : undefined),
     regradeLevel,
+    ...(role === 'server' ? observeCriticalFlags(project, probe) : {}),
   };
+}
+
+/**
+ * The flags come from the service's arguments and from its entrypoint, which a host that has never been a server has in
+ * its agent's container. They are unknown if k3s also reads a configuration file.
+ */
+function observeCriticalFlags(
+  project: Project,
+  probe: Probes,
+): Pick<ServiceObservation, 'criticalFlags' | 'hasEstimatedFlags'> {
+  const definition = project.definitions.server;
+  if (definition === null || definition.hasConfigFile || probe.server.hasConfigFile) return {};
+  // A variable such as `$EXTRA_ARGS` may stand for any flags.
+  const { words } = definition;
+  if (words.some((word) => word.startsWith('$'))) return {};
+  const isFromImage = definition.entrypoint === '';
+  const container = listContainers(project).find(
+    ({ entrypoint }) => isFromImage || entrypoint === definition.entrypoint,
+  );
+  const script = container && probe[container.role];
+  // fleet-role's entrypoint passes its arguments on, and adds no critical flag.
+  if (definition.entrypoint === INSTALLED_ENTRYPOINT || script?.isOwnEntrypoint)
+    return { criticalFlags: parseCriticalFlags(words) };
+  if (!script?.enforcesRole) return {};
+  return { criticalFlags: parseCriticalFlags([...script.entrypointWords, ...words]), hasEstimatedFlags: true };
 }
 
 /** A container that is up without running k3s is `held`: its guards keep it idle. */

@@ -5,6 +5,7 @@
 // starts with the container's role, as in `server runs k3s-server` or `server there db/etcd/member/wal`.
 
 import { asset } from '../../assets.js';
+import { CRITICAL_FLAG_NAMES } from '../../fleet/critical-flags.js';
 import type { Role } from '../../fleet/fleet.js';
 import { type CaBundle, type Certificate, SPLIT_FLAGS, type SplitFlag } from '../../state/observed/host.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
@@ -19,6 +20,7 @@ import { CONTAINER_DATA_DIR, type Container, ROLE_MOUNT } from './project.js';
 
 const SETTING_FILTERS = remoteScript('hosts/compose/setting-filters.sh', {
   SPLIT_FLAGS: SPLIT_FLAGS.join('|'),
+  CRITICAL_FLAGS: CRITICAL_FLAG_NAMES.join('|'),
   ROLE_KEYS,
 });
 const DATASTORE_PROBE = remoteScript('hosts/compose/probe-datastore.sh', {
@@ -103,6 +105,10 @@ export interface Probe {
   readonly enforcesRole: boolean;
   /** The entrypoint is fleet-role's. */
   readonly isOwnEntrypoint: boolean;
+  /** The critical flags in the text of any other entrypoint with guards, as arguments. */
+  readonly entrypointWords: readonly string[];
+  /** The running container has a k3s configuration file. */
+  readonly hasConfigFile: boolean;
   readonly splitFlag: SplitFlag | undefined;
   /** A k3s process runs. */
   readonly k3s: boolean;
@@ -141,6 +147,8 @@ export function parseProbe(role: Role | 'volume', text: string): Probe {
     allowsServer: valuesOf('allows')[0] === 'server',
     enforcesRole: lines.includes('obeys'),
     isOwnEntrypoint: lines.includes('own'),
+    entrypointWords: valuesOf('critical').flatMap((each) => each.split(/ +/)),
+    hasConfigFile: lines.includes('configured'),
     splitFlag: SPLIT_FLAGS.find((flag) => lines.some((line) => line.startsWith('split ') && line.includes(flag))),
     k3s,
     isStarting: processes.some((line) => line.includes('tailscale')),

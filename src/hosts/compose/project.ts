@@ -10,6 +10,8 @@ import type { EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
+/** fleet-role's entrypoint, where `install-guards: always` puts it. */
+export const INSTALLED_ENTRYPOINT = `${ROLE_MOUNT}/node-entrypoint.sh`;
 /** The k3s data directory, as both containers see it. */
 export const CONTAINER_DATA_DIR = '/var/lib/rancher/k3s';
 /** On a fenced host, names the role that has the node's local-path volumes. */
@@ -64,6 +66,10 @@ export interface Container {
 export interface Definition {
   readonly service: string;
   readonly entrypoint: string;
+  /** The words of its entrypoint and command. Variables in them are not resolved. */
+  readonly words: readonly string[];
+  /** It mounts or names a configuration file for k3s. */
+  readonly hasConfigFile: boolean;
   readonly volumes: readonly {
     readonly type?: string;
     readonly source?: string;

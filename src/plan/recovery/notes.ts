@@ -6,6 +6,7 @@ import { isObserved, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery/request.js';
+import { checkCriticalFlags } from '../../state/role-change/critical-flags.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import { checkAccess, isWritable } from './access.js';
@@ -46,6 +47,8 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
     notes.push({ code: 'unfenced', message, hosts: unfenced });
   }
 
+  notes.push(...criticalFlagNotes(facts, survivor));
+
   const leftOut = hosts.filter((host) => !isWritable(host) && !unobservedServers.includes(host));
   for (const host of leftOut) {
     const cause = checkAccess(facts, host)[0]?.message ?? 'k3s is not installed there.';
@@ -56,6 +59,29 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const message = `Nothing is deleted. ${survivor.name} keeps a copy of its datastore in ${survivor.current.dataDir}/server/${backupName(request.id)}, and other servers keep theirs in server/db.demoted.`;
   notes.push({ code: 'datastore-copy', message, hosts: [survivor.name] });
   return notes;
+}
+
+/**
+ * The servers that could not rejoin the survivor, which restarts with the flags in its files. That does not hold up the
+ * reset, because one server is better than none.
+ */
+function criticalFlagNotes({ hosts }: Facts, survivor: HostFacts): readonly Note[] {
+  const targets = [{ name: survivor.name, flags: survivor.service('server')?.criticalFlags ?? {} }];
+  const joining = hosts.filter(
+    (host) => host.desiredRole === 'server' && host.runningRole !== 'agent' && isWritable(host) && !host.isHealthyVoter,
+  );
+  return joining.flatMap((host) => {
+    const { name, runsUnderSystemd } = host;
+    const problems = checkCriticalFlags(
+      { name, runsUnderSystemd, flags: host.service('server')?.criticalFlags },
+      targets,
+    );
+    return problems.map(({ evidence, fix }) => ({
+      code: 'setting-differs',
+      message: `${evidence} ${fix}`,
+      hosts: [name],
+    }));
+  });
 }
 
 /** What the reset will lose, how recent the other servers' data is, and what to try first instead. */

@@ -1,3 +1,4 @@
+import { type JoinTarget, listDifferences } from '../../fleet/critical-flags.js';
 import type { Role } from '../../fleet/fleet.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
@@ -20,6 +21,14 @@ export function listConfigPeers(facts: Facts, host: HostFacts): readonly HostFac
   const running = sameRuntime.filter(runsRole).toSorted((a, b) => similarity(b) - similarity(a));
   const preferred = role === 'agent' ? rankAsTemplates(running) : running;
   return [...preferred, ...sameRuntime.filter(ranRole)];
+}
+
+/** The best peer. If the servers differ in a flag that k3s compares at a join, one that suits the `targets` is better. */
+export function chooseConfigPeer(facts: Facts, host: HostFacts, targets: readonly JoinTarget[]): HostFacts | undefined {
+  const peers = listConfigPeers(facts, host);
+  const suitsTargets = (peer: HostFacts): boolean =>
+    targets.every(({ flags }) => listDifferences(flags, peer.service('server')?.criticalFlags ?? {}).length === 0);
+  return peers.find(suitsTargets) ?? peers[0];
 }
 
 /** Whether the provisioning tool configured the host as the bootstrap server. */

@@ -3,11 +3,12 @@ import type { HostAction, Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { ReachedHost } from '../../state/observed/host.js';
+import { listJoinTargets } from '../../state/role-change/critical-flags.js';
 import { needsVolumeCopy } from '../../state/volumes.js';
 import { fence } from '../etcd/member-removal.js';
 import { snapshotFirst } from '../etcd/snapshot.js';
 import { type HostPlan, proceed, SETTLE_AFTER_START, step } from '../host-plan.js';
-import { listConfigPeers } from './config-peers.js';
+import { chooseConfigPeer } from './config-peers.js';
 import { asStepFlags, roleFlags } from './flags.js';
 import { metadataBeforeStart } from './node-metadata.js';
 import { computeServerPosition } from './server-position.js';
@@ -113,15 +114,21 @@ function staysServer(host: HostFacts, role: Role): boolean {
 }
 
 function buildPrepareAction(facts: Facts, host: HostFacts, role: Role): PrepareService {
+  const joinUrl = facts.joinUrls.desiredFor(host);
+  const targets = host.needsJoin ? listJoinTargets(facts, host, joinUrl) : [];
   // The new configuration is made like that of a peer: another host that has this role.
-  const [peer] = listConfigPeers(facts, host);
+  const peer = chooseConfigPeer(facts, host, targets);
   let action: PrepareService = {
     action: 'prepare-service',
     role,
     like: peer?.name ?? null,
-    joinUrl: facts.joinUrls.desiredFor(host),
+    joinUrl,
     tlsSans: host.host.tlsSans,
   };
+
+  // The preflight checks compare a joining server's flags with those of its targets.
+  const areTargetsUnknown = host.needsJoin && targets.length === 0;
+  if (role === 'server' && !areTargetsUnknown) action = { ...action, targets };
 
   // Without `wasServer`, the step would take the static pods of a rejoining server for those of an agent.
   const rejoins = staysServer(host, role) && isSeenWithoutMember(facts, host);

@@ -1,3 +1,4 @@
+import type { CriticalFlags } from '../../fleet/critical-flags.js';
 import type { Flag } from '../../fleet/node-flags.js';
 import type { NodeBeforeRestart } from '../../operations/restart-record.js';
 import type { Known } from './known.js';
@@ -56,6 +57,8 @@ export interface NodeObservation {
   readonly cordonedBy: string | null;
   /** The node flags that k3s last started with, except those that identify the machine. */
   readonly flags?: readonly Flag[] | undefined;
+  /** The flags that k3s compares at a join, if it last started as a server. */
+  readonly criticalFlags?: CriticalFlags | undefined;
   /** The taints that do not belong to the server role, if it has any. */
   readonly otherTaints?: readonly string[] | undefined;
   /** The taints that belong to the server role, such as `CriticalAddonsOnly`, if it has any. */

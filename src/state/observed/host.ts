@@ -1,3 +1,4 @@
+import type { CriticalFlags } from '../../fleet/critical-flags.js';
 import type { Role } from '../../fleet/fleet.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from '../../operations/host-files.js';
 import type { NodeStorage } from '../volumes.js';
@@ -107,6 +108,10 @@ export interface ServiceObservation {
   readonly program?: string | undefined;
   /** The `etcd-snapshot-dir` of a systemd unit, if it has one. */
   readonly snapshotDir?: string | undefined;
+  /** For a server: the flags that k3s compares at a join, as its next start would have them. Undefined if unknown. */
+  readonly criticalFlags?: CriticalFlags | undefined;
+  /** Compose: `criticalFlags` were read from the text of an entrypoint script, which may not use all that it names. */
+  readonly hasEstimatedFlags?: boolean | undefined;
   /** The flag, such as `disable-etcd`, that makes this server run only a part of the server role. */
   readonly splitFlag?: SplitFlag | undefined;
   /** Set while the collection's memory regrading runs this server at a reduced level, and so has cordoned it. */

@@ -7,6 +7,7 @@ export interface ConfigProblem {
     | 'relative-path'
     | 'unexpanded-variable'
     | 'peer-identity'
+    | 'critical-flag'
     | 'agent-path'
     | 'agent-command'
     | 'unsupported-setting';

@@ -61,15 +61,31 @@ export const WORKLOAD_IMAGE = '/var/lib/rancher/k3s/agent/images/workload.tar';
 export const HAS_WORKLOADS = existsSync(`${HOME}/bin/containerd`);
 export const HAS_FAST_DISK = existsSync(`${HOME}/fast-disk`);
 
-const CRITICAL = `agent-token cluster-cidr cluster-dns cluster-domain disable-cloud-controller disable-helm-controller
-  disable-network-policy egress-selector-mode embedded-registry flannel-backend flannel-external-ip flannel-ipv6-masq
-  secrets-encryption service-cidr`.split(/\s+/);
+const CRITICAL_SWITCHES = `disable-cloud-controller disable-helm-controller disable-network-policy embedded-registry
+  flannel-external-ip flannel-ipv6-masq secrets-encryption supervisor-metrics`.split(/\s+/);
 
-/** The options that a joining server must share with the cluster. */
-export const criticalOptions = () => ({
-  ...Object.fromEntries(CRITICAL.map((name) => [name, option(name)])),
-  'disable=servicelb': optionList('disable').includes('servicelb'),
-});
+/** With their defaults. Another agent token fails earlier in k3s, which fetches the target's configuration with it. */
+const CRITICAL = {
+  'agent-token': '',
+  'cluster-domain': 'cluster.local',
+  'egress-selector-mode': 'agent',
+  'flannel-backend': 'vxlan',
+  'secrets-encryption-provider': 'aescbc',
+};
+
+/** The options that a joining server must share with the cluster (CriticalControlArgs in pkg/daemons/config). */
+export function criticalOptions() {
+  const serviceRanges = optionList('service-cidr').join() || '10.43.0.0/16';
+  return {
+    ...Object.fromEntries(CRITICAL_SWITCHES.map((name) => [name, isOn(name)])),
+    ...Object.fromEntries(Object.entries(CRITICAL).map(([name, fallback]) => [name, option(name) || fallback])),
+    'cluster-cidr': optionList('cluster-cidr').join() || '10.42.0.0/16',
+    'service-cidr': serviceRanges,
+    'cluster-dns':
+      optionList('cluster-dns').join() || serviceRanges.replace(/0\/\d+/g, '10').replace(/::\/\d+/g, '::a'),
+    'disable=servicelb': optionList('disable').some((each) => each.trim() === 'servicelb'),
+  };
+}
 
 /** In milliseconds. The real values are in parentheses. */
 export const TIMES = {

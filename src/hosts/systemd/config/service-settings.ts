@@ -1,5 +1,11 @@
 // Reads and changes the settings of a whole k3s service, across its unit, config.yaml and environment files.
 
+import {
+  CRITICAL_FLAG_NAMES,
+  CRITICAL_SWITCHES,
+  type CriticalFlags,
+  criticalFlagsOf,
+} from '../../../fleet/critical-flags.js';
 import { K3S_CONTAINERD } from '../../pods/pod-processes.js';
 import {
   appends,
@@ -48,6 +54,27 @@ export function valuesOfFlag({ files }: Pick<K3sService, 'files'>, flag: string)
 export function isFlagOn(service: K3sService, flag: string): boolean {
   const setting = settingsOf(service).findLast((each) => each.flag === flag);
   return setting !== undefined && !/^(?:false|f|0|no|off)$/i.test(setting.values.at(-1) ?? 'true');
+}
+
+/** The text of the command line's flags. In a unit, `$$` is a dollar sign, which is left out. */
+export function commandLineOf({ files }: K3sService): string {
+  return (files.at(-1)?.settings ?? []).map(({ text }) => text.replaceAll('$$', '')).join('');
+}
+
+/** The first variable on the command line. systemd expands `$NAME` only as a word of its own, and `${NAME}` anywhere. */
+export function findCommandVariable(service: K3sService): string | undefined {
+  return /(?<=\s)\$\w+(?=\s|$)|\$\{\w+\}/.exec(commandLineOf(service))?.[0];
+}
+
+/** The flags that k3s compares at a join. Undefined for an agent, and if a variable or a missing file may hide some. */
+export function readCriticalFlags(service: K3sService): CriticalFlags | undefined {
+  if (service.role !== 'server' || findCommandVariable(service) !== undefined || !hasConfigFile(service))
+    return undefined;
+  const flags = CRITICAL_FLAG_NAMES.flatMap((flag) => {
+    const values = CRITICAL_SWITCHES.includes(flag) ? [String(isFlagOn(service, flag))] : valuesOfFlag(service, flag);
+    return values.map((value) => ({ flag, value }));
+  });
+  return criticalFlagsOf(flags);
 }
 
 /** The socket of the containerd that runs the node's pods. */

@@ -6,17 +6,27 @@
 // node-ip into them, sets the join URL, copies any audit policy that they name, and deletes k3s-agent.service.
 
 import type { Role } from '../../../fleet/fleet.js';
+import { parseJoinUrl } from '../../../fleet/join-urls.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { manualLink } from '../../../messages/manual.js';
 import type { HostAction } from '../../../operations/step.js';
 import { type ConfigProblem, configFailure } from '../../../state/role-change/config-problem.js';
+import { checkCriticalFlags, type JoiningServer } from '../../../state/role-change/critical-flags.js';
 import type { DataDirectory } from '../../data-directory/manifests.js';
 import { checkSnapshotDir, customSnapshotDir } from '../../probes/snapshot-files.js';
 import { redactSecrets, rememberSecret } from '../../remote/redact-secrets.js';
 import { ConfigError } from '../commands.js';
 import { planNamedFiles } from '../config/named-files.js';
 import { withoutSecretsInUnit } from '../config/secrets.js';
-import { deletionsFor, filesOf, hasConfigFile, valueOfFlag } from '../config/service-settings.js';
+import {
+  commandLineOf,
+  deletionsFor,
+  filesOf,
+  findCommandVariable,
+  hasConfigFile,
+  readCriticalFlags,
+  valueOfFlag,
+} from '../config/service-settings.js';
 import type { K3sService, TextFile } from '../config/settings-files.js';
 import { readFiles } from '../files.js';
 import { buildJoinFile, withJoinUrl } from '../join-urls/settings.js';
@@ -95,6 +105,13 @@ export async function planPreparation(
   if (role === 'server') {
     const snapshotDir = customSnapshotDir(machine.dataDir, valueOfFlag(service, 'etcd-snapshot-dir'));
     problems.push(...(await checkSnapshotDir(dataDirectoryOf(machine), snapshotDir)));
+  }
+  if (joins) {
+    const source = base.source === 'peer' ? peer?.host.name : undefined;
+    const joining = { name: machine.host.name, flags: readCriticalFlags(service), runsUnderSystemd: true, source };
+    problems.push(
+      ...(step.targets ? checkCriticalFlags(joining, step.targets) : compareWithPeer(joining, peer, joinUrl)),
+    );
   }
 
   const currentFiles = new Map(machine.files);
@@ -251,16 +268,26 @@ function findConfiguredToken(service: K3sService, named: readonly TextFile[], ha
   return hasJoinToken && !outranksJoinFile ? null : valueOfFlag(service, 'token');
 }
 
+/**
+ * If the flags of no join target are known, the peer's files are the only evidence. They prove a difference only if the
+ * host joins that peer.
+ */
+function compareWithPeer(joining: JoiningServer, peer: Machine | null, joinUrl: string): readonly ConfigProblem[] {
+  const template = peer && findTemplate(peer, 'server');
+  const flags = template && readCriticalFlags(template);
+  if (peer === null || !flags) return [];
+  const severity = parseJoinUrl(joinUrl)?.host === peer.host.address ? 'failure' : 'warning';
+  return checkCriticalFlags(joining, [{ name: peer.host.name, flags }]).map((problem) => ({ ...problem, severity }));
+}
+
 /** A variable on a command line hides flags, which therefore cannot be divided between the role and the node. */
 function checkVariables({ host }: Machine, service: K3sService | null): readonly ConfigProblem[] {
-  const settings = service?.files.at(-1)?.settings ?? [];
-  // In a unit, `$$` is a dollar sign. systemd expands `$NAME` only as a word of its own, and `${NAME}` anywhere.
-  const commandLine = settings.map(({ text }) => text.replaceAll('$$', '')).join('');
-  const [variable] = /(?<=\s)\$\w+(?=\s|$)|\$\{\w+\}/.exec(commandLine) ?? [];
+  if (service === null) return [];
+  const variable = findCommandVariable(service);
   if (variable === undefined) return [];
   // What looks like a variable may be part of a token, unless it has a variable's usual upper-case name.
-  const isSecret = !redactSecrets(commandLine).includes(variable) && !/^\$\{?[A-Z\d_]+\}?$/.test(variable);
-  const evidence = `The command line of ${service?.unit} on ${host.name} contains ${isSecret ? 'a variable' : variable}, which fleet-role does not expand.`;
+  const isSecret = !redactSecrets(commandLineOf(service)).includes(variable) && !/^\$\{?[A-Z\d_]+\}?$/.test(variable);
+  const evidence = `The command line of ${service.unit} on ${host.name} contains ${isSecret ? 'a variable' : variable}, which fleet-role does not expand.`;
   return [configFailure('unexpanded-variable', evidence, 'Move those flags into the unit or into config.yaml.')];
 }
 

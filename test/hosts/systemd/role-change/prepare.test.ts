@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
+import { parseCriticalFlags } from '../../../../src/fleet/critical-flags.js';
 import type { Role } from '../../../../src/fleet/fleet.js';
 import { filesOf, valueOfFlag, valuesOfFlag } from '../../../../src/hosts/systemd/config/service-settings.js';
 import { parseConfig } from '../../../../src/hosts/systemd/config/settings-files.js';
@@ -150,6 +151,63 @@ test.each<[string[], Setup | null, Setup]>([
     peer && (await machineOf(2, 'server', peer)),
   );
   expect(problems.map(({ reason }) => reason)).toEqual(reasons);
+});
+
+describe('the flags that k3s compares at a join', () => {
+  const OFF = '--disable servicelb';
+  const check = async (role: Role, own: Setup, peer: Setup, step = {}, peerNumber = 2) =>
+    checkPreparation(
+      await machineOf(4, role, own),
+      { ...stepTo('server'), ...step },
+      await machineOf(peerNumber, 'server', peer),
+    );
+  const joining = (...all: string[]) => ({
+    targets: all.map((args, index) => ({ name: `n${index + 1}`, flags: parseCriticalFlags(args.split(' ')) })),
+  });
+
+  test.each<[number, Setup]>([
+    [1, {}],
+    [0, { files: { [CONFIG]: 'disable: [servicelb]\n' }, flags: '--disable traefik' }],
+    [0, { files: { [CONFIG]: 'disable: servicelb\n', [`${CONFIG}.d/a.yaml`]: 'disable+: [traefik]\n' } }],
+    [1, { files: { [CONFIG]: 'disable: servicelb\n', [`${CONFIG}.d/a.yaml`]: 'disable: [traefik]\n' } }],
+    [0, { files: { [CONFIG]: 'embedded-registry: true\n' }, flags: `${OFF} --embedded-registry=false` }],
+    [1, { flags: `--embedded-registry ${OFF}` }],
+    [0, { flags: '--debug $OPTS' }],
+  ])('a rejoin has %d problems with %j, whatever the peer has', async (count, own) => {
+    expect(await check('server', own, { flags: '--secrets-encryption' }, joining(OFF))).toHaveLength(count);
+  });
+
+  test('a promotion names the peer whose flags do not suit the target', async () => {
+    expect(await check('agent', {}, { flags: '--flannel-backend=host-gw' }, joining(''))).toMatchObject([
+      {
+        severity: 'failure',
+        evidence: expect.stringMatching(
+          /n4 .* with --flannel-backend=host-gw, as configured on n2, but n1 runs with --flannel-backend=vxlan/,
+        ),
+        fix: expect.stringContaining('Make the servers agree'),
+      },
+    ]);
+  });
+
+  test('targets that differ from each other have to be changed themselves', async () => {
+    expect(await check('server', {}, {}, joining('', OFF))).toMatchObject([
+      { fix: expect.stringContaining('Make the servers agree') },
+    ]);
+  });
+
+  test.each([
+    [1, 'failure'],
+    [2, 'warning'],
+  ])('without known targets, a difference from the peer n%d is a %s', async (peerNumber, severity) => {
+    expect(await check('server', {}, { flags: OFF }, {}, peerNumber)).toMatchObject([
+      { severity, evidence: expect.stringContaining('servicelb') },
+    ]);
+  });
+
+  test('are observed for a server', async () => {
+    const { services } = buildObservation(await machineOf(2, 'server', { flags: OFF }));
+    expect(services.value.server.criticalFlags).toEqual(parseCriticalFlags(OFF.split(' ')));
+  });
 });
 
 test("the checks of one inspection read the peer's token once, and those of the next read it again", async () => {

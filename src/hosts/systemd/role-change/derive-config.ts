@@ -20,6 +20,7 @@ import {
   withValue,
 } from '../config/settings-files.js';
 import { addUnitVariables, assignment, editUnitVariables, unitVariables } from '../config/unit-variables.js';
+import { NOT_HOST_SPECIFIC } from './node-identity.js';
 
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 
@@ -82,9 +83,13 @@ export function deriveConfig(
     ownFiles.flatMap((from) => from.settings.filter(staysWithNode).map((setting) => ({ from, setting }))),
   );
 
+  // A tool may bind only its servers, for example to leave port 6443 of a virtual address to a load balancer.
+  const needsBindAddress = own?.role !== peer.role && valuesOfFlag({ files: ownFiles }, 'bind-address').length === 0;
+
   // First, each node setting of the peer gives its place to the host's settings of the same flag.
   const replacePeerSetting = (setting: Setting, file: SettingsFile): readonly Setting[] => {
-    if (setting.flag === 'advertise-address') return withOwnAdvertiseAddress(setting, ownFiles, counterparts);
+    if (setting.flag === 'advertise-address' || (setting.flag === 'bind-address' && needsBindAddress))
+      return withOwnAddress(setting, ownFiles, counterparts);
     if (!staysWithNode(setting)) return [setting];
     const isDataDir = setting.flag === 'data-dir';
     const replacements = [...unplaced].filter(
@@ -124,15 +129,16 @@ export function deriveConfig(
 }
 
 /**
- * Only servers use `advertise-address`, so a promoted agent rarely has a value of its own. It gets its equivalent of
- * the peer's address, or else one of its addresses of the same IP family. Without either, the setting is dropped.
+ * For an address that the host's former role did not need. The host gets its equivalent of the peer's address, or else
+ * one of its addresses of the same IP family. Without either, the setting is dropped. A wildcard stays as it is.
  */
-function withOwnAdvertiseAddress(
+function withOwnAddress(
   setting: Setting,
   ownFiles: readonly SettingsFile[],
   counterparts: ReadonlyMap<string, string | null>,
 ): readonly Setting[] {
   const [peerAddress = ''] = setting.values;
+  if (NOT_HOST_SPECIFIC.test(peerAddress)) return [setting];
   const ownAddresses = ['advertise-address', 'node-ip'].flatMap((flag) => valuesOfFlag({ files: ownFiles }, flag));
   const address = counterparts.get(peerAddress) ?? ownAddresses.find((each) => isIP(each) === isIP(peerAddress));
   return address === undefined ? [] : [withValue(setting, address)];

@@ -38,7 +38,7 @@ function isInSubnet(candidate: string, { address, prefix }: InterfaceAddress): b
 }
 
 /** Matches an empty value, and the wildcard and loopback addresses, which mean the same on every host. */
-const NOT_HOST_SPECIFIC = /^(|0\.0\.0\.0|::1?|127\..*|localhost)$/;
+export const NOT_HOST_SPECIFIC = /^(|0\.0\.0\.0|::1?|127\..*|localhost)$/;
 
 /**
  * `template` is the peer's service, and `own` this host's. The first match for an address wins, so the sources go from

@@ -5,7 +5,7 @@
 // example, a promotion under k3s-ansible copies k3s.service and config.yaml from another server, puts the host's own
 // node-ip into them, sets the join URL, copies any audit policy that they name, and deletes k3s-agent.service.
 
-import type { Role } from '../../../fleet/fleet.js';
+import { ROLES, type Role } from '../../../fleet/fleet.js';
 import { parseJoinUrl } from '../../../fleet/join-urls.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { manualLink } from '../../../messages/manual.js';
@@ -24,6 +24,7 @@ import {
   filesOf,
   findCommandVariable,
   hasConfigFile,
+  mapValues,
   readCriticalFlags,
   valueOfFlag,
 } from '../config/service-settings.js';
@@ -101,6 +102,10 @@ export async function planPreparation(
     problems.push(...checkVariables(machine, former));
     if (peer !== null) problems.push(...checkVariables(peer, findTemplate(peer, role)));
   }
+  // Without the setting, k3s would listen on every address.
+  const peerBinding = base.source === 'peer' ? bindAddressOf(peer && findTemplate(peer, role)) : null;
+  if (peerBinding !== null && bindAddressOf(service) === null)
+    problems.push(missingCounterpart('bind-address', peerBinding));
   problems.push(...referenced.problems);
   if (role === 'server') {
     const snapshotDir = customSnapshotDir(machine.dataDir, valueOfFlag(service, 'etcd-snapshot-dir'));
@@ -146,9 +151,24 @@ function findBaseService(
     const sharesConfigWithServer = role === 'agent' && former !== null && !machine.hasCollectionGuards;
     return { service: sharesConfigWithServer ? withoutServerFlags(existing) : existing, source: 'own unit' };
   }
-  if (fromPeer !== null && peer !== null)
-    return { service: withoutPeerIdentity(fromPeer, machine, former, peer, joinUrl), source: 'peer' };
-  return null;
+  if (fromPeer === null || peer === null) return null;
+  const service = withoutPeerIdentity(fromPeer, machine, former, peer, joinUrl);
+  return { service: role === 'agent' ? withoutServerBinding(service, machine, peer) : service, source: 'peer' };
+}
+
+/**
+ * An agent accepts `bind-address` too. But if the other agent has none, the tool's next run would remove it and restart
+ * k3s. A value from the inventory follows the rules for a role's flags instead.
+ */
+function withoutServerBinding(agent: K3sService, { host }: Machine, peer: Machine): K3sService {
+  if (bindAddressOf(agent) === null || bindAddressOf(findTemplate(peer, 'agent')) !== null) return agent;
+  const declared = ROLES.flatMap((role) => host.provisioning?.settingsAs(role).flags ?? []);
+  if (declared.some(({ flag }) => flag === 'bind-address')) return agent;
+  return mapValues(agent, ({ flag, values }) => (flag === 'bind-address' ? [] : values));
+}
+
+function bindAddressOf(service: K3sService | null): string | null {
+  return service && valueOfFlag(service, 'bind-address');
 }
 
 /** Only the collection's servers get their TLS SANs from the step. */

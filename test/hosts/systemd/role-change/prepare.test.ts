@@ -35,6 +35,10 @@ describe("the peer's identity", () => {
       '',
       '--etcd-s3-folder=backup/n4 --etcd-s3-endpoint=n2:9000',
     ],
+    ['--bind-address=10.9.0.2', '-i 10.0.0.4', '--bind-address=10.9.0.4 -i 10.0.0.4'],
+    ['--bind-address=10.5.0.2', '-i 10.5.0.4', '--bind-address=10.5.0.4 -i 10.5.0.4'],
+    ['--bind-address=10.0.0.2', '--bind-address=10.9.0.4', '--bind-address=10.9.0.4'],
+    ['--bind-address=0.0.0.0', '-i 10.0.0.4', '--bind-address=0.0.0.0 -i 10.0.0.4'],
     ['--advertise-address=10.0.0.2', '-i fd00::4,10.0.0.4', '--advertise-address=10.0.0.4 -i fd00::4,10.0.0.4'],
     [
       '--advertise-address=10.9.0.2',
@@ -64,6 +68,27 @@ describe("the peer's identity", () => {
       '"K3S_NODE_NAME=four"',
       'http_proxy=http://proxy',
     ]);
+  });
+});
+
+describe('bind-address in config.yaml', () => {
+  const bound = (address?: string) => ({ files: { [CONFIG]: address ? `bind-address: ${address}\n` : '' } });
+
+  test.each<[Role, string | undefined, string | undefined, string | undefined]>([
+    ['server', '10.0.0.2', undefined, '10.0.0.4'],
+    ['server', undefined, '10.0.0.4', '10.0.0.4'],
+    ['agent', undefined, '10.0.0.4', undefined],
+    ['agent', '10.0.0.2', '10.9.0.4', '10.9.0.4'],
+  ])('a new %s, whose peer has %s and which had %s, gets %s', async (role, peer, own, expected) => {
+    expect(parse((await change(role, bound(peer), bound(own)))[CONFIG] ?? '')?.['bind-address']).toBe(expected);
+  });
+
+  test('stays on a demoted host if the inventory declares it', async () => {
+    const machine = await machineOf(4, 'server', bound('10.0.0.4'));
+    const provisioning = { settingsAs: () => ({ flags: [{ flag: 'bind-address', value: '10.0.0.4' }] }) };
+    const declared = { ...machine, host: { ...machine.host, provisioning } };
+    const { files } = await planPreparation(declared, stepTo('agent'), await machineOf(2, 'agent'), false);
+    expect(files).toContainEqual(expect.objectContaining({ path: CONFIG, text: 'bind-address: 10.0.0.4\n' }));
   });
 });
 
@@ -143,6 +168,7 @@ test.each<[string[], Setup | null, Setup]>([
   [['unexpanded-variable'], { flags: '--debug $OPTS' }, {}],
   [['unexpanded-variable'], {}, { flags: '$OPTS' }],
   [['peer-identity'], { flags: '--node-ip=fd00::2 --kube-apiserver-arg=bind-address=fd00::2' }, {}],
+  [['peer-identity'], { flags: '--bind-address=10.5.0.2' }, {}],
   [['peer-identity'], { flags: '--advertise-address=10.5.0.2' }, { flags: '--node-external-ip=192.0.2.4' }],
 ])('the check reports %j for the peer %j and the host %j', async (reasons, peer, own) => {
   const problems = await checkPreparation(

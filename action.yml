@@ -144,7 +144,7 @@ inputs:
   install-guards:
     description: "Deprecated. auto, always (also replace the entrypoint of Compose services) or never."
     default: auto
-    deprecationMessage: "Guards are installed by default. Build node images with the entrypoint from examples/node."
+    deprecationMessage: "Guards are installed by default. Use exadev.github_runner 2.34 or newer, or in a project of your own, the entrypoint from examples/node."
 
 outputs:
   result:

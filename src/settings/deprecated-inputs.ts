@@ -16,7 +16,8 @@ export const DEPRECATED_INPUTS: { readonly [N in OptionName]?: () => string } = 
     `Use ${bareOption('server-groups')} and ${bareOption('agent-groups')}, or set github_runner_cluster_group for an ordered group.`,
   'server-group': () => `Use ${bareOption('server-groups')}.`,
   'agent-group': () => `Use ${bareOption('agent-groups')}.`,
-  'install-guards': () => 'Guards are installed by default. Build node images with the entrypoint from examples/node.',
+  'install-guards': () =>
+    'Guards are installed by default. Use exadev.github_runner 2.34 or newer, or in a project of your own, the entrypoint from examples/node.',
 };
 
 const RENAMED: { readonly [N in OptionName]?: OptionName } = {

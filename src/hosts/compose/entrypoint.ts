@@ -7,24 +7,24 @@ import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
 import { inspectProject, isUnreachable } from './inspect-project.js';
 import { observe } from './observe.js';
-import { type Project, projectPreamble, ROLE_MOUNT } from './project.js';
+import { INSTALLED_ENTRYPOINT, mayReplaceEntrypoint, type Project, projectPreamble } from './project.js';
 import { compose } from './runtime.js';
 
 const SCRIPT = 'node-entrypoint.sh';
-const ENTRYPOINT = `${ROLE_MOUNT}/${SCRIPT}`;
 
 /** The Compose runtime for `install-guards: always`: the override also replaces an entrypoint without guards. */
 export const composeWithEntrypoint: Runtime = {
   ...compose,
 
-  observe: (connection, host, inspections) => observe(connection, host, inspections, ENTRYPOINT),
+  observe: (connection, host, inspections) => observe(connection, host, inspections, true),
 
   async executeStep(connection, host, step, observed, template, inspections) {
     const result = await compose.executeStep(connection, host, step, observed, template, inspections);
     if (!result.ok || step.action !== 'install-guards') return result;
     const project = await inspectProject({ connection, host });
     if (isUnreachable(project)) return failed(project.message);
-    const script = observed.hasForeignGuards ? restoreScript(project) : installScript(project);
+    const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
+    const script = isWanted ? installScript(project) : restoreScript(project);
     const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);
     return installed.kind === 'done'
       ? OK
@@ -39,7 +39,7 @@ function write(path: string, text: string, mode: string): string {
 /** Writes the script before the override that refers to it. No container is recreated. */
 function installScript(project: Project): string {
   const script = write(`fleet-role.d/${SCRIPT}`, asset(`node/${SCRIPT}`), '755');
-  return `${script}${write(OVERRIDE, overrideText(project, ENTRYPOINT), '644')}check_entrypoint ${ENTRYPOINT}\n`;
+  return `${script}${write(OVERRIDE, overrideText(project, INSTALLED_ENTRYPOINT), '644')}check_entrypoint ${INSTALLED_ENTRYPOINT}\n`;
 }
 
 /**
@@ -47,6 +47,6 @@ function installScript(project: Project): string {
  * override, where it would take effect at their next restart, so the override is written again without it.
  */
 function restoreScript(project: Project): string {
-  const isPending = Object.values(project.definitions).some((each) => each?.entrypoint === ENTRYPOINT);
+  const isPending = Object.values(project.definitions).some((each) => each?.entrypoint === INSTALLED_ENTRYPOINT);
   return isPending ? write(OVERRIDE, overrideText(project), '644') : '';
 }

@@ -10,26 +10,32 @@ import { locateDatastore } from './datastore.js';
 import { asUnreachable, isUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';
 import { buildObservation, isUnprobed } from './observation.js';
 import { parseProbe, probeScript, volumeProbeScript } from './probe.js';
-import { listContainers, type Project, projectPreamble } from './project.js';
+import {
+  INSTALLED_ENTRYPOINT,
+  listContainers,
+  mayReplaceEntrypoint,
+  type Project,
+  projectPreamble,
+} from './project.js';
 
 /** A container in a crash loop can exit between its inspection and its probe. */
 const ATTEMPTS = 3;
 
 /**
- * Observes a Compose host in two commands: one inspects the project, and one probes its containers. `entrypoint` is set
- * if installing the guards replaces the services' entrypoint (see entrypoint.ts).
+ * Observes a Compose host in two commands: one inspects the project, and one probes its containers. `managesEntrypoint` is
+ * set if installing the guards may replace the services' entrypoint (see entrypoint.ts).
  */
 export async function observe(
   connection: Connection,
   host: Host,
   inspections?: Inspections,
-  entrypoint?: string,
+  managesEntrypoint = false,
   attempts = ATTEMPTS,
 ): Promise<HostObservation> {
-  const replacesEntrypoint = entrypoint !== undefined;
   const project = await readProject({ connection, host, inspections });
   if (isUnreachable(project)) return project;
   inspections?.recordProject(project);
+  const replacesEntrypoint = managesEntrypoint && mayReplaceEntrypoint(project);
   if (project.dockerError !== null) return buildObservation(host, project, '', replacesEntrypoint);
 
   const containers = listContainers(project);
@@ -39,11 +45,11 @@ export async function observe(
   const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
   if (result.kind !== 'done') return asUnreachable(host, result);
   const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
-  if (hasExited && attempts > 1) return observe(connection, host, inspections, entrypoint, attempts - 1);
+  if (hasExited && attempts > 1) return observe(connection, host, inspections, managesEntrypoint, attempts - 1);
   for (const each of containers) inspections?.memory.rememberDefinition(each, result.stdout);
 
   const observed = buildObservation(host, project, [result.stdout, ...remembered].join('\n'), replacesEntrypoint);
-  return replacesEntrypoint ? withEntrypointDifference(observed, project, entrypoint) : observed;
+  return managesEntrypoint ? withEntrypointDifference(observed, project) : observed;
 }
 
 /** `remembered` has, for each container, the probe's earlier lines about its arguments, or an empty string. */
@@ -61,15 +67,15 @@ function buildProbeScript(host: Host, project: Project, remembered: readonly str
   return `${projectPreamble(host, ':')}${probeScript(probes)}${volumeProbe}`;
 }
 
-/** Reports the guards as missing if a service should start through `entrypoint` and does not, or the reverse. */
-function withEntrypointDifference(observed: ReachedHost, project: Project, entrypoint: string): ReachedHost {
+/** Reports the guards as missing if a service should start through our entrypoint and does not, or the reverse. */
+function withEntrypointDifference(observed: ReachedHost, project: Project): ReachedHost {
   // An entrypoint that has guards of its own also has settings that fleet-role's lacks, so it is never replaced.
-  const isWanted = !observed.hasForeignGuards;
+  const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
   const differs = Object.values(project.definitions).some(
-    (each) => each !== null && (each.entrypoint === entrypoint) !== isWanted,
+    (each) => each !== null && (each.entrypoint === INSTALLED_ENTRYPOINT) !== isWanted,
   );
   if (!differs) return observed;
-  const difference = `a service ${isWanted ? 'does not start' : 'would restart'} through ${entrypoint}`;
+  const difference = `a service ${isWanted ? 'does not start' : 'would restart'} through ${INSTALLED_ENTRYPOINT}`;
   const guardDifferences = [...(observed.guardDifferences ?? []), difference];
   return { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences };
 }

@@ -6,7 +6,7 @@ import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import type { EnvVariable } from './env.js';
+import { type EnvVariable, isCollectionEnv } from './env.js';
 
 /** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
@@ -150,6 +150,20 @@ ${host.composeFiles.length === 0 ? '' : `grep -qsE '^ *(export +)?COMPOSE_FILE='
 export function isMounted(container: Container | null, definition: Definition | null): boolean {
   if (definition !== null && !definition.volumes.some((volume) => volume.target === ROLE_MOUNT)) return false;
   return container === null || container.mounts.some((mount) => mount.Destination === ROLE_MOUNT);
+}
+
+/**
+ * Whether `install-guards: always` may put fleet-role's entrypoint into this project. The collection sets k3s flags
+ * inside its own entrypoint, so a server with ours would install Traefik, and could not join the others. Its projects
+ * therefore only keep a replacement that an earlier release has put into effect.
+ */
+export function mayReplaceEntrypoint(project: Project): boolean {
+  if (!isCollectionEnv(project.env)) return true;
+  const isInstalled = (each: Container | Definition | null): boolean => each?.entrypoint === INSTALLED_ENTRYPOINT;
+  const containers = listContainers(project);
+  return (
+    Object.values(project.definitions).some(isInstalled) && (containers.length === 0 || containers.some(isInstalled))
+  );
 }
 
 export function isUp(container: Container): boolean {

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseCriticalFlags } from '../../../src/fleet/critical-flags.js';
+import { composeWithEntrypoint } from '../../../src/hosts/compose/entrypoint.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { fleetOf } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
@@ -25,6 +26,7 @@ async function composeHost({ script, running = '/entry', defined = running, serv
     name: '/k3s',
     state: 'running',
     restarts: 0,
+    mounts: [{ Source: dir, Destination: '/etc/github-runner' }],
     command: [running, 'agent'],
     environment: {},
   };
@@ -44,12 +46,10 @@ async function composeHost({ script, running = '/entry', defined = running, serv
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
   const [host] = fleetOf('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
-  const scripts: string[] = [];
   const run = async (text: string) => {
-    scripts.push(text);
     return { kind: 'done', stdout: spawnSync('sh', ['-c', `${DOCKER}\n${text}`], { encoding: 'utf8' }).stdout };
   };
-  return { host, connection: { run }, scripts };
+  return { host, connection: { run }, dir };
 }
 
 describe('the critical flags of a server that has no container yet', () => {
@@ -76,5 +76,37 @@ describe('the critical flags of a server that has no container yet', () => {
     const { host, connection } = await composeHost(setup);
     const { server } = (await compose.observe(connection, host)).services.value;
     expect(server.criticalFlags).toEqual(args === null ? undefined : parseCriticalFlags(args.split(' ')));
+  });
+});
+
+describe('an entrypoint without guards', () => {
+  const script = 'exec k3s "$1" --disable-network-policy\n';
+  const env = 'K3S_CONTAINER_NAME=k3s\n';
+  const INSTALL = { action: 'install-guards', host: 'n1', why: '' } as const;
+
+  test.each([
+    ['by default', compose, '/entry'],
+    ['with install-guards: always', composeWithEntrypoint, '/entry'],
+    ['while a replacement is pending', composeWithEntrypoint, INSTALLED],
+  ])("in the collection's project asks only for an update %s", async (_, runtime, defined) => {
+    const { host, connection, dir } = await composeHost({ script, env, defined });
+    const observed = await runtime.observe(connection, host);
+    expect(observed.obstacle).toMatch(/ignores the role file\. Update the collection .* and run its playbook\.$/);
+    await runtime.executeStep(connection, host, INSTALL, { ...observed, obstacle: null }, null);
+    expect(existsSync(join(dir, 'fleet-role.d/node-entrypoint.sh'))).toBe(false);
+  });
+
+  test('in another project is replaced with install-guards: always', async () => {
+    const { host, connection, dir } = await composeHost({ script });
+    const observed = await composeWithEntrypoint.observe(connection, host);
+    expect(observed).toMatchObject({ obstacle: null, hasGuards: false });
+    await composeWithEntrypoint.executeStep(connection, host, INSTALL, observed, null);
+    expect(readFileSync(join(dir, 'fleet-role.d/node-entrypoint.sh'), 'utf8')).toBe(OURS);
+  });
+
+  test("that an earlier release has replaced in the collection's project stays replaced", async () => {
+    const { host, connection } = await composeHost({ script: OURS, env, running: INSTALLED });
+    for (const runtime of [compose, composeWithEntrypoint])
+      expect(await runtime.observe(connection, host)).toMatchObject({ obstacle: null, hasGuards: true });
   });
 });

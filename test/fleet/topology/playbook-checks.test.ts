@@ -141,6 +141,12 @@ const REJECTED: readonly (Case & { readonly lines: readonly number[]; readonly f
     lines: [2],
   },
   {
+    edit: 'list the node names without their domain',
+    groupVars: { tailnet_domain: 'example.ts.net' },
+    groupChange: { tls_sans: ['a.example.ts.net', 'b', 'c'] },
+    lines: [3],
+  },
+  {
     edit: 'promote a host with an IP address',
     hosts: { ...FOUR, d: { node_address: '192.0.2.4' } },
     change: { c: AGENT },
@@ -228,6 +234,10 @@ test.each<Case>([
     groupVars: { tls_sans: ['a', 'b', 'c'] },
     hosts: { ...FOUR, d: { ...NATIVE, ...ELIGIBLE } },
     change: { c: AGENT, d: SERVER },
+  },
+  {
+    edit: 'cover the addresses with a wildcard',
+    groupVars: { tailnet_domain: 'example.ts.net', tls_sans: ['a', 'b', 'c', '*.example.ts.net'] },
   },
   { edit: 'promote a host with an empty SAN list', groupVars: { tls_sans: [] }, change: { c: AGENT } },
   { edit: 'use IP addresses on every host', hosts: { a: { node_address: '192.0.2.1' } } },

@@ -6,7 +6,7 @@ import { type CheckedHost, formatAssignment, lineOf, rejectHosts, rejection, tex
 /** The collection's tasks/main.yml looks for a Docker server's node name anywhere in the text of its SAN list. */
 export function checkTlsSans(hosts: readonly CheckedHost[]): readonly Warning[] {
   const servers = hosts.filter(({ role, runtime }) => role === 'server' && runtime === 'compose');
-  const omitted = servers.filter((host) => !host.tlsSans.some((san) => san.includes(nodeNameOf(host))));
+  const omitted = servers.filter((host) => !listsNodeName(host));
   const { declared = [], derived = [] } = Object.groupBy(omitted, ({ reader }) =>
     reader.texts(TLS_SANS)?.length ? 'declared' : 'derived',
   );
@@ -22,7 +22,31 @@ export function checkTlsSans(hosts: readonly CheckedHost[]): readonly Warning[] 
     const fix = `Set ${formatAssignment(host.location, TLS_SANS, [...host.tlsSans, ...missingSans(host)])} for ${host.name}`;
     return rejection(host.location, [host.name], reason([host.name]), fix);
   });
-  return [...additions, ...overrides];
+  return [...additions, ...overrides, ...checkAddressesInSans(hosts)];
+}
+
+/**
+ * The playbook accepts a list that has `n2` but not its address `n2.example.net`. A server that joins through that
+ * address verifies it, and exits. A list without the node name is left to the playbook's own rule.
+ */
+function checkAddressesInSans(hosts: readonly CheckedHost[]): readonly Warning[] {
+  const servers = hosts.filter(({ role }) => role === 'server');
+  // All servers share one certificate, to which k3s adds their node names.
+  const names = servers.flatMap((host) => [...host.tlsSans, nodeNameOf(host)]).map((name) => name.toLowerCase());
+  const isCovered = (address: string): boolean =>
+    names.includes(address) || names.includes(address.replace(/^[^.]+/, '*'));
+  const omitted = servers.filter((host) => listsNodeName(host) && !isCovered(host.address.toLowerCase()));
+  return [...Map.groupBy(omitted, (host) => lineOf(host, TLS_SANS)).values()].flatMap((group) => {
+    const affected = group.map(({ name }) => name);
+    const message = `A server may be unable to join through ${listNames(affected)}, because the TLS SANs omit the address in the join URL. Add ${group.map(({ address }) => address).join(', ')} to ${TLS_SANS}.`;
+    return group
+      .slice(0, 1)
+      .map(({ reader }) => ({ code: 'collection-rejects', message, ...reader.location(TLS_SANS), hosts: affected }));
+  });
+}
+
+function listsNodeName(host: CheckedHost): boolean {
+  return host.tlsSans.some((san) => san.includes(nodeNameOf(host)));
 }
 
 function nodeNameOf({ nodeName, name }: CheckedHost): string {

@@ -14,7 +14,7 @@ import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { ENGINE_FUNCTIONS, parseEngine } from './engine.js';
-import { ENV_NAMES, type EnvVariable, isEnvName } from './env.js';
+import { ENV_NAMES, type EnvVariable, isCollectionEnv, isEnvName } from './env.js';
 import {
   type Container,
   type CreatedService,
@@ -104,12 +104,14 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
   const files = ROLE_FILES.flatMap((name): [string, string][] => valuesOf(name).map((text) => [name, text]));
   const services: Services = config.services ?? {};
   const definitions = readServices(services);
+  const env = valuesOf('env').flatMap(parseEnvLine);
   const dockerProblem = parseEngine(valuesOf);
   return {
     files: new Map(files),
     format1: readFormat1(lines),
     override: identifyOverride(valuesOf('override')[0]),
-    env: valuesOf('env').flatMap(parseEnvLine),
+    env,
+    belongsToCollection: lines.includes('collection') || isCollectionEnv(env),
     containers: byRole(containers),
     definitions: byRole(definitions),
     otherServices: readOtherServices(services).filter(

@@ -18,7 +18,7 @@ import { parseRecoveryFiles } from '../recovery/files.js';
 import { maskTrailingText } from '../remote/redact-secrets.js';
 import { composeCommand, explainMissedNode, missingServices, recreateCommands, restoreCommands } from './advice.js';
 import { observeDatastore, unknownDatastore } from './datastore.js';
-import { editsForPeerAddress, isCollectionEnv, isLiteral, joinUrlIn, variableIn } from './env.js';
+import { editsForPeerAddress, isLiteral, joinUrlIn, variableIn } from './env.js';
 import { classifyManagedFiles, keepsRoleFile, needsJoinUrlFile } from './files.js';
 import { type Probe, parseProbe } from './probe.js';
 import {
@@ -258,7 +258,7 @@ function explainUnchangeable(host: Host, project: Project, probe: Probes, replac
   const unguarded = all.find((each) => !probe[each.role].enforcesRole);
   if (!replacesEntrypoint && unguarded !== undefined) {
     // The collection's entrypoint sets k3s flags that fleet-role's lacks.
-    const fix = isCollectionEnv(project.env)
+    const fix = project.belongsToCollection
       ? 'Update the collection exadev.github_runner to 2.34 or newer and run its playbook.'
       : "If the collection exadev.github_runner installed it, update that to 2.34 or newer. Otherwise use the entrypoint of fleet-role's examples/node, and pass it the same k3s flags.";
     return `The entrypoint ${unguarded.entrypoint} of ${unguarded.name} ignores the role file. ${fix}`;

@@ -6,7 +6,7 @@ import type { EngineFault } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import type { Format1 } from '../format-migration/compose.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { type EnvVariable, isCollectionEnv } from './env.js';
+import type { EnvVariable } from './env.js';
 
 /** The mount point of the role directory in both services. */
 export const ROLE_MOUNT = '/etc/github-runner';
@@ -103,6 +103,8 @@ export interface Project {
   readonly format1: Format1;
   /** The variables of `.env` that are in `ENV_NAMES`. */
   readonly env: readonly EnvVariable[];
+  /** Some version of exadev.github_runner wrote `.env`. An old one shows that only in the file's first comment. */
+  readonly belongsToCollection: boolean;
   readonly containers: { readonly [R in Role]: Container | null };
   readonly definitions: { readonly [R in Role]: Definition | null };
   /** The services that do not run k3s. */
@@ -158,7 +160,7 @@ export function isMounted(container: Container | null, definition: Definition | 
  * therefore only keep a replacement that an earlier release has put into effect.
  */
 export function mayReplaceEntrypoint(project: Project): boolean {
-  if (!isCollectionEnv(project.env)) return true;
+  if (!project.belongsToCollection) return true;
   const isInstalled = (each: Container | Definition | null): boolean => each?.entrypoint === INSTALLED_ENTRYPOINT;
   const containers = listContainers(project);
   return (

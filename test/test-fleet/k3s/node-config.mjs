@@ -2,10 +2,10 @@
 
 import * as api from './kubernetes.mjs';
 import { retry } from './loops.mjs';
-import { command, NODE, option, optionList } from './settings.mjs';
+import { CRITICAL_FLAGS, command, NODE, option, optionList } from './settings.mjs';
 
 /** k3s publishes all its arguments. */
-const PUBLISHED = ['node-label', 'node-taint', 'kubelet-arg', 'node-ip', 'vpn-auth-file'];
+const PUBLISHED = ['node-label', 'node-taint', 'kubelet-arg', 'node-ip', 'vpn-auth-file', ...CRITICAL_FLAGS];
 
 /** Labels are added and overwritten, but never removed. */
 export function publishNodeConfig() {

@@ -73,6 +73,13 @@ const CRITICAL = {
   'secrets-encryption-provider': 'aescbc',
 };
 
+/** The flags behind `criticalOptions`, except the secret one. */
+export const CRITICAL_FLAGS = [
+  ...CRITICAL_SWITCHES,
+  ...Object.keys(CRITICAL).filter((name) => name !== 'agent-token'),
+  ...['cluster-cidr', 'service-cidr', 'cluster-dns', 'disable'],
+];
+
 /** The options that a joining server must share with the cluster (CriticalControlArgs in pkg/daemons/config). */
 export function criticalOptions() {
   const serviceRanges = optionList('service-cidr').join() || '10.43.0.0/16';

@@ -106,6 +106,13 @@ const TRUST: readonly Mutation[] = [
     test: { file: 'test/reconcile/executor/reused-answers.test.ts', name: 'every server is asked' },
   },
   {
+    name: 'observation: a batch begins on an observation from before slow preflight checks',
+    file: 'src/reconcile/executor/execute.ts',
+    from: 'run.observer.isOutdated ?',
+    to: 'false ?',
+    test: { file: 'test/reconcile/executor/run-observer.test.ts', name: 'no server restarts' },
+  },
+  {
     name: 'observation: a server with other members keeps its identity',
     file: 'src/reconcile/observe/observe-servers.ts',
     from: '&& memberListKey(server) === memberListKey(reference)',

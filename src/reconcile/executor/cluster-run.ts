@@ -67,12 +67,12 @@ export function createStepContext(run: ClusterRun, observations: Map<string, Hos
  * the lock was acquired.
  */
 export async function acquireLock(run: ClusterRun): Promise<boolean> {
-  const { lock, view, options } = run;
+  const { lock, view, observer, options } = run;
   const isAcquired = await lock.acquire(
     () => view.facts().members.apiServers,
     () => isBlockedByEtcdAlarm(run),
   );
-  if (isAcquired) view.replan(await options.assess(view.assessment.input));
+  if (isAcquired) observer.adopt(await options.assess(view.assessment.input));
   return isAcquired;
 }
 

@@ -5,7 +5,7 @@
 // is left out of the later batches.
 
 import type { Step } from '../../operations/step.js';
-import { endsK3s } from '../../operations/step-properties.js';
+import { endsK3s, isDisruptive } from '../../operations/step-properties.js';
 import { failed, type StepResult } from '../../operations/step-result.js';
 import { workBefore } from '../../plan/apply/pending-work.js';
 import { simulateStep } from '../../plan/plan-steps.js';
@@ -83,11 +83,14 @@ function listNodesThatMayStop(facts: Facts, stepsByHost: ReadonlyMap<string, rea
 
 /** Executes one host's steps in order, until one fails or may not start. */
 async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, steps: readonly Step[]): Promise<void> {
+  // Once a host is fenced or stopped, it takes its other steps however long they last, to return to service.
+  const firstDisruption = steps.find((step) => isDisruptive(step) || needsAuthorization(step));
   for (const step of steps) {
     // If this run has just stopped the only server, the lock cannot be verified until that server starts again. So
     // nothing holds back the start that follows a stop, not even a cancellation.
     if (!isStartAfterStop(step, batch.done)) {
       if (run.options.signal.aborted) return;
+      if (step === firstDisruption && hasOutlastedObservation(run, batch)) break;
       if (!batch.isApiDown) {
         const trustsRenewal = !needsFreshEvidence(step);
         const held = await run.lock.verifyOrAbort(batch.nodesThatMayStop, { trustsRenewal });
@@ -110,6 +113,14 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
   }
   // A step that goes through the API can change the host too, so its observation is stale in any case.
   batch.observations.delete(host);
+}
+
+/**
+ * A host may have waited long for its turn, as behind the drains of twenty other agents. Its disruption is then left to
+ * the next batch. A batch that has completed no step yet goes ahead, so that the run always makes progress.
+ */
+function hasOutlastedObservation({ observer }: ClusterRun, { done }: Batch): boolean {
+  return done.length > 0 && observer.isOutdated;
 }
 
 function isStartAfterStop(step: Step, done: readonly DoneStep[]): boolean {

@@ -21,6 +21,7 @@
 import { describeWait } from '../../diagnosis/views/waits.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';
+import { confirmationKey } from '../../operations/step-properties.js';
 import type { NextSteps } from '../../plan/host-plan.js';
 import { nextSteps } from '../../plan/next-steps.js';
 import { Scope } from '../../preflight/scope.js';
@@ -59,7 +60,7 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
  * in `view.state`, from which the next pass plans, and a failed step is recorded in `outcome`.
  *
  * To save time, the observation after a batch is partial. It copies the hosts that the batch did not touch from the
- * previous observation, and may copy the health of the servers too. Parts 1 and 3 replace those copies when it matters.
+ * previous observation, and may copy the health of the servers too. Parts 1 to 3 replace those copies when it matters.
  */
 async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
   const { view, observer, outcome } = run;
@@ -115,11 +116,30 @@ async function executeOrAcquireLock(run: ClusterRun, batch: readonly Step[]): Pr
   // The lock is stored in the cluster. Steps that run without its API, such as those that restore it, need no lock.
   const isApiDown = !hasUsableApi(run.view.facts());
   if (run.lock.isHeld || isApiDown) {
-    await executeBatch(run, batch, isApiDown);
+    const steps = run.observer.isOutdated ? await planAgain(run, batch) : batch;
+    if (steps.length > 0) await executeBatch(run, steps, isApiDown);
     return { isLockUnavailable: false };
   }
   const isAcquired = await acquireLock(run);
   return { isLockUnavailable: !isAcquired };
+}
+
+/**
+ * Renews an outdated observation. Returns the batch if the planner's answer has stayed the same, and otherwise no step,
+ * so that the next pass starts over. It must not always start over: the preflight checks are repeated while they block
+ * the run, and slow ones would outdate each observation before the repairs that they permit.
+ */
+async function planAgain({ view, observer, outcome }: ClusterRun, batch: readonly Step[]): Promise<readonly Step[]> {
+  // GitHub kills a cancelled job within ten seconds, which an observation could use up.
+  if (!outcome.allowed.continues) return [];
+  const summarize = (steps: readonly Step[]): string =>
+    [hasUsableApi(view.facts()), ...steps.map(confirmationKey)].join();
+  const before = summarize(nextSteps(view.state).steps);
+  await observer.observeAwakeHosts();
+  const { steps } = nextSteps(view.state);
+  if (summarize(steps) !== before) return [];
+  const admitted = new Set(batch.map(confirmationKey));
+  return steps.filter((step) => admitted.has(confirmationKey(step)));
 }
 
 /**

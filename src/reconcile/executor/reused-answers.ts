@@ -14,10 +14,8 @@ import { needsAuthorization } from './step-authorization.js';
 // matter to the next step. This decides when an observation may keep the servers' earlier health and record.
 //
 // For example, after a run has recorded the cluster identity on a new server, its next step uncordons that server. The
-// Nodes are enough for that. The drain after it needs to know that every server is healthy now.
-
-/** The servers' health is not kept for longer than this. A drain can take an hour, in which any server may fail. */
-const MAX_HEALTH_AGE_MILLISECONDS = 60_000;
+// Nodes are enough for that. The drain after it needs to know that every server is healthy now. `RunObserver`
+// limits the age of everything that is kept.
 
 /** These steps wait, save a snapshot, write configuration or edit a Node. None takes anything out of service. */
 const HARMLESS: readonly StepSelector[] = [
@@ -46,8 +44,8 @@ function changesServer(step: Step): boolean {
 
 /** Tracks which parts of a run's latest observation come from an earlier one. */
 export class ReusedAnswers {
-  /** When the reused health of the servers was read. Null if the latest observation has read it itself. */
-  #healthReadAt: number | null = null;
+  /** The latest observation has not read the health of the servers itself. */
+  #hasReusedHealth = false;
   /** The run has written the last-applied record since the latest observation. */
   #hasWrittenRecord = false;
 
@@ -56,21 +54,17 @@ export class ReusedAnswers {
   }
 
   /** What the observation after the steps `executed` may keep of `latest`, if the plan continues with `next`. */
-  select(latest: Observation, executed: readonly Step[], next: Step, now: number): EarlierAnswers {
-    const readAt = this.#healthReadAt ?? latest.time;
-    // If the clock has been set back, the age is unknown.
-    const isRecent = readAt !== undefined && now >= readAt && now - readAt < MAX_HEALTH_AGE_MILLISECONDS;
+  select(latest: Observation, executed: readonly Step[], next: Step): EarlierAnswers {
     return {
       servers: latest.servers,
       keepsRecord: !this.#hasWrittenRecord,
-      keepsHealth: isRecent && !needsFreshEvidence(next) && !executed.some(changesServer),
+      keepsHealth: !needsFreshEvidence(next) && !executed.some(changesServer),
     };
   }
 
-  /** An observation has replaced `previous`, and was allowed to keep `kept`. */
-  noteObservation(previous: Observation, kept: EarlierAnswers | undefined): void {
-    if (kept?.keepsHealth) this.#healthReadAt ??= previous.time ?? 0;
-    else this.#healthReadAt = null;
+  /** There is a new observation, which was allowed to keep `kept`. */
+  noteObservation(kept: EarlierAnswers | undefined): void {
+    this.#hasReusedHealth = kept?.keepsHealth === true;
     this.#hasWrittenRecord = false;
   }
 
@@ -79,7 +73,7 @@ export class ReusedAnswers {
    * predicted, but the run may now have other steps, or end.
    */
   sufficeFor(steps: readonly Step[]): boolean {
-    if (this.#healthReadAt === null) return true;
+    if (!this.#hasReusedHealth) return true;
     return steps.length > 0 && !steps.some(needsFreshEvidence);
   }
 }

@@ -2,19 +2,24 @@
 // and remembers what it has reused, so that neither a risky step nor the end of the run rests on an old answer.
 //
 // For example, after a batch on n4, only n4 and the servers' API are asked. If n7 has failed meanwhile, the run does
-// not see that yet. Before it ends, it therefore observes n7 and all other hosts again.
+// not see that yet. Before it ends, it therefore observes n7 and all other hosts again. It does the same before its
+// next step once the last complete observation is a minute old.
 
 import type { Step } from '../../operations/step.js';
 import { restoresApi } from '../../plan/plan-steps.js';
 import { listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import type { DoneStep } from '../../state/observed/observation.js';
+import type { Assessment } from '../assess/assess.js';
 import { observe } from '../observe/observe-cluster.js';
 import type { EarlierAnswers } from '../observe/observe-servers.js';
 import type { ApplyOptions } from './apply-options.js';
 import { ReusedAnswers } from './reused-answers.js';
 import type { RunView } from './run-view.js';
 import type { StepTracker } from './step-tracker.js';
+
+/** A drain can take an hour, and the preflight checks can build images for minutes. Any host may fail meanwhile. */
+const MAX_AGE_MILLISECONDS = 60_000;
 
 type HostObservations = ReadonlyMap<string, HostObservation>;
 
@@ -37,6 +42,11 @@ export class RunObserver {
   readonly #options: ApplyOptions;
   readonly #answers = new ReusedAnswers();
   #hasReusedHosts = false;
+  /**
+   * When the last complete observation ended: one that asked the servers and every host that is not asleep. With many
+   * hosts or SSH timeouts, it may itself take longer than the age limit, so its start would leave no time for a step.
+   */
+  #completedAt: number;
   /** The run began by restoring the API, and has not been able to read the last applied commit since. */
   #lacksBase: boolean;
 
@@ -44,12 +54,21 @@ export class RunObserver {
     this.#view = view;
     this.#steps = steps;
     this.#options = options;
+    // Only the start of the first observation is known. The operator may have left the prompt open since.
+    this.#completedAt = view.assessment.observed.time ?? options.clock();
     this.#lacksBase = restoresApi(steps.remaining);
   }
 
   /** The latest observation took over some host that is not asleep from an earlier one. The run must not end on it. */
   get hasReusedHosts(): boolean {
     return this.#hasReusedHosts;
+  }
+
+  /** Some part of the latest observation may be over the age limit. `observeAwakeHosts` renews it. */
+  get isOutdated(): boolean {
+    const age = this.#options.clock() - this.#completedAt;
+    // If the clock has been set back, the age is unknown.
+    return age < 0 || age >= MAX_AGE_MILLISECONDS;
   }
 
   /** Whether these steps may run on the latest observation, which may have reused the servers' health. */
@@ -60,6 +79,14 @@ export class RunObserver {
   /** The run is about to write the last-applied record, so the next observation must read it again. */
   noteRecordWrite(): void {
     this.#answers.noteRecordWrite();
+  }
+
+  /** Replaces the latest observation with that of an assessment, which has just asked every host and server. */
+  adopt(latest: Assessment): void {
+    this.#view.replan(latest);
+    this.#answers.noteObservation(undefined);
+    this.#hasReusedHosts = false;
+    this.#completedAt = this.#options.clock();
   }
 
   /** Asks the servers' API everything again, and keeps the observations of the hosts. */
@@ -81,10 +108,11 @@ export class RunObserver {
     if (this.#hasDrainedReplacement(done)) return this.#assessAgain(done);
 
     const [nextStep] = this.#steps.remaining.steps;
-    if (nextStep === undefined) return this.#observe(this.#selectSleepingHosts(unchangedHosts), done);
+    if (nextStep === undefined || this.isOutdated)
+      return this.#observe(this.#selectSleepingHosts(unchangedHosts), done);
 
     if (!mayReuseAnswers) return this.#observe(unchangedHosts, done);
-    const answers = this.#answers.select(this.#view.assessment.observed, steps, nextStep, this.#options.clock());
+    const answers = this.#answers.select(this.#view.assessment.observed, steps, nextStep);
     return this.#observe(unchangedHosts, done, answers);
   }
 
@@ -98,9 +126,12 @@ export class RunObserver {
     const previous = assessment.observed;
     const history = { ...previous, done: [...previous.done, ...newlyDone] };
     const observed = await observe(assessment.input.desired, this.#options, history, reusedHosts, reusedAnswers);
-    this.#view.replan({ ...assessment, observed });
-    this.#answers.noteObservation(previous, reusedAnswers);
     this.#hasReusedHosts = this.#selectSleepingHosts(reusedHosts).size < reusedHosts.size;
+    if (!this.#hasReusedHosts && !reusedAnswers?.keepsHealth) this.#completedAt = this.#options.clock();
+    // Only an assessment looks up the etcd leader. A restart needs it until its first step has stored the order.
+    const leader = history.done.length === 0 ? previous.leader : undefined;
+    this.#view.replan({ ...assessment, observed: { ...observed, leader } });
+    this.#answers.noteObservation(reusedAnswers);
     if (this.#lacksBase && this.#view.facts().members.identity !== null) await this.#assessAfterOutage();
   }
 
@@ -108,9 +139,7 @@ export class RunObserver {
   async #assessAgain(newlyDone: readonly DoneStep[] = []): Promise<void> {
     const { input, observed: previous } = this.#view.assessment;
     const latest = await this.#options.assess(input);
-    this.#view.replan({ ...latest, observed: { ...latest.observed, done: [...previous.done, ...newlyDone] } });
-    this.#answers.noteObservation(previous, undefined);
-    this.#hasReusedHosts = false;
+    this.adopt({ ...latest, observed: { ...latest.observed, done: [...previous.done, ...newlyDone] } });
   }
 
   /**
@@ -134,11 +163,13 @@ export class RunObserver {
   }
 
   /**
-   * A host is asleep if it is unreachable and this run has not started k3s on it. Asking it again would only cost
-   * another timeout, so even the last observation leaves it out.
+   * A host is asleep if it is unreachable, this run has not started k3s on it, and no step remains for it, such as the
+   * deletion of its Node. Asking it again would only cost another timeout, so even the last observation leaves it out.
    */
   #selectSleepingHosts(hosts: HostObservations): HostObservations {
     const facts = this.#view.facts();
-    return new Map([...hosts].filter(([name, { kind }]) => kind === 'unreachable' && !facts.host(name)?.wasStarted));
+    const hostsWithSteps = new Set(this.#steps.remaining.steps.map(({ host }) => host));
+    const isLeftAlone = (name: string): boolean => !facts.host(name)?.wasStarted && !hostsWithSteps.has(name);
+    return new Map([...hosts].filter(([name, { kind }]) => kind === 'unreachable' && isLeftAlone(name)));
   }
 }

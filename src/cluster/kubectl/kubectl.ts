@@ -119,8 +119,9 @@ export async function readApiUrl(server: Kubectl): Promise<Known<string>> {
 
 /** Returns fewer results than calls if the output is incomplete. */
 function parseResults(stdout: string, mark: string, host: string): readonly KubectlResult[] {
-  // Captures a call's output, its exit status and its error.
-  const each = new RegExp(`([^]*?)\\n${mark} (\\d+) (.*)\\n`, 'g');
+  // Captures a call's output, its exit status and its error. Only a line feed ends the error. `.` would also stop at a
+  // carriage return, and the call would then get the status of the next one.
+  const each = new RegExp(`([^]*?)\\n${mark} (\\d+) ([^\\n]*)\\n`, 'g');
   return [...stdout.matchAll(each)].map(([, text = '', status, stderr = '']) =>
     status === '0'
       ? { kind: 'ok', text }

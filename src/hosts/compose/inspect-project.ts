@@ -145,9 +145,9 @@ function identifyOverride(header: string | undefined): Project['override'] {
 
 /** Parses a line of `grep -n`, such as `3:export K3S_NODE_NAME="n4"`. */
 function parseEnvLine(line: string): EnvVariable | [] {
-  const [, number = '', name = '', value = ''] = /^(\d+): *(?:export +)?([^=]+)=(.*)$/.exec(line) ?? [];
+  const [, number = '', name = '', value = ''] = /^(\d+): *(?:export +)?([^=]+)=(.*)$/s.exec(line) ?? [];
   if (!isEnvName(name)) return [];
-  return { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/, '$2') };
+  return { line: Number(number), name, value: value.trim().replace(/^(["'])(.*)\1$/s, '$2') };
 }
 
 /** `listed` has a line `KEY NAME` for each volume that Compose has created. An external volume is only `declared`. */

@@ -31,8 +31,8 @@ export function byPath(entries: readonly ExistingFile[]): FilesByPath {
   return new Map(entries.map((entry) => [entry.path, entry]));
 }
 
-/** One line of print-files.sh: `MODE =BASE64 PATH`. */
-const ENTRY_LINE = /^(\d+) =(\S*) (.+)$/gm;
+/** One line of print-files.sh: `MODE =BASE64 PATH`. Only a line feed ends it, as a path may hold a carriage return. */
+const ENTRY_LINE = /(?<=^|\n)(\d+) =(\S*) ([^\n]+)/g;
 
 /** The SHA-256 of a file, made on its host. Null if the path is free, and empty if it is not a regular file. */
 export async function digestOfFile(connection: Connection, path: string): Promise<string | null> {

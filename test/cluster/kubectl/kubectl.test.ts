@@ -35,6 +35,15 @@ describe('kubectl on a host', () => {
     ]);
   });
 
+  it.each(['\r', '\u2028', '\u2029'])('keeps an error that contains %j with its own call', async (character) => {
+    const script = `[ "$1" = good ] || { printf 'first${character}second\\n' >&2; exit 1; }`;
+    const kubectl = kubectlOn('n1', localShell, { kubectl: ['sh', '-c', script, 'kubectl'], k3s: [], dataDir: '' });
+    expect(await kubectl.run([{ args: ['bad'] }, { args: ['good'] }])).toEqual([
+      { kind: 'refused', why: expect.stringMatching(/^n1: first\ssecond$/) },
+      { kind: 'ok', text: '' },
+    ]);
+  });
+
   describe('in a container', () => {
     /** Stands for `docker exec`, whose commands print the ID of the process that entered the container. */
     const execPrefix = ['sh', '-c', 'ENTRY=$$ exec "$@"', 'exec'];

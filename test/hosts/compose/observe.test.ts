@@ -88,6 +88,11 @@ test.each([
   ).toEqual(stale);
 });
 
+test.each(['\r', '\u2028'])('a variable of .env whose value contains %j is read whole', (character) => {
+  const { env } = parseProject({ kind: 'done', stdout: `env 1:K3S_TLS_SAN_LIST="a${character}b"` });
+  expect(env).toEqual([{ line: 1, name: 'K3S_TLS_SAN_LIST', value: `a${character}b` }]);
+});
+
 test("the observation has the certificates that the container's probe found", async () => {
   const { cert } = await issue({ until: '2031-01-01' });
   const paths = ['server/tls/client-admin.crt', 'server/tls/server-ca.crt', 'agent/server-ca.crt'];

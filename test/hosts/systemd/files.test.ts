@@ -73,3 +73,11 @@ test('a link has the mode of its target, which makePrivate changes', async () =>
   await makePrivate(connect(), [link]);
   expect((await readFiles(connect(), [link])).get(link)?.mode).toBe('600');
 });
+
+test.each(['\r', '\u2028'])('a file whose name contains %j is not taken for another', async (character) => {
+  const path = await createFile(0o644);
+  const other = `${path}${character}copy`;
+  await writeFile(other, 'other');
+  const files = await readFiles(connect(), [path, other]);
+  expect([files.get(path)?.text, files.get(other)?.text]).toEqual(['old', 'other']);
+});

@@ -100,7 +100,7 @@ export const isDisruptive: StepTest = where('disrupts', 'pods', 'service', 'memb
  * a stop follows it unless the host is lost.
  */
 export const displacesPods: StepTest = where('disrupts', 'pods', 'service', 'node');
-/** k3s stops running on the host. A removed member exits by itself. */
+/** k3s stops working on the host. After its member's removal, it exits or runs on without a datastore. */
 export const endsK3s: StepTest = where('disrupts', 'service', 'member');
 
 /** The step would end a job on the host, such as the one that runs fleet-role. */

@@ -37,6 +37,8 @@ const buildsImages = isCollection && !isNative(tool);
 /** The agent that is promoted is the collection's standby: it has the server's volume, but no image or container. */
 const eligible = tool === 'collection-mac' ? ['mini-4'] : [];
 const hasVolumes = tool === 'collection-mac';
+/** The collection pins k3s v1.34.1, which keeps running after its member's removal. */
+const outlivesRemoval = tool === 'collection-mac' && !k3sSource(true).isReal;
 const isFullSuite = inject('isFullSuite');
 /**
  * Under Compose, the default suite leaves several operations to other scenarios. `collection-mixed` has a rollout, a
@@ -195,6 +197,20 @@ async function expectDrainToWait(run: Promise<ActionResult>): Promise<void> {
     .toMatchObject([{ node: expect.stringMatching(/^mini-[2-5]$/), phase: 'Running' }]);
 }
 
+const COUNT_KUBECTL = 'wc -l </opt/stand-in/starts/kubectl';
+
+/**
+ * Lets k3s on mini-1 outlive its removal. Five seconds after that removal, while the run still waits for etcd to settle,
+ * this returns how often kubectl had started there by the removal. It returns nothing if the API server has exited.
+ */
+async function watchRemoval(): Promise<string> {
+  const tombstone = '/var/lib/docker/volumes/github-runner_k3s-data/_data/server/db/etcd/tombstone';
+  const script = `echo lingering >/opt/stand-in/release
+    until [ -e ${tombstone} ]; do sleep 0.5; done
+    count=$(${COUNT_KUBECTL}) && sleep 5 && pgrep -x kube-apiserver >/dev/null && echo "$count"`;
+  return (await fleet.machine('mini-1').try(script, '', 1_200_000)).stdout;
+}
+
 stage(
   `a push moves the first server${workloads ? ', waits for its runner and moves its Deployment' : ''}`,
   async () => {
@@ -208,12 +224,17 @@ stage(
     await managed.git('merge', '--no-ff', '--no-edit', 'move');
     const after = await managed.git('rev-parse', 'HEAD');
     if (hasVolumes) await killDuringCopy(managed, 'mini-4', await managed.git('rev-parse', 'move'));
+    const removal = outlivesRemoval ? watchRemoval() : null;
     [move, moveCost] = await withCost(fleet, async () => {
       const running = managed.run(pushEvent({ before, after }));
       if (workloads) await expectDrainToWait(running);
       return running;
     });
     expectResult(move, 'applied');
+    if (removal !== null) {
+      const count = await fleet.machine('mini-1').run(COUNT_KUBECTL);
+      expect.soft(await removal, 'the removed server kept running, and its API was not asked').toBe(count);
+    }
     expectCheckRun('apply', after, ['mini-1', 'mini-4']);
     expect(await fleet.voters(WITNESS)).toEqual(SERVERS);
     expect(await fleet.ready(WITNESS)).toEqual(HOSTS);

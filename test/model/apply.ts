@@ -61,6 +61,6 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   };
   const first = await assess();
   const result = await applyCluster(first, { ...options, assess, ...scenario.options });
-  const { log, trace, state } = simulation;
-  return { ...result, log, trace, state, first };
+  const { log, trace, state, hungRequests } = simulation;
+  return { ...result, log, trace, state, hungRequests, first };
 }

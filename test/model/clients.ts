@@ -90,6 +90,8 @@ export class Simulation implements Backend {
   readonly log: string[] = [];
   /** `machine` is the one that the step has affected, which need not be the one that it names. */
   readonly trace: { step: Step; machine: string; before: State; after: State }[] = [];
+  /** The machine of each request that has gone to the API of a removed server. */
+  readonly hungRequests: string[] = [];
   readonly #hooks: Hooks;
   #attempts = 0;
   #messages = 0;
@@ -113,6 +115,14 @@ export class Simulation implements Backend {
         this.state = this.#hooks.onWait?.(this.state) ?? this.state;
       },
     };
+  }
+
+  hangsOn(machine: string): boolean {
+    const { at, server, tombstone } = machineOf(this.state, machine);
+    if (at !== 'up' || server !== 'runs' || !tombstone) return false;
+    this.hungRequests.push(machine);
+    this.now += 20_000;
+    return true;
   }
 
   #distorted(): Observation | undefined {
@@ -246,7 +256,8 @@ export class Simulation implements Backend {
     const server = observeServer(this.state, machine);
     const { slow, isApiSilent } = this.#hooks;
     const late = unknown(`${machine}: kubectl timed out after 90 seconds`);
-    if (isApiSilent) return { identity: late, members: late, ready: late, nodes: late, record: late };
+    if (isApiSilent || this.hangsOn(machine))
+      return { identity: late, members: late, ready: late, nodes: late, record: late };
     this.#firstQueryAt ??= this.now;
     const isLate = slow?.machine === machine && this.now - this.#firstQueryAt < slow.lasts;
     return isLate && valueOr(server.ready, false) ? { ...server, ready: late } : server;
@@ -318,7 +329,11 @@ export class Simulation implements Backend {
       },
       acquire: async (through) => {
         this.log.push('lock');
-        const verify = async () => (isApiUp(through()) ? OK : failed('the API is down'));
+        const verify = async () => {
+          // Any of these servers may get the request, because one that has failed to answer is tried last.
+          for (const host of through()) this.hangsOn(this.#at(host));
+          return isApiUp(through()) ? OK : failed('the API is down');
+        };
         return { kind: 'held', lock: { verify, release: async () => OK } };
       },
       lockState: async (through) =>

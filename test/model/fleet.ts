@@ -121,6 +121,8 @@ export interface State {
   readonly hasAliases?: boolean;
   /** Members and Nodes have addresses that the inventory does not know. */
   readonly isOnMesh?: boolean;
+  /** k3s keeps running after its member's removal, as v1.34.1 does. Otherwise it exits. */
+  readonly outlivesRemoval?: boolean;
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
@@ -337,9 +339,10 @@ export function settle(state: State): State {
     if (machine.server !== 'runs' || machine.at !== 'up' || machine.data === null) continue;
     const { cluster, member } = machine.data;
     const isListed = next.clusters[cluster]?.some(({ id }) => id === member);
-    // k3s writes a tombstone and exits, and the restart policy starts it again.
-    if (!isListed && hasQuorum(next, cluster))
-      next = start(withMachine(next, name, { tombstone: true, server: 'off' }), name, 'server');
+    if (isListed || !hasQuorum(next, cluster)) continue;
+    // k3s writes a tombstone. If it exits, the restart policy starts it again.
+    next = withMachine(next, name, { tombstone: true });
+    if (!state.outlivesRemoval) next = start(withMachine(next, name, { server: 'off' }), name, 'server');
   }
   return next;
 }

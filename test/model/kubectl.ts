@@ -21,6 +21,8 @@ export interface Backend {
   readonly now: number;
   /** The data of the ConfigMap kube-system/fleet-role. */
   configMap: Readonly<Record<string, string>> | null;
+  /** Sends a request to the machine's API, and returns whether it has run into a timeout. */
+  hangsOn(machine: string): boolean;
 }
 
 /** An object's values by JSONPath. */
@@ -42,6 +44,7 @@ function respond(backend: Backend, host: string, { args, input }: KubectlCall): 
   const option = (name: string) => args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
   if (!isOperable(state, host)) return { kind: 'unreachable', why: `${host} is unreachable` };
   if (args[0] === 'config') return ok('https://127.0.0.1:6443');
+  if (backend.hangsOn(host)) return { kind: 'timed-out', why: `${host}: kubectl timed out` };
   const cluster = servedBy(state, host);
   if (cluster === null) return refused(`${host}: the connection to the server was refused`);
   const serverName = option('tls-server-name');

@@ -24,8 +24,22 @@ export function watchedServers({ hosts, state }: Facts, step: Step): readonly Ho
   return awaitsServer || otherVoters.length === 0 ? own : otherVoters;
 }
 
+/**
+ * The servers to use for a request during a batch. A server that is fenced for its removal can lose its member at any
+ * moment, and its API may hang from then on. So it is used only if no other server responds.
+ */
+export function lastingApiServers(facts: Facts): readonly Host[] {
+  const { apiServers } = facts.members;
+  const lasting = apiServers.filter(({ name }) => {
+    const host = facts.host(name);
+    return !(host?.hasFenceFile && host.needsMemberRemoval);
+  });
+  return lasting.length > 0 ? lasting : apiServers;
+}
+
 /** The servers to use for a request about `target`. The target itself is used only if no other server responds. */
-export function apiServersFor({ members: { apiServers } }: Facts, target: string): readonly Host[] {
+export function apiServersFor(facts: Facts, target: string): readonly Host[] {
+  const apiServers = lastingApiServers(facts);
   const others = apiServers.filter(({ name }) => name !== target);
   return others.length > 0 ? others : apiServers;
 }
@@ -33,7 +47,7 @@ export function apiServersFor({ members: { apiServers } }: Facts, target: string
 /** The hosts whose state may explain why a wait step timed out. */
 export function hostsToDiagnoseAfterTimeout(facts: Facts, step: Step): readonly string[] {
   if (step.action === 'await-ready' || step.action === 'await-voter') return [step.host];
-  // A removal is carried out by the other servers, and the removed one is expected to stop.
+  // A removal is carried out by the other servers, and the removed one is expected not to work.
   if (step.action === 'confirm-removed') return namesOf(apiServersFor(facts, step.host));
   return namesOf(watchedServers(facts, step));
 }

@@ -164,7 +164,8 @@ export function afterMemberRemoval(facts: Facts, host: HostFacts): Effect {
   });
   const servers = withoutServer(facts, host, responses);
   if (host.current?.roleFile === 'server') return { servers };
-  // A removed server writes a tombstone and exits. Its role file does not allow a server, so the guards then hold it.
+  // A removed server writes a tombstone. If it exits, the guards hold it, because its role file does not allow a
+  // server. If it keeps running, the same step stops it.
   return { onHost: { ...changeService(host, 'server', { state: 'held' }), tombstone: known(true) }, servers };
 }
 

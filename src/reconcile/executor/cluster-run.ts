@@ -1,4 +1,5 @@
 import type { Note } from '../../operations/refusal.js';
+import { lastingApiServers } from '../../plan/etcd/watched-servers.js';
 import { Scope } from '../../preflight/scope.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
@@ -69,7 +70,7 @@ export function createStepContext(run: ClusterRun, observations: Map<string, Hos
 export async function acquireLock(run: ClusterRun): Promise<boolean> {
   const { lock, view, observer, options } = run;
   const isAcquired = await lock.acquire(
-    () => view.facts().members.apiServers,
+    () => lastingApiServers(view.facts()),
     () => isBlockedByEtcdAlarm(run),
   );
   if (isAcquired) observer.adopt(await options.assess(view.assessment.input));

@@ -123,7 +123,7 @@ async function executeThroughApi(step: ClusterStep, host: HostFacts, context: St
   if (result.ok || !result.hasTimedOut) return result;
 
   if (step.action === 'await-workloads') return reportUnreadyWorkloads(step, result.reason, context);
-  const cause = await findCauseOfTimeout(hostsToDiagnoseAfterTimeout(facts, step), context);
+  const cause = await findCauseOfTimeout(step, context);
   return failed(`${result.reason} ${cause}`);
 }
 
@@ -141,9 +141,11 @@ function reportUnreadyWorkloads(
 }
 
 /** The API shows only that a node is missing. So the hosts that the step waited for are observed again to learn why. */
-async function findCauseOfTimeout(names: readonly string[], { facts, clients }: StepContext): Promise<string> {
+async function findCauseOfTimeout(step: Step, { facts, clients }: StepContext): Promise<string> {
   const { desired, intent, observed } = facts.state;
-  const otherHosts = new Map([...observed.hosts].filter(([name]) => !names.includes(name)));
+  const names = hostsToDiagnoseAfterTimeout(facts, step);
+  // The step's own host may have lost its member in this batch. Only its tombstone then keeps its API from being asked.
+  const otherHosts = new Map([...observed.hosts].filter(([name]) => name !== step.host && !names.includes(name)));
   const now = new Facts({ desired, intent, observed: await observe(desired, clients, observed, otherHosts) });
   return explainTimeout(now, facts, names);
 }

@@ -1,7 +1,7 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { Hosts } from '../../hosts/hosts.js';
 import { type Desired, type DesiredHost, hostsToContact, observationIfAddressTaken } from '../../state/desired.js';
-import type { HostObservation } from '../../state/observed/host.js';
+import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 import type { Observation } from '../../state/observed/observation.js';
@@ -41,9 +41,9 @@ export async function observe(
     await Promise.all(entries.map((entry) => limit(async () => [entry.host.name, await observeHost(entry)] as const))),
   );
 
-  // 2. Query the API of each running server.
+  // 2. Query the API of each running server that has not been removed from etcd.
   const contacted = entries.map(({ host }) => host);
-  const serving = contacted.filter(({ name }) => runsServer(hosts.get(name)));
+  const serving = contacted.filter(({ name }) => mayServeApi(hosts.get(name)));
   const queryServers = (): Promise<Observation['servers']> =>
     observeServers(serving, { desired, hosts, cluster: clients.cluster, limit, isFirst: done.length === 0, earlier });
   let servers = await queryServers();
@@ -63,8 +63,14 @@ export async function observe(
   return withJoinUrlProbes(desired, observed, clients);
 }
 
-function runsServer(observation: HostObservation | undefined): boolean {
-  return observation?.kind === 'reached' && valueOr(observation.services, null)?.server.state === 'running';
+function mayServeApi(observation: HostObservation | undefined): boolean {
+  if (observation?.kind !== 'reached' || wasRemoved(observation)) return false;
+  return valueOr(observation.services, null)?.server.state === 'running';
+}
+
+/** k3s may keep running after its member's removal. Its API then has no etcd, and each query runs into a timeout. */
+function wasRemoved({ tombstone }: ReachedHost): boolean {
+  return valueOr(tombstone, false);
 }
 
 function memberListsDiffer(servers: Observation['servers']): boolean {
@@ -106,7 +112,7 @@ export async function readLastApplied(
   if (!cluster.valid) return null;
   for (const { host } of hosts.filter((entry) => entry.host.role === 'server')) {
     const observed = await clients.hosts.observe(host);
-    if (observed.kind !== 'reached' || observed.engine !== undefined) continue;
+    if (observed.kind !== 'reached' || observed.engine !== undefined || wasRemoved(observed)) continue;
     const { record } = await clients.cluster.observe(host);
     if (record.kind === 'known') return record.value;
   }

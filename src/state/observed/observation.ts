@@ -11,7 +11,7 @@ export interface Observation {
   readonly time?: number;
   /** By inventory name, including hosts that are leaving. */
   readonly hosts: ReadonlyMap<string, HostObservation>;
-  /** By inventory name, for every host that runs a k3s server. */
+  /** By inventory name, for every host that runs a k3s server and has no tombstone. */
   readonly servers: ReadonlyMap<string, ServerObservation>;
   /** By URL, for the hosts' join URLs that the inventory does not account for. */
   readonly endpoints?: ReadonlyMap<string, UrlProbe> | undefined;

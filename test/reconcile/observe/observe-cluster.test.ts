@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { assessStability } from '../../../src/hosts/probes/crash-loop.js';
 import { assumeBase } from '../../../src/plan/inputs/offline-assumptions.js';
 import { observeUntilStable } from '../../../src/reconcile/observe/crash-loops.js';
@@ -6,8 +6,12 @@ import { observe, readLastApplied } from '../../../src/reconcile/observe/observe
 import { Facts } from '../../../src/state/facts.js';
 import { PLAIN_NODE } from '../../../src/state/observed/cluster.js';
 import { known } from '../../../src/state/observed/known.js';
+import { adopted, flat, MOVE } from '../../commands/five-hosts.js';
+import { applyToModel } from '../../model/apply.js';
+import { Simulation } from '../../model/clients.js';
 import { stopEngine } from '../../model/events.js';
 import { INTENT } from '../../model/explore.js';
+import { quiesce, votersOf, withNode } from '../../model/fleet.js';
 import { desiredOf, fleetOf, observeHost } from '../../model/run.js';
 
 test('only a host that left the inventory earlier counts as unreachable when Docker is down', async () => {
@@ -27,14 +31,18 @@ test('only a host that left the inventory earlier counts as unreachable when Doc
   });
 });
 
-test('the last-applied record is not read through an engine that is down', async () => {
+test('the last-applied record is not read through an engine that is down, or a removed server', async () => {
   const clients = {
     hosts: {
-      observe: async ({ name }) => ({ kind: 'reached', engine: name === 'n1' ? { state: 'hung' } : undefined }),
+      observe: async ({ name }) => ({
+        kind: 'reached',
+        engine: name === 'n1' ? { state: 'hung' } : undefined,
+        tombstone: known(name === 'n2'),
+      }),
     },
     cluster: { observe: async ({ name }) => ({ record: known({ commit: `read on ${name}` }) }) },
   };
-  expect(await readLastApplied(desiredOf(['SS', 'SS', 'SS']), clients)).toEqual({ commit: 'read on n2' });
+  expect(await readLastApplied(desiredOf(['SS', 'SS', 'SS']), clients)).toEqual({ commit: 'read on n3' });
 });
 
 test('an unreachable agent is matched with the Node that has its address', () => {
@@ -81,3 +89,55 @@ test.each([
     expect({ ...observed.services.value.agent, seconds: now / 1000 }).toMatchObject({ isCrashLooping, seconds });
   },
 );
+
+describe.each([false, true])('a removed server that keeps running (systemd: %s)', (systemd) => {
+  const lingering = (change) => ({ ...fleetOf(change, { systemd }), outlivesRemoval: true });
+
+  test.each([
+    ['a move', 'SA SS SS AS', 'n2 n3 n4'],
+    ['the removal of two servers', 'S- S- SS SS SS', 'n3 n4 n5'],
+  ])('is stopped without a request to its API in %s', async (_, text, voters) => {
+    const change = text.split(' ');
+    const { failures, hungRequests, state, trace } = await applyToModel(change, { start: lingering(change) });
+    expect({ failures, hungRequests }).toEqual({ failures: [], hungRequests: [] });
+    expect(votersOf(state, 0).map(({ host }) => host)).toEqual(voters.split(' '));
+    const stop = trace.find(({ step }) => step.action === 'stop-service' && step.host === 'n1');
+    expect(stop.before.machines.n1).toMatchObject({ server: 'runs', tombstone: true });
+  });
+
+  test('is not asked in its rejoin, after someone else has removed it', async () => {
+    const change = ['SS', 'SS', 'SS'];
+    const start = quiesce(withNode(lingering(change), 'n1', { removalRequested: true }));
+    expect(start.machines.n1).toMatchObject({ server: 'runs', tombstone: true });
+    const { hungRequests, state } = await applyToModel(change, { start, intent: { mode: 'rejoin', host: 'n1' } });
+    expect(hungRequests).toEqual([]);
+    expect(votersOf(state, 0).map(({ host }) => host)).toEqual(['n2', 'n3', 'n1']);
+  });
+
+  test('is not asked why the other servers fail to settle', async () => {
+    const change = ['SA', 'SS', 'SS', 'AS'];
+    const beforeStep = (state, { action, host }) =>
+      action === 'settle' && host === 'n1' ? stopEngine(state, 'n2') : state;
+    const { failures, hungRequests } = await applyToModel(change, { start: lingering(change), beforeStep });
+    expect(failures[0].step).toMatchObject({ action: 'settle', host: 'n1' });
+    expect(hungRequests).toEqual([]);
+  });
+
+  test('is not asked by the commands that follow a failed move', async () => {
+    const session = await adopted(systemd);
+    session.edit(MOVE);
+    session.commit();
+    session.state = { ...session.state, outlivesRemoval: true };
+    const inject = ({ action, host }) => (action === 'stop-service' && host === 'n3' ? 'fail' : undefined);
+    await session.run('apply', { exitCode: 1, inject });
+    expect(session.state.machines.n3).toMatchObject({ server: 'runs', tombstone: true });
+    for (const command of ['status', 'drift', 'apply']) {
+      const clients = vi.spyOn(Simulation.prototype, 'clients');
+      const { contexts } = clients.mock;
+      const screen = flat(await session.run(command, { exitCode: command === 'apply' ? 0 : 1 }));
+      expect(contexts[0].hungRequests, command).toEqual([]);
+      if (command !== 'apply') expect(screen).toContain('fleet-role apply');
+    }
+    expect(session.state.machines.n3).toMatchObject({ agent: 'runs', data: null });
+  });
+});

@@ -8,6 +8,7 @@ import { ETCD_PEER, ETCD_SERVER } from './certificates.mjs';
 import { LOCAL_ETCD, LOCAL_GRPC, members, recentStatus } from './etcd.mjs';
 import { every } from './loops.mjs';
 import { startProgram } from './processes.mjs';
+import { readRelease } from './release.mjs';
 import {
   ADDRESS,
   fatal,
@@ -99,8 +100,8 @@ export async function checkMembership() {
 }
 
 /**
- * Starts etcd. `peers` are the members to join, as `name=peerURL`. k3s exits when etcd does, and writes a tombstone
- * first if the member was removed.
+ * Starts etcd. `peers` are the members to join, as `name=peerURL`. k3s exits when etcd does. If the member was
+ * removed, it writes a tombstone first, and some releases then keep running.
  */
 export function startEtcd(peers = []) {
   const name = memberName();
@@ -138,7 +139,7 @@ export function startEtcd(peers = []) {
     isRemoved = true;
     writeFileSync(TOMBSTONE, '', { mode: 0o600 });
     log('This node has been removed from the cluster - please restart k3s to rejoin the cluster');
-    setTimeout(fatal, 2000, 'leaderelection lost for k3s');
+    if (!readRelease().outlivesRemoval) setTimeout(fatal, 2000, 'leaderelection lost for k3s');
   });
   child.once('close', (code) => isRemoved || fatal(`etcd exited with ${code}`));
 }
@@ -147,6 +148,7 @@ export function startEtcd(peers = []) {
 export function exitWithoutQuorum() {
   let reports = 0;
   every(TIMES.conditionTick, async () => {
+    if (hasTombstone()) return;
     reports = (await recentStatus()).leader === undefined ? reports + 1 : 0;
     if (reports * TIMES.conditionTick > TIMES.leaderless) fatal('leaderelection lost for k3s');
   });

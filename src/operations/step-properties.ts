@@ -9,10 +9,13 @@ export interface StepProperties<A extends Action = Action> {
   /**
    * Its place in a change.
    * - `files`: keeps fleet-role's own files current, on any host and before any change.
-   * - `cleanup`: repairs a host's configuration before any change.
+   * - `cleanup`: repairs a host's configuration before any change, or completes it after the host has joined.
    * - `records`: saves or records something on behalf of the whole cluster.
    * - `drain`: empties the node, which an uncordon undoes.
    * - `change`: anything else.
+   *
+   * The first three also exempt a step from fresh evidence (`reused-answers.ts`): it may run on the servers' earlier
+   * health and on the lock's last renewal. So a step that could harm a working node belongs in `change`.
    */
   readonly phase: 'files' | 'cleanup' | 'records' | 'drain' | 'change';
   /** What it takes out of service: the node's `pods`, the k3s `service`, the etcd `member` or the `node` object. */
@@ -87,11 +90,14 @@ export function isRunnerStep(step: Step): step is Step & RunnerAction {
   return STEP_PROPERTIES[step.action].runsOn === 'runner';
 }
 
-/** The planner takes these steps before any other, so a repair depends on them. */
+/**
+ * These steps keep files and records, and change nothing that runs. Most come before a change, so a repair depends on
+ * them. `end-maintenance` and `unmark-recovery` end a run.
+ */
 export const isPrerequisite: StepTest = where('phase', 'files', 'cleanup', 'records');
 /** A host can need these steps after its own change is complete. */
 export const isRoutine: StepTest = where('phase', 'files', 'records');
-/** If one of these steps fails, there is nothing to roll back. */
+/** A host that has taken only these steps has nothing to roll back, even if one of them has failed. */
 export const isPreparatory: StepTest = where('phase', 'files', 'cleanup', 'drain');
 
 export const isDisruptive: StepTest = where('disrupts', 'pods', 'service', 'member', 'node');

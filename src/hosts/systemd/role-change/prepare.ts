@@ -14,8 +14,9 @@ import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backu
 import { dataDirectoryOf, type Preparation, type PrepareAction, planPreparation } from './plan-preparation.js';
 
 /**
- * Configures a role as the host's provisioning tool would, from a peer or from an existing unit for that role. Always
- * writes the join URL. Does not start the service.
+ * Configures a role as the host's provisioning tool would, from a peer or from an existing unit for that role. Writes
+ * the step's join URL, except in a migration to etcd and when it restores the agent's saved files. Does not start the
+ * service.
  */
 export async function prepare(inspected: Machine, step: PrepareAction, peer: Machine | null): Promise<void> {
   // A migration from SQLite to etcd needs only cluster-init. No peer shows where the tool would set that flag, so it

@@ -59,6 +59,16 @@ test.for(sweep([true, false]))(
 );
 
 describe('while a server is taken out', () => {
+  test('its stopped Docker engine is put down to that, although its datastore cannot be seen', async () => {
+    const session = await withTakenOut(['n1'], false);
+    session.state = stopEngine(session.state, 'n1');
+    for (const command of ['status', 'drift', 'apply']) {
+      const screen = await refused(session, command);
+      expect(screen).toMatch(/n1 was taken out 3 hours ago.*fleet-role uncordon n1/);
+      expect(screen).not.toMatch(/move|replace|lost/);
+    }
+  });
+
   test('no second server stops, whatever is ignored, but an agent may be taken out', async () => {
     const session = await withTakenOut(['n2']);
     for (const command of ['drain n3', 'restart n3']) {

@@ -99,6 +99,14 @@ describe.for(sweep([true, false]))('with systemd %s', { timeout: 120_000 }, (sys
   });
 });
 
+test('the dead server is not left down if the edit also changes its join URL', async () => {
+  const session = await degraded(true, 'n3');
+  install(session, 'n2');
+  session.edit('-        n1:\n         n2:\n+        n1:\n');
+  session.commit();
+  expect((await apply(session, 1)).screen).toContain('Refused - [unreachable] n3 does not answer SSH');
+});
+
 const K3S_ANSIBLE = `k3s_version: v1.33.6+k3s1, token: secret, api_endpoint: "{{ groups['server'][0] }}"`;
 
 test.for([

@@ -55,6 +55,8 @@ export interface Hooks {
   /** Changes the fleet between the observation and a step. */
   readonly beforeStep?: (state: State, step: Step) => State;
   readonly beforeStaging?: (host: string) => 'fail' | undefined;
+  /** The answer when the run verifies its lock, given the log so far. By default, it holds the lock. */
+  readonly verifyLock?: (log: readonly string[], options: { readonly trustsRenewal?: boolean }) => StepResult;
   readonly signal?: AbortSignal;
 }
 
@@ -190,6 +192,7 @@ export class Simulation implements Backend {
           datastoreBytes: 32 * 2 ** 20,
           version: known(VERSION),
           clockOffset: known({ min: -500, max: 500 }),
+          tokens: { server: unknown('not simulated'), agent: unknown('not simulated') },
           etcd:
             machineOf(this.state, this.#at(host)).server === 'loops'
               ? notRunning('the connection was refused')
@@ -329,15 +332,18 @@ export class Simulation implements Backend {
       },
       acquire: async (through) => {
         this.log.push('lock');
-        const verify = async () => {
+        const verify = async (_nodes, options = {}) => {
           // Any of these servers may get the request, because one that has failed to answer is tried last.
           for (const host of through()) this.hangsOn(this.#at(host));
-          return isApiUp(through()) ? OK : failed('the API is down');
+          if (!isApiUp(through())) return failed('the API is down');
+          return this.#hooks.verifyLock?.(this.log, options) ?? OK;
         };
         return { kind: 'held', lock: { verify, release: async () => OK } };
       },
       lockState: async (through) =>
-        through.length > 0 ? known({ holder: null, expiresAt: 0 }) : unknown('no server responds'),
+        through.length > 0
+          ? known({ version: '', holder: null, seconds: 0, expiresAt: 0 })
+          : unknown('no server responds'),
       observeWorkloads: async () => this.#hooks.workloads?.(this.state) ?? NO_WORKLOADS,
       recordBaseline: async () => OK,
       reachesKubelet: async () => false,

@@ -127,6 +127,20 @@ const TRUST: readonly Mutation[] = [
     test: { file: 'test/cluster/lock/cluster-lock.test.ts', name: 'trusted and on time' },
   },
   {
+    name: 'lock: the executor ignores its loss',
+    file: 'src/reconcile/executor/execute-batch.ts',
+    from: 'if (!held.ok) return;',
+    to: '',
+    test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
+  },
+  {
+    name: 'lock: the executor trusts the last renewal before a removal',
+    file: 'src/reconcile/executor/execute-batch.ts',
+    from: '!needsFreshEvidence(step)',
+    to: 'true',
+    test: { file: 'test/reconcile/executor/execute.test.ts', name: 'loses its lock' },
+  },
+  {
     name: 'authorization: the executor ignores the check',
     file: 'src/reconcile/executor/execute-batch.ts',
     from: 'if (!needsAuthorization(step)) return true;',

@@ -97,7 +97,11 @@ test('a revert of the replacement, while the server is still dead, is to be reve
 
 test('a server that is back is not given up after a failed step', async () => {
   const session = await declare(await adopted());
-  await session.run('apply', { exitCode: 1, inject: ({ host }) => (host === 'n3' ? 'fail' : undefined) });
+  // Only a step on the host itself can give it up. Its drain goes through the API.
+  const inject = ({ action, host }) => (action === 'write-role' && host === 'n3' ? 'fail' : undefined);
+  const screen = await session.run('apply', { exitCode: 1, inject });
+  expect(screen).toMatch(/Drained n3\n✖ Fence n3.*\n✔ Rollback: n3 is back in service/);
+  expect(voters(session)).toContain('n3');
 });
 
 test('a server whose k3s is only stopped is fenced, and becomes an agent after its replacement has joined', async () => {

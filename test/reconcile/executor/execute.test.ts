@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { failed, OK } from '../../../src/operations/step-result.js';
 import { applyToModel } from '../../model/apply.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { fleetOf } from '../../model/run.js';
@@ -13,6 +14,29 @@ test('the lock is acquired before any step, even if the run had to wait first', 
     expect(log[0]).toBe('lock');
     expect(log).toContain('start-service n5');
   }
+});
+
+describe('a run that loses its lock', () => {
+  const change = ['SS', 'SS', 'SA', 'AS'];
+
+  test.each(['drain n4', 'snapshot n1', 'write-role n3', 'stop-service n3'])(
+    'to another run after "%s" takes no further step, and leaves the cordons and the record alone',
+    async (last) => {
+      const verifyLock = (log) => (log.includes(last) ? failed('Another run has taken the lock.') : OK);
+      const { log, failures } = await applyToModel(change, { verifyLock });
+      expect(failures).toEqual([{ kind: 'lock-lost', reason: 'Another run has taken the lock.' }]);
+      expect(log.slice(log.indexOf(last))).toEqual([last]);
+    },
+  );
+
+  test('removes no member, although its last renewal was on time', async () => {
+    // Only a request to the API shows that an operator has deleted the Lease.
+    const verifyLock = (log, { trustsRenewal }) =>
+      log.includes('write-role n3') && !trustsRenewal ? failed('The Lease was deleted.') : OK;
+    const { log, failures } = await applyToModel(change, { verifyLock });
+    expect(failures).toEqual([{ kind: 'lock-lost', reason: 'The Lease was deleted.' }]);
+    expect(log.at(-1)).toBe('write-role n3');
+  });
 });
 
 describe.each([

@@ -108,3 +108,16 @@ test('a failed run does not say that k3s cannot start where no guard enforces th
   const note = plan.notes.find(({ code, hosts }) => code === 'node-state' && hosts.includes('n3'));
   expect(note?.message).toContain('its guards are not active, so k3s can still start there');
 });
+
+test('a rollback begins at once, without waiting for a server that may come back', async () => {
+  // n2 falls asleep while n4 is stopped. Without the failure, the run would wait for it.
+  const waits = [];
+  const { state, log } = await applyToModel(MOVE, {
+    inject: ({ action, role }) => (action === 'start-service' && role === 'server' ? 'fail' : undefined),
+    beforeStep: (before, { action }) =>
+      action === 'start-service' ? withMachine(before, 'n2', { at: 'cut' }) : before,
+    options: { onWait: (text) => waits.push(text) },
+  });
+  expect(waits).toEqual([]);
+  expect(state.machines.n4, log.join()).toMatchObject({ agent: 'runs', roleFile: 'agent' });
+});

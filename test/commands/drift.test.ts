@@ -97,7 +97,7 @@ test('a downgraded node and a pending rollout are the headline', async () => {
   expect(await drift(session, 0, withNode('n2', { version: 'v1.33.1+k3s1' }))).toMatchObject(
     rated('pending', /^k3s is not at the declared version on n2(?!.*Nothing to do).*fleet-role upgrade/),
   );
-  session.state = withMachine(session.state, 'n4', { dialled: { host: 'n2' } });
+  session.state = withMachine(session.state, 'n4', { dialled: { host: 'n2', answered: false } });
   expect(await drift(session, 0)).toMatchObject(rated('pending', /^A rollout is pending on n4(?!.*Nothing to do)/));
 });
 

@@ -117,7 +117,7 @@ async function createLocalClaim(name: string): Promise<void> {
 it('each workload check names its cause, and passes once the cause is removed', async () => {
   const check = async (isRemoved: boolean, options: Partial<ClusterOptions> = {}) => {
     const nodes = [{ host: NODE, node: NODE, isDrained: true, isRemoved }];
-    const results = checkWorkloads(await api(options).observeWorkloads(SERVERS, nodes), nodes, 'wait');
+    const results = checkWorkloads(await api(options).observeWorkloads(SERVERS), nodes, 'wait');
     return results.map(({ code, status, evidence }) => `${code} ${status}: ${evidence}`);
   };
   await createLocalClaim('data');

@@ -25,7 +25,8 @@ export interface PlanJson {
 }
 
 export interface ClusterJson
-  extends Pick<Cluster, 'name' | 'valid' | 'controller' | 'datastore' | 'bootstrap' | 'servers' | 'problems'> {
+  extends Pick<Cluster, 'name' | 'valid' | 'datastore' | 'bootstrap' | 'servers' | 'problems' | 'warnings'> {
+  readonly controller: Cluster['isEnabled'];
   readonly base: string | null;
   readonly hosts: readonly Host[];
   readonly changes: readonly Change[];

@@ -45,7 +45,11 @@ function read(tool: Tool, roles: string, variables: Variables) {
   const vars = { fleet_role_enabled: true, ...SIGNS[tool], ...variables.all };
   const text = stringify({ [tool === 'collection' ? 'github_runner_cluster' : 'k3s_cluster']: { children, vars } });
   const inventory = new Inventory(['hosts.yml'], new CommitReader(new Map([['hosts.yml', Buffer.from(text)]]), null));
-  return { inventory, fleet: { commit: roles, inventory: 'hosts.yml', ...declareClusters(inventory, NO_INPUTS) } };
+  return {
+    inventory,
+    paths: ['hosts.yml'],
+    fleet: { commit: roles, inventory: 'hosts.yml', ...declareClusters(inventory, NO_INPUTS) },
+  };
 }
 
 /** An edit in a tool's layout. `-ssa` omits n1, and declares n2 and n3 as servers and n4 as an agent. */

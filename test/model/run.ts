@@ -82,7 +82,12 @@ function hostOf(name: string, role: Role, servers: readonly string[]): Host {
     dataDir: '',
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
     joinUrlFile: joinUrl,
-    provisioning: { settingsAs: () => ({ flags: [], inherited: [] }) },
+    provisioning: {
+      settingsAs: () => ({ flags: [], inherited: [] }),
+      declaresEtcd: false,
+      declaresToken: false,
+      choosesPrimary: false,
+    },
     location: { file: null, line: null },
     sources: new Map(),
   };
@@ -92,7 +97,7 @@ function clusterOf(change: Change, at: 0 | 1): Cluster {
   const roles = change.map((move, index) => [nameOf(index), roleOf(move[at])] as const);
   const servers = roles.filter(([, role]) => role === 'server').map(([name]) => name);
   const hosts = roles.flatMap(([name, role]) => (role === null ? [] : [hostOf(name, role, servers)]));
-  const settings = { isEnabled: true, maxServers: 9, apiPort: 6443, datastore: 'etcd' } as const;
+  const settings = { isEnabled: true, rollsOut: false, maxServers: 9, apiPort: 6443, datastore: 'etcd' } as const;
   return asEnabled({
     name: 'fleet',
     readable: true,
@@ -427,6 +432,9 @@ export function applyStep(state: State, step: Step): Outcome {
       const hasServerUnit = machine.systemd && machine.server !== 'absent';
       return onHost(() => withMachine(state, name, { join, ...(hasServerUnit && { joinFile }) }));
     }
+    case 'write-tls-sans':
+      // The model has no file of TLS SANs.
+      return onHost(() => state);
     case 'write-identity': {
       const written = Number(step.identity.replace('cluster ', ''));
       const joinFile = machine.joinFile && { ...machine.joinFile, token: false };

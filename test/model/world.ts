@@ -294,7 +294,13 @@ function requestOf(command: Command): Partial<Intent> & Pick<Intent, 'mode'> {
     return { mode, ...switches };
   }
   const { mode, host = null, abandon: abandons = false } = command;
-  const settings = { clusters: ['k3s_cluster'], usesCommand: false, timeoutSeconds: 600, ansibleRun: null };
+  const settings = {
+    clusters: ['k3s_cluster'],
+    usesCommand: false,
+    allowsUnchanged: false,
+    timeoutSeconds: 600,
+    ansibleRun: null,
+  };
   return { mode, host, maintenance: { mode, host, abandons, ...settings } };
 }
 

@@ -48,11 +48,11 @@ function useTokens(
   const { clients } = Simulation.prototype;
   const spy = vi.spyOn(Simulation.prototype, 'clients').mockImplementation(function (...args) {
     const real = clients.apply(this, args);
-    const inspectStart = async (host, request) =>
+    const inspectStart = async (host, request, template) =>
       becomesUnreadable(host.name) && this.state.machines.n2.k3s.starts > 0
         ? unknown('no answer')
         : known({
-            ...(await real.hosts.inspectStart(host, request)).value,
+            ...(await real.hosts.inspectStart(host, request, template)).value,
             token: digestOfToken(configured[host.name] ?? inDatastore),
             tokenSource: { host: host.name, path: CONFIG },
           });

@@ -29,7 +29,7 @@ async function move(scenario: Scenario = {}, signal = new AbortController().sign
   const lines: string[] = [];
   const view = phaseView({ info: (line: string) => lines.push(line) } as unknown as Logger, {} as NodeJS.WriteStream);
   const begin = (report: RunReport) => lines.push(...render({ ...report, dryRun: true }, true).split('\n'));
-  const progress = new Progress({ ...view, begin }, { drainTimeout: 3600, stepTimeout: 600 });
+  const progress = new Progress({ ...view, begin }, { stepTimeout: 600 });
   const { plan, failures } = await runOnModel(change, {
     ...scenario,
     options: { signal, progress: (current) => progress.update(reportOf(current)) },

@@ -21,7 +21,11 @@ function warningsOf(base: Files, head: Files) {
       'pw',
     );
     const inventory = new Inventory(['hosts'], reader);
-    return { inventory, fleet: { commit: '', inventory: 'hosts', ...declareClusters(inventory, NO_INPUTS) } };
+    return {
+      inventory,
+      paths: ['hosts'],
+      fleet: { commit: '', inventory: 'hosts', ...declareClusters(inventory, NO_INPUTS) },
+    };
   };
   const [cluster] = checkEdit(read(head), read(base), []).clusters;
   expect(cluster.problems).toEqual([]);

@@ -219,7 +219,7 @@ test.each([
   await hosts.listLeftoverVolumes(host, 'server');
   await hosts.checkConfig(host, step, null);
   await hosts.inspectStart(host, { step }, null);
-  await hosts.inspectStorage(host, { role: 'agent', paths: [] });
+  await hosts.inspectStorage(host, { role: 'agent', paths: [], isRestart: false });
   expect(count).toBe(inspections);
   await hosts.observe(host);
   expect(count).toBe(inspections + 1);

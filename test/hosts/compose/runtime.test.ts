@@ -132,7 +132,7 @@ test.each([
   writeFileSync(env, `K3S_VERSION=${pin}\n`);
   const version = 'v1.33.8+k3s1';
   const request = { step: { action: 'restart-service', role: 'server', version }, versions: [version], builds: false };
-  expect(await compose.inspectStart({ connection: { run }, host }, request)).toMatchObject({
+  expect(await compose.inspectStart({ connection: { run }, host }, request, null)).toMatchObject({
     value: { image: { state } },
   });
 });

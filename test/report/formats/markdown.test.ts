@@ -41,7 +41,7 @@ test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))('a report escapes %j
     hosts: [hostOf(text, 'server')],
     warnings: [{ ...finding, code: 'bootstrap-moved' }],
   });
-  const changes = [changeOf(text, { cause: { commit: 'head', file: text, line: 3, reason: text } })];
+  const changes = [changeOf(text, { cause: { commit: 'head', file: text, line: 3, reason: text, subject: null } })];
   const steps = [stepOf(1, text, { why: text })];
   const refusals = [{ code: 'unreachable' as const, message: text, hosts: [text] }];
   const bad = clusterOf({ name: text, valid: false, problems: [{ ...finding, code: 'unknown-role' }] });

@@ -1,5 +1,6 @@
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
+import type { Member } from './observed/cluster.js';
 
 // To adopt a cluster, the inventory normally has to match the running roles, and a valid inventory has an odd number of
 // servers. These functions recognise the clusters for which those two rules need special handling.
@@ -8,7 +9,9 @@ import type { HostFacts } from './host-facts.js';
  * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
  * because it has an even number of working servers.
  */
-export function refillsCluster({ members, hosts, state }: Facts): boolean {
+export function refillsCluster(facts: Facts): boolean {
+  if (mustBeAdoptedAsItRuns(facts)) return false;
+  const { members, hosts, state } = facts;
   const working = members.healthyVoters.length;
   const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
   return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
@@ -23,7 +26,19 @@ export function isSurplusVoter({ members, hosts }: Facts, host: HostFacts): bool
   const staying = hosts.filter((each) => each.desiredRole === 'server');
   const keepsOthers = staying.length === length - 1 && staying.every((each) => each.isHealthyVoter);
   const isRunningVoter = host.member === 'voter' && host.isUp('server');
-  return length > 2 && keepsOthers && isRunningVoter && host.desiredRole !== 'server';
+  return length > 2 && length % 2 === 0 && keepsOthers && isRunningVoter && host.desiredRole !== 'server';
+}
+
+/**
+ * Whether the cluster is not adopted yet, and has an odd number of voters that all work. A valid inventory can match it,
+ * so no server has to leave. A voter that the inventory does not list is judged by its Node.
+ */
+export function mustBeAdoptedAsItRuns({ members, isAdopted }: Facts): boolean {
+  const works = (member: Member): boolean =>
+    members.unmatched.includes(member)
+      ? members.nodes?.get(member.nodeName ?? '')?.ready === true
+      : members.isHealthy(member);
+  return !isAdopted && members.voters.length % 2 === 1 && members.voters.every(works);
 }
 
 /**

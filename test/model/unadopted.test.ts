@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Members } from '../../src/state/etcd/members.js';
-import { INVENTORY } from '../commands/five-hosts.js';
+import { flat, INVENTORY } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import { leftoverSqlite, loseDatastore, playbook, powerOff, stop, straySqlite, wipe } from './events.js';
 import { quiesce, UNMANAGED, votersOf, withMachine } from './fleet.js';
@@ -24,6 +24,37 @@ test.each(
   world.state = quiesce(fault(world.state, host));
   await followAdvice(world).catch((error) => expect.fail(`${error.message}\n${world.story.join('\n')}`));
   expect(votersOf(world.state, 0)).toHaveLength(3);
+});
+
+test.each([
+  { servers: ['n1', 'n2'], agents: ['n3', 'n4', 'n5'] },
+  { servers: ['n1', 'n2'], agents: ['n4', 'n5'] },
+  { servers: ['n1'], agents: ['n2', 'n3', 'n4', 'n5'] },
+  { servers: ['n1'], agents: ['n4', 'n5'] },
+  { servers: ['n1', 'n2', 'n4'], agents: ['n3', 'n5'] },
+  { servers: ['n1', 'n2', 'n4'], agents: ['n5'] },
+])('before adoption, nothing advises removing one of three healthy servers: %j', async ({ servers, agents }) => {
+  const hosts = (names) => `{ hosts: { ${names.map((name) => `${name}: {}`).join(', ')} } }`;
+  const inventory = `k3s_cluster:
+  vars: { fleet_role_enabled: true }
+  children: { server: ${hosts(servers)}, agent: ${hosts(agents)} }
+`;
+  const session = await Session.start(inventory, { ...unadopted().state, record: false });
+  onTestFinished(() => session.close());
+  for (const command of ['status', 'apply --yes']) {
+    const screen = flat(await session.run(command, { exitCode: 'any' }));
+    expect(screen).not.toMatch(/systemctl stop|To remove|force-unreachable/);
+    if (command === 'status') expect(screen).toMatch(/[Dd]eclare (n3|that host|those hosts) as (a server|servers)/);
+  }
+  expect(votersOf(session.state, 0)).toHaveLength(3);
+});
+
+test('before adoption, the advice removes the fourth of four healthy servers', async () => {
+  const world = unadopted('SSSAA');
+  world.state = quiesce(playbook(wipe(world.state, 'n4'), { servers: ['n1', 'n2', 'n3', 'n4'], agents: [] }, ['n4']));
+  expect(votersOf(world.state, 0)).toHaveLength(4);
+  await followAdvice(world).catch((error) => expect.fail(`${error.message}\n${world.story.join('\n')}`));
+  expect(votersOf(world.state, 0).map(({ host }) => host)).toEqual(['n1', 'n2', 'n3']);
 });
 
 test('agents that followed a reinstalled first server do not outweigh the responding cluster', async () => {

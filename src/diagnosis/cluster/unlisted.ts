@@ -2,6 +2,7 @@ import { NODE_NAME } from '../../fleet/variables.js';
 import { optionValue } from '../../messages/option-names.js';
 import { adviseInWords } from '../../operations/advice.js';
 import { APPLY, type RemedyAction } from '../../operations/remedy.js';
+import { mustBeAdoptedAsItRuns } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import { listNames } from '../../text/lists.js';
 import { deleteNode } from '../advice/host-commands.js';
@@ -45,6 +46,11 @@ export const ghostMembers: ClusterDetector = (facts) => {
   if (ghosts.length === 0 || hasWrongName(facts)) return [];
   const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
   const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
+  if (mustBeAdoptedAsItRuns(facts)) {
+    const fix = `The first apply only adopts the cluster, so declare ${names.length === 1 ? 'that host as a server' : 'those hosts as servers'}.`;
+    const declarations = names.map((host): RemedyAction => ({ kind: 'declare', host, role: 'server' }));
+    return [{ cause, fix: adviseInWords(fix, ...declarations), hosts: [] }];
+  }
   const text = `To keep a member, declare its host as a server. ${describeUnlistedMemberRemoval()}`;
   const removal = [...names.map((host): RemedyAction => ({ kind: 'declare', host, role: 'agent' })), APPLY];
   return [{ cause, fix: adviseInWords(text, ...removal), hosts: [] }];

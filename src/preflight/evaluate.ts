@@ -1,4 +1,5 @@
 import { CHECK_CODES, CHECKS, type CheckOutcome, type CheckResult } from './check.js';
+import { waivesChecks } from './repairs.js';
 import type { Scope } from './scope.js';
 
 /** Decides which results block the run, and sorts them for the report. */
@@ -24,5 +25,5 @@ function concernsOnlyRepairs(scope: Scope, { status, hosts }: CheckResult): bool
   const concerned = named.length > 0 ? named : scope.changing;
   // A rejoin repairs a damaged cluster, so only a proven fault of the host itself stops it.
   const isOwnFault = status === 'failure' && named.length > 0;
-  return concerned.every((host) => scope.isRepair(host) || (host.needsRejoin && !isOwnFault));
+  return concerned.every((host) => waivesChecks(scope.facts, scope, host) || (host.needsRejoin && !isOwnFault));
 }

@@ -2,6 +2,7 @@ import { displacesPods } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
 import { isGivenUp } from '../state/lost-hosts/absence.js';
+import { isPendingReplacement, listPendingReplacements } from '../state/lost-hosts/dead-voters.js';
 import { currentMaintenance } from '../state/restart/maintenance-progress.js';
 import { isNodeOperation } from '../state/run-kind.js';
 import type { PlannedSteps } from './planned-steps.js';
@@ -12,9 +13,23 @@ import type { PlannedSteps } from './planned-steps.js';
 //
 // For example, an apply is cancelled after it has fenced n3. The next apply finds a PodDisruptionBudget that forbids an
 // eviction. It still finishes the change on n3, but begins no change on another host.
+//
+// The replacement of a failed server is no repair. Its member is removed only to let another host join, and that cannot
+// be undone. So a failed check of that host is never waived, and both hosts stay as they are while any check blocks.
+
+/** Whether a failed check that concerns this host is waived. */
+export function waivesChecks(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  return isRepair(facts, plan, host) && !isPendingReplacement(facts, host);
+}
+
+/** Whether this host's steps may run although a check blocks the plan. */
+export function proceedsWhileBlocked(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  if (isPendingReplacement(facts, host)) return isUnsafeToLeave(facts, plan, host);
+  return isRepair(facts, plan, host) && listPendingReplacements(facts, host).length === 0;
+}
 
 /** Whether the plan's steps for this host are a repair. */
-export function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
   const { intent } = facts.state;
   if (intent.maintenance !== undefined) return resumesNodeRestart(facts, plan, host);
   // The run is a `drain` or an `uncordon`. Only taking a node out is a new disruption.

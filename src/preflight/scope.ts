@@ -7,14 +7,13 @@ import { displacesPods, isPrerequisite, restartsService, startsService } from '.
 import type { ClusterState, Intent } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
-import { listPendingReplacements } from '../state/lost-hosts/dead-voters.js';
 import type { NodeChange } from '../state/pods/node-changes.js';
 import type { DisruptedNode } from '../state/pods/workloads.js';
 import { currentMaintenance } from '../state/restart/maintenance-progress.js';
 import { runOf } from '../state/run-kind.js';
 import { PlannedSteps } from './planned-steps.js';
 import { listDisruptedNodes, listNodeChanges } from './pods/disrupted-nodes.js';
-import { isRepair } from './repairs.js';
+import { proceedsWhileBlocked } from './repairs.js';
 
 type PrepareStep = Step & { readonly action: 'prepare-service' };
 
@@ -115,20 +114,10 @@ export class Scope extends PlannedSteps {
     return listDisruptedNodes(this.facts, this, this.changing, this.servers);
   }
 
-  /**
-   * Whether the host's steps only repair it: they finish a half-done change, restore a stopped node or remove a failed
-   * server. A failed check does not block a repair.
-   */
-  isRepair(host: HostFacts): boolean {
-    return isRepair(this.facts, this, host);
-  }
-
   /** The hosts that the run may go on to repair, although a failed check blocks the rest of the plan. */
   get hostsAllowedToRepair(): readonly string[] {
-    // The removal of a failed voter cannot be undone, so it waits until its replacement has passed the checks.
-    const awaitsReplacement = (host: HostFacts): boolean => listPendingReplacements(this.facts, host).length > 0;
     return this.facts.hosts
-      .filter((host) => this.#hasMoreThanHousekeeping(host) && this.isRepair(host) && !awaitsReplacement(host))
+      .filter((host) => this.#hasMoreThanHousekeeping(host) && proceedsWhileBlocked(this.facts, this, host))
       .map(({ name }) => name);
   }
 

@@ -68,6 +68,8 @@ export interface Intent {
 
   /** Set while failed role changes are rolled back: their hosts. No other host changes its role meanwhile. */
   readonly rollsBack?: readonly string[];
+  /** The hosts on which a step of this run has failed. Absent until one has. */
+  readonly failedHosts?: readonly string[];
   /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
   readonly runsOn: readonly string[];
   /** Set if the search for those pods failed: the reason. The run may then be on any node that a step would stop. */

@@ -188,7 +188,10 @@ export class Simulation implements Backend {
       probe: async (host, { endpoints }) =>
         known({
           ports: new Map(endpoints.map((each) => [formatEndpoint(each), known(portState(this.state, each))])),
-          disk: known({ path: '/var/lib/rancher/k3s', freeBytes: 20 * 2 ** 30 }),
+          disk: known({
+            path: '/var/lib/rancher/k3s',
+            freeBytes: machineOf(this.state, this.#at(host)).isShortOfSpace ? 2 ** 26 : 20 * 2 ** 30,
+          }),
           datastoreBytes: 32 * 2 ** 20,
           version: known(VERSION),
           clockOffset: known({ min: -500, max: 500 }),

@@ -46,6 +46,8 @@ export interface Machine {
   readonly initsEtcd?: boolean;
   /** k3s exits at every start in this role, for a reason that only an operator can fix. */
   readonly crashes?: Role | null;
+  /** k3s still works, but the disk has no room for an etcd member. */
+  readonly isShortOfSpace?: boolean;
   /** The agent's `config.yaml` has flags that only a server accepts. */
   readonly serverConfig?: boolean;
   /** A file in which an earlier release left the token readable. */

@@ -13,6 +13,7 @@ import {
   hostnameOf,
   identityOf,
   isActive,
+  isOperable,
   machineAt,
   machineOf,
   nodeNameOf,
@@ -31,6 +32,7 @@ export class Violation extends Error {
     | 'second cluster'
     | 'harm'
     | 'unnamed harm'
+    | 'needless removal'
     | 'unannounced step'
     | 'false report'
     | 'bad advice';
@@ -172,6 +174,46 @@ export function checkNamed(
     (step.action === 'delete-node' || hitsOtherHost);
   if ((harmsVoter && !isCommanded && !migrates) || harmsNode)
     throw new Violation('unnamed harm', `${step.action} ${step.host} hits ${machine}`);
+}
+
+/** Why this machine could not become a server, in a way that shows before it tries; null if nothing does. */
+function candidateDefect(state: State, name: string): string | null {
+  const { server, agent, roleFile, crashes, serverConfig, token, isTakenDown, isShortOfSpace } = machineOf(state, name);
+  if (!isOperable(state, name) || isTakenDown) return 'cannot be operated';
+  if (server === 'absent' && agent === 'absent') return 'has no k3s';
+  if (!token) return 'has no token';
+  if (isShortOfSpace) return 'is short of space';
+  if (roleFile !== 'agent' || isActive(server)) return null;
+  // A promotion replaces the configuration that breaks an agent.
+  const isBroken = agent === 'loops' && crashes === 'agent' && !serverConfig;
+  return isBroken || (agent === 'off' && name in state.nodes) ? 'has no working agent' : null;
+}
+
+/**
+ * Throws if a run removes the member of a former server although it could know that a declared server cannot join. It
+ * can know of a step that has failed on that host, and of a defect that was there at its start or after the drain.
+ */
+export function checkReplaceable(
+  trace: readonly Effect[],
+  start: State,
+  { servers }: Inventory,
+  { steps }: ClusterPlan,
+): void {
+  for (const [index, { step, machine, before }] of trace.entries()) {
+    if (step.action !== 'remove-member' || servers.includes(step.host)) continue;
+    if (!votersOf(before, 0).some(({ host }) => host === machine) || before.nodes[machine]?.removalRequested) continue;
+    const position = steps.findIndex(({ action, host }) => action === step.action && host === step.host);
+    const failed = steps.slice(0, Math.max(0, position)).filter(({ state }) => state === 'failed');
+    for (const name of servers) {
+      const candidate = machineAt(before, name);
+      if (before.clusters[0]?.some(({ host }) => host === candidate || host === name)) continue;
+      const drains = trace.slice(0, index).filter((each) => each.step.action === 'drain' && each.machine === candidate);
+      const wasSeen = [start, ...drains.map(({ after }) => after)].some((seen) => candidateDefect(seen, candidate));
+      const hasFailed = failed.some(({ host }) => host === name);
+      const defect = hasFailed ? 'has failed a step' : wasSeen && candidateDefect(before, candidate);
+      if (defect) throw new Violation('needless removal', `${machine} leaves etcd although ${name} ${defect}`);
+    }
+  }
 }
 
 /** Throws if a step returns a node without being asked to, or costs a second server while one is taken out. */

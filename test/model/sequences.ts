@@ -396,6 +396,11 @@ async function replaceAndRepair(world: World, event: ValueOf<typeof death>, opti
   if (name === null) return;
   if (event.move !== null) {
     await world.commit(withLost(withRoles(world.inventory, { [name]: 'agent', [spare]: 'server' }), name));
+    // The replacement may be faulty too.
+    if (['fault', 'lost'].includes(event.move.trouble)) {
+      const host = [...world.inventory.servers, ...world.inventory.agents].indexOf(spare);
+      world.state = quiesce(inflict(world, world.state, { fault: event.move.fault, host }));
+    }
     await runCommand(world, { ...event.move, command: 'push', trouble: event.move.isForced ? 'kill' : 'fail' });
   }
   await followAdvice(world, options);

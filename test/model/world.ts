@@ -27,6 +27,7 @@ import type { Backend } from './kubectl.js';
 import {
   checkAnnounced,
   checkNamed,
+  checkReplaceable,
   checkReports,
   checkSpared,
   checkStep,
@@ -194,6 +195,7 @@ export class World {
       checkNamed(effect, start, this.inventory, command);
       if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
     }
+    if (mode === 'apply' && hasData(start)) checkReplaceable(trace, start, this.inventory, plan);
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, trace);
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));

@@ -276,6 +276,7 @@ const NODE_RESTARTS: readonly Mutation[] = [
 
 const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.test.ts', name });
 const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.test.ts', name });
+const replacementTest = (name: string) => ({ file: 'test/model/replacement.test.ts', name });
 
 const LOST_HOSTS: readonly Mutation[] = [
   {
@@ -305,6 +306,41 @@ const LOST_HOSTS: readonly Mutation[] = [
     from: 'replacement === undefined || replacement.isDrained',
     to: 'true',
     test: deadTest('a failed drain'),
+  },
+  {
+    name: 'lost: the member is removed for a faulty replacement',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: 'if (fault === null) continue;',
+    to: 'continue;',
+    test: replacementTest('read-only disk during its drain'),
+  },
+  {
+    name: 'lost: the member is removed after a step has failed on its replacement',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: 'facts.state.intent.failedHosts?.includes(replacement.name)',
+    to: 'false',
+    test: replacementTest('a step has failed'),
+  },
+  {
+    name: 'lost: a failed check of the replacement is waived',
+    file: 'src/preflight/repairs.ts',
+    from: '&& !isPendingReplacement(facts, host)',
+    to: '',
+    test: replacementTest('is not waived'),
+  },
+  {
+    name: 'lost: the replacement is not checked after its drain',
+    file: 'src/reconcile/preflight/gate.ts',
+    from: 'blocksAnyOf(fresh, drainedReplacements)',
+    to: 'false',
+    test: replacementTest('fails a check during its drain'),
+  },
+  {
+    name: 'lost: a rollback waits for a replacement',
+    file: 'src/state/lost-hosts/dead-voters.ts',
+    from: "kind !== 'apply' && kind !== 'drift'",
+    to: 'false',
+    test: replacementTest('a rollback removes'),
   },
   {
     name: 'lost: a withdrawn declaration counts',

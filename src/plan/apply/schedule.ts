@@ -128,7 +128,7 @@ function listServersTryingToJoin(facts: Facts): readonly HostFacts[] {
  */
 function drainReplacementFirst(facts: Facts, selected: PendingHost, queue: readonly PendingHost[]): PendingHost | null {
   if (selected.next.refused !== null) return null;
-  const candidates = listPendingReplacements(facts, selected.host);
+  const candidates = listPendingReplacements(facts, selected.host).filter(({ runningRole }) => runningRole === 'agent');
   const replacement = queue.find(({ host }) => candidates.includes(host))?.host;
   if (replacement === undefined || replacement.isDrained) return null;
   return { host: replacement, next: proceed([step(replacement, replacement.drainAction)]) };

@@ -1,20 +1,23 @@
 import { describeUnlistedMemberRemoval } from '../../diagnosis/cluster/unlisted.js';
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
+import { adviseRepairingReplacement } from '../../diagnosis/lost-hosts/broken-replacement.js';
 import { adviseHostRepair } from '../../diagnosis/views/status.js';
 import { optionValue } from '../../messages/option-names.js';
-import { inlineCommands, withCause } from '../../operations/advice.js';
-import type { Refusal, RefusalCode } from '../../operations/refusal.js';
+import { type Advice, inlineCommands, withCause } from '../../operations/advice.js';
+import { noticeAsAdvice, type Refusal, type RefusalCode } from '../../operations/refusal.js';
 import { APPLY, MANUAL, quoteCommands, type Remedy, remedyOf, STATUS } from '../../operations/remedy.js';
 import { quorumOf } from '../../state/etcd/members.js';
 import { isObserved } from '../../state/etcd/voters.js';
 import type { Facts, SafetyRule, SafetyRules } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { findAbsence, isGivenUp } from '../../state/lost-hosts/absence.js';
-import { isDeadVoter, isFailedLeavingVoter } from '../../state/lost-hosts/dead-voters.js';
+import { isDeadVoter, listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import { valueOr } from '../../state/observed/known.js';
 import { rolloutScope } from '../../state/restart/rollout.js';
 import { listOf, namesOf } from '../../text/lists.js';
+import { checkServerPeer } from '../role-change/config-peers.js';
 import { requireNoServerOut, requireNotTakenOut } from './drain.js';
+import { disruptionBlocker, hostBlocker } from './host-blockers.js';
 
 // The rules that keep etcd available during membership changes. They are checked immediately before each change, in the
 // order of `SAFETY_RULES`, and the first refusal is reported. A run waits for a `retryable` refusal to end.
@@ -130,19 +133,36 @@ const requireToken: SafetyRule = (_facts, host) => {
   return refuse('no-token', host, message, MANUAL);
 };
 
+/** The rules for a join that concern only the joining host. */
+const CANDIDATE_RULES: readonly SafetyRule[] = [requireAvailableAgent, requireToken];
+
 /**
- * An unhealthy voter leaves before its replacement joins. If the replacement cannot be reached, the voter is worth
- * keeping, because it may only be asleep.
+ * etcd adds no member while a voter is down, so that voter leaves before its replacement joins. If the replacement then
+ * failed to join, the cluster would be one member short, and the old server could no longer return by waking up.
+ *
+ * The preflight checks and the drain complete this rule: see `preflight/repairs.ts` and `drainReplacementFirst`.
  */
-const requireReachableReplacement: SafetyRule = (facts, host) => {
-  const mayReturn = host.current === null || host.hasEtcdDatastore;
-  if (!mayReturn || !isFailedLeavingVoter(facts, host)) return null;
-  const away = facts.hosts.filter((other) => other.desiredRole === 'server' && !other.isMember && !isObserved(other));
-  if (away[0] === undefined) return null;
-  const names = away.map(({ name }) => name).join(', ');
-  const cause = `${host.name} stays in etcd while ${away.length === 1 ? 'its replacement' : 'the new servers'} ${names} cannot be reached.`;
-  return refuseBecauseOf(facts, 'pending-change', host, cause, away[0]);
+const requireUsableReplacement: SafetyRule = (facts, host) => {
+  for (const replacement of listPendingReplacements(facts, host)) {
+    const cause = `${host.name} stays in etcd until its replacement ${replacement.name} can join.`;
+    // This refusal names only the failed host, so a report gives the failure in its place.
+    if (facts.state.intent.failedHosts?.includes(replacement.name))
+      return refuse('pending-change', replacement, `${cause} A step has failed there.`, remedyOf(APPLY));
+    const fault = findReplacementFault(facts, replacement);
+    if (fault === null) continue;
+    const advice = inlineCommands(withCause(cause, fault));
+    return { code: 'pending-change', hosts: [host.name], causedBy: replacement.name, ...advice };
+  }
+  return null;
 };
+
+/** What would keep this host from joining even if every member were healthy; null if nothing is known to. */
+function findReplacementFault(facts: Facts, host: HostFacts): Advice | null {
+  const blocker = hostBlocker(facts, host);
+  if (blocker !== null) return noticeAsAdvice(blocker);
+  const refusal = firstRefusal([...CANDIDATE_RULES, checkServerPeer, disruptionBlocker], facts, host);
+  return refusal === null ? adviseRepairingReplacement(facts, host) : noticeAsAdvice(refusal);
+}
 
 /** New servers join before a healthy server leaves, which preserves fault tolerance. */
 const requireReplacementFirst: SafetyRule = (facts, host) => {
@@ -197,7 +217,7 @@ function adviseOnJoinUrls(hosts: readonly HostFacts[]): string {
 }
 
 export const SAFETY_RULES: SafetyRules = {
-  join: [requireAvailableAgent, requireToken, requireQuorum, requireNoPendingChange, requireHealthyVoters],
+  join: [...CANDIDATE_RULES, requireQuorum, requireNoPendingChange, requireHealthyVoters],
   // Fencing comes last, because the planner responds to that refusal by fencing the host.
   leave: [
     requireQuorum,
@@ -205,7 +225,7 @@ export const SAFETY_RULES: SafetyRules = {
     requireHealthyVoters,
     requireSpareVoter,
     requireReplacementFirst,
-    requireReachableReplacement,
+    requireUsableReplacement,
     requireNoDependentJoinUrls,
     requireLostServerGone,
     requireFencing,

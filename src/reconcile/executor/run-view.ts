@@ -51,8 +51,9 @@ export class RunView {
   get state(): ClusterState {
     const { input, observed } = this.#assessment;
     let { intent } = this.#assessment;
+    const { failures, failedHosts } = this.#outcome;
     // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
-    if (this.#outcome.failures.length > 0) intent = { ...intent, skipsRollout: true };
+    if (failures.length > 0) intent = { ...intent, skipsRollout: true, failedHosts };
     const state = { desired: input.desired, intent, observed };
     return this.rollbackHosts === null ? state : withRollback(state, this.rollbackHosts);
   }

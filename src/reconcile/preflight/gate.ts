@@ -16,6 +16,8 @@ import { isPrerequisite } from '../../operations/step-properties.js';
 import type { NextSteps } from '../../plan/host-plan.js';
 import { isBlocked, NOT_RUN, type Preflight } from '../../preflight/check.js';
 import type { Scope } from '../../preflight/scope.js';
+import { isPendingReplacement } from '../../state/lost-hosts/dead-voters.js';
+import { namesOf } from '../../text/lists.js';
 
 /** The functions that run the preflight checks. */
 interface Checks {
@@ -32,6 +34,8 @@ interface CheckedPlan {
   readonly changingHosts: ReadonlySet<string>;
   /** The checks ran during a `fleet-role restart` of all nodes, after it had restarted at least one server. */
   readonly followsServerRestart: boolean;
+  /** The hosts that had been drained to replace a dead server when the checks ran. */
+  readonly drainedReplacements: readonly string[];
 }
 
 /** Holds back the steps of an apply until the preflight checks have passed for its whole plan. */
@@ -55,6 +59,7 @@ export class PreflightGate {
   async check(scope: Scope): Promise<void> {
     const changingHosts = new Set(scope.changing.map(({ name }) => name));
     const followsServerRestart = scope.restartedServers.length > 0;
+    const drainedReplacements = listDrainedReplacements(scope);
     const earlier = this.#checked;
     let preflight: Preflight;
     if (earlier === null || !hasPassedFor(earlier, changingHosts)) {
@@ -63,10 +68,15 @@ export class PreflightGate {
       // The operator may be restarting the cluster after `k3s certificate rotate-ca`. A node whose join token names the
       // old CA would then fail to come back. The check can see the new CA only once a server has restarted with it.
       preflight = await this.#checks.tokens(scope, earlier.preflight);
+    } else if (drainedReplacements.some((name) => !earlier.drainedReplacements.includes(name))) {
+      // A drain can take hours, in which a job may fill the host's disk. The dead server's member is removed next.
+      // Only that host's results count, because its drain may have used up a disruption budget for the moment.
+      const fresh = await this.#checks.all(scope);
+      preflight = blocksAnyOf(fresh, drainedReplacements) ? fresh : earlier.preflight;
     } else {
       return;
     }
-    this.#checked = { preflight, changingHosts, followsServerRestart };
+    this.#checked = { preflight, changingHosts, followsServerRestart, drainedReplacements };
   }
 
   /** Returns those of the `next` steps that may run, and the refusals that keep back the others. */
@@ -100,6 +110,14 @@ export class PreflightGate {
 /** Whether the earlier checks passed, and covered all these hosts. A plan can gain a host that was unreachable. */
 function hasPassedFor({ preflight, changingHosts }: CheckedPlan, hosts: ReadonlySet<string>): boolean {
   return !isBlocked(preflight) && [...hosts].every((name) => changingHosts.has(name));
+}
+
+function listDrainedReplacements({ facts, joining }: Scope): readonly string[] {
+  return namesOf(joining.filter((host) => host.did('drain') && isPendingReplacement(facts, host)));
+}
+
+function blocksAnyOf({ results }: Preflight, names: readonly string[]): boolean {
+  return results.some(({ effect, hosts }) => effect === 'blocks' && hosts.some((name) => names.includes(name)));
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
+import { runOf } from '../run-kind.js';
 
-// Finds the voters that are down and that fleet-role cannot repair, and the agents that are to replace them.
+// Finds the voters that are down and that fleet-role cannot repair, and the hosts that are to replace them.
 //
 // For example, the disk of n3 has turned read-only, and its k3s has exited. n3 answers SSH, but no step can work there,
 // so it is a dead voter. If its k3s had merely been stopped, it would not be one, because an apply can start it.
@@ -45,16 +46,20 @@ export function listDeadVoters(facts: Facts): readonly HostFacts[] {
   return facts.hosts.filter((host) => isDeadVoter(facts, host));
 }
 
-/** A voter that is down, and that the inventory no longer has as a server. A rollback has no such voter. */
-export function isFailedLeavingVoter({ state }: Facts, host: HostFacts): boolean {
-  return host.member === 'voter' && !host.isHealthyVoter && host.desiredRole !== 'server' && !state.intent.rollsBack;
-}
-
 /**
- * The running agents that are to take the place of a voter that is down. The removal of its member cannot be undone, so
- * it waits until the first of them has passed the preflight checks and has been drained.
+ * The hosts that are to join etcd once this voter, which is down, has left. etcd accepts no new member before then, and
+ * the removal cannot be undone. The member therefore stays until nothing is known to keep these hosts from joining.
  */
 export function listPendingReplacements(facts: Facts, host: HostFacts): readonly HostFacts[] {
-  if (!isFailedLeavingVoter(facts, host) || host.node?.removalRequested) return [];
-  return facts.hosts.filter((other) => other.needsJoin && other.runningRole === 'agent');
+  const isFailedAndLeaving = host.member === 'voter' && !host.isHealthyVoter && host.desiredRole !== 'server';
+  if (!isFailedAndLeaving || host.node?.removalRequested) return [];
+  // Only an apply replaces a server, and a drift check plans one. A rollback removes the member of a failed promotion.
+  const { kind } = runOf(facts.state);
+  if (kind !== 'apply' && kind !== 'drift') return [];
+  return facts.hosts.filter((other) => other.needsJoin);
+}
+
+/** Whether the member of a voter that is down will be removed to let this host join. */
+export function isPendingReplacement(facts: Facts, host: HostFacts): boolean {
+  return host.needsJoin && facts.hosts.some((voter) => listPendingReplacements(facts, voter).includes(host));
 }

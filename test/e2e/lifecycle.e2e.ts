@@ -381,31 +381,35 @@ if (coversEveryOperation) {
   });
 }
 
-stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
-  const id = await clusterId(WITNESS);
-  const password = await nodePassword('mini-2', 'server');
-  const [oldMember, ...others] = await memberNames(WITNESS);
-  await fleet.loseDatastore('mini-2');
+// Under systemd, the default suite rejoins a first server in `recover`.
+if (isFullSuite || !isNative(tool)) {
+  stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
+    const id = await clusterId(WITNESS);
+    const password = await nodePassword('mini-2', 'server');
+    const [oldMember, ...others] = await memberNames(WITNESS);
+    await fleet.loseDatastore('mini-2');
 
-  const head = await managed.git('rev-parse', 'HEAD');
-  const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
-  const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
-  const isRemoved = async (): Promise<boolean> => String(await memberNames(WITNESS).catch(() => [])) === String(others);
-  const wasRemoved = await happensDuring(running, isRemoved);
-  expectResult(await running, 'applied');
-  expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
-  expectCheckRun('rejoin', head, ['mini-2']);
-  for (const name of SERVERS)
-    expect({ voters: await fleet.voters(name), clusterId: await clusterId(name) }, name).toEqual({
-      voters: SERVERS,
-      clusterId: id,
-    });
-  const [newMember, ...unchanged] = await memberNames('mini-2');
-  expect(newMember).not.toBe(oldMember);
-  expect(unchanged).toEqual(others);
-  expect(await nodePassword('mini-2', 'server')).toBe(password);
-  expect(await cordoned()).toEqual([]);
-});
+    const head = await managed.git('rev-parse', 'HEAD');
+    const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
+    const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
+    const isRemoved = async (): Promise<boolean> =>
+      String(await memberNames(WITNESS).catch(() => [])) === String(others);
+    const wasRemoved = await happensDuring(running, isRemoved);
+    expectResult(await running, 'applied');
+    expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
+    expectCheckRun('rejoin', head, ['mini-2']);
+    for (const name of SERVERS)
+      expect({ voters: await fleet.voters(name), clusterId: await clusterId(name) }, name).toEqual({
+        voters: SERVERS,
+        clusterId: id,
+      });
+    const [newMember, ...unchanged] = await memberNames('mini-2');
+    expect(newMember).not.toBe(oldMember);
+    expect(unchanged).toEqual(others);
+    expect(await nodePassword('mini-2', 'server')).toBe(password);
+    expect(await cordoned()).toEqual([]);
+  });
+}
 
 if (coversEveryOperation) {
   stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {

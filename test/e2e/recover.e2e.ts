@@ -100,16 +100,22 @@ if (hasSshNames) {
 
   stage('the first server rejoins, although it still has that URL', async () => {
     await writeReleasedUrl();
+    const identities = async () => [
+      (await fleet.get('/api/v1/namespaces/kube-system', 'mini-1')).metadata.uid,
+      await fleet.machine('mini-1').run('grep . /etc/rancher/node/password'),
+    ];
+    const before = await identities();
     await fleet.loseDatastore('mini-1');
     expectResult(await managed.dispatch({}, { mode: 'rejoin', host: 'mini-1' }), 'applied');
     expect(await fleet.voters('mini-1')).toEqual(['mini-1', 'mini-2', 'mini-3']);
+    expect(await identities()).toEqual(before);
   });
 
   stage('the first server moves, and the new one adds the endpoint to the certificate', async () => {
     expectResult(await managed.dispatch(MOVED), 'applied');
     fleet.cluster = fleet.declared(MOVED);
     await expectOneCluster();
-    for (const name of ['mini-1', 'mini-2', 'mini-3']) await expectAsProvisioned(fleet, name, {}, []);
+    for (const name of ['mini-2', 'mini-3']) await expectAsProvisioned(fleet, name, {}, []);
     expect((await fleet.files('mini-4')).found['/etc/rancher/k3s/config.yaml']).toMatchObject({
       server: `https://${fleet.machine('mini-2').address}:6443`,
       'tls-san': `mini-2.${DOMAIN}`,

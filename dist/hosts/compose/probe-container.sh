@@ -12,6 +12,7 @@ config() { grep -hs '' /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml
 config | find_split_flags
 config | find_taints
 config | find_port
+! config | grep -q . || echo configured
 node_facts "$DATA"
 sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20 | sed 's/^/started /'
 if [ -e "$NODE_PASSWORD" ]; then password=$(cat "$NODE_PASSWORD") && echo "password $password"; else echo 'password '; fi

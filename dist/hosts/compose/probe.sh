@@ -10,11 +10,16 @@ password() {
   value=$(docker cp "$2" - 2>/dev/null | tar -xOf - 2>/dev/null)
   if [ -n "$value" ] || docker cp "$2" - 2>&1 >/dev/null | grep -qiE 'could not find|no such container:path'; then echo "$1 password $value"; fi
 }
-# ROLE CONTAINER:ENTRYPOINT: prints `obeys` if the entrypoint has guards, and also `own` if it is fleet-role's.
+# ROLE CONTAINER:ENTRYPOINT: prints `obeys` if the entrypoint has guards, and also `own` if it is fleet-role's. For
+# another one with guards, it prints the critical flags.
 guards() {
-  case $(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\000') in
+  script=$(docker cp "$2" - 2>/dev/null | head -c 200000 | tr -d '\000')
+  case $script in
     *'# fleet-role-guards '*) echo "$1 obeys"; echo "$1 own" ;;
-    *'# fleet-role-guards'* | *"$ROLE_MOUNT"*tombstone* | *tombstone*"$ROLE_MOUNT"*) echo "$1 obeys" ;;
+    *'# fleet-role-guards'* | *"$ROLE_MOUNT"*tombstone* | *tombstone*"$ROLE_MOUNT"*)
+      echo "$1 obeys"
+      printf '%s\n' "$script" | find_critical_flags | sed "s/^/$1 /"
+      ;;
   esac
 }
 

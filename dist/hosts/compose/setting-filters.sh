@@ -10,6 +10,12 @@ find_taints() {
   sed 's/#.*//' | grep -oE "$ROLE_KEYS"'(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)' | sed 's/^/taint /'
 }
 
+# Prints the flags of `CRITICAL_FLAGS` that a shell script names outside its comments, each with the word after it.
+find_critical_flags() {
+  sed -E 's/(^|[[:space:]])#.*//' | tr -d '"'"'" | tr ';()\\\t' '     ' |
+    grep -oE -e '--[a-z0-9-]+(=[^ ]*| +[^ -][^ ]*)?' | grep -E '^--('"$CRITICAL_FLAGS"')([= ]|$)' | sed 's/^/critical /'
+}
+
 find_port() {
   sed -nE 's/^(--|.?)https-listen-port[^0-9]+([0-9]+).*/port \2/p'
 }

@@ -45,7 +45,7 @@ export function checkTlsSan(facts: Facts, { host, url }: Join, isValid: Known<bo
 /** A new `tls-san` takes effect only when a server restarts, which a cluster with a member down cannot afford. */
 function adviseOtherAddress({ hosts, joinUrls }: Facts, { host, url }: Join): string {
   const staysUp = (server: HostFacts): boolean => server !== host && server.isApiReady && !server.needsMemberRemoval;
-  const server = joinUrls.targetOf(url) ?? hosts.find(staysUp);
+  const server = [joinUrls.targetOf(url) ?? [], hosts].flat().find(staysUp);
   const direct = server && joinUrls.atNodeAddress(server);
   if (server === undefined || direct === undefined) return 'Add the name to tls-san on a server, and restart it.';
   // A `server_url` would keep the host from being the bootstrap server.

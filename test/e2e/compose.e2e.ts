@@ -16,13 +16,14 @@ const LONG_URL = `https://mini-1.${DOMAIN}:6443`;
 const SHORT_URL = 'https://mini-1:6443';
 const tlsSans = [`mini-1.${DOMAIN}`];
 
-const PROMOTION: readonly HostAction[] = [
-  { action: 'write-join-url', url: LONG_URL, like: null },
+const promotionThrough = (url: string): readonly HostAction[] => [
+  { action: 'write-join-url', url, like: null },
   { action: 'write-role', role: 'server' },
   { action: 'stop-service', role: 'agent' },
-  { action: 'prepare-service', role: 'server', like: null, joinUrl: LONG_URL, tlsSans },
+  { action: 'prepare-service', role: 'server', like: null, joinUrl: url, tlsSans },
   { action: 'start-service', role: 'server' },
 ];
+const PROMOTION = promotionThrough(LONG_URL);
 const DEMOTION: readonly HostAction[] = [
   { action: 'write-join-url', url: SHORT_URL, like: null },
   { action: 'write-role', role: 'agent' },
@@ -86,7 +87,9 @@ describe('the collection', () => {
     stage('is observed as a guarded agent without a datastore, and no secret of .env is read', async () => {
       const observed = await host.observe();
       expect(observed).toMatchObject({ ...GUARDED_AGENT, joinUrl: LONG_URL });
-      for (const secret of ['secret', fleet.cluster.token]) expect(JSON.stringify(observed)).not.toContain(secret);
+      // The observation names k3s's flags, of which two begin with this.
+      const text = JSON.stringify(observed).replaceAll('"secrets-encryption', '');
+      for (const secret of ['secret', fleet.cluster.token]) expect(text).not.toContain(secret);
     });
 
     stage('keeps its identity through a promotion and a demotion', async () => {
@@ -218,7 +221,8 @@ describe('examples/node on a named Docker context', () => {
 
   stage('becomes a server, and its agent idles after a manual start and an engine restart', async () => {
     const identity = await host.identity('agent');
-    await host.execute(...PROMOTION, { action: 'write-identity', identity: '5c0ffee0' });
+    // In this layout, the certificate has the first server's node name, but not its domain.
+    await host.execute(...promotionThrough(SHORT_URL), { action: 'write-identity', identity: '5c0ffee0' });
     await untilJoined('mini-2');
     expect(await host.identity('server')).toBe(identity);
     expect(await host.observe()).toMatchObject({ clusterId: '5c0ffee0', datastore: { value: 'etcd' } });

@@ -53,6 +53,10 @@ function expectFailure({ exitCode, log }: ActionResult, cause: RegExp): void {
 
 stage('adoption keeps a virtual address that the inventory does not declare', async () => {
   if (isSystemd) await once(balancer.listen(6443, gateway()), 'listening');
+  // A promoted host can keep the address only if the certificate has it, as after a server's start with that `tls-san`.
+  const { hostname } = new URL(virtualUrl());
+  const addName = `annotate secret k3s-serving --namespace=kube-system listener.cattle.io/cn-${hostname}=${hostname}`;
+  expect(await fleet.kubectl(addName)).not.toBeNull();
   await Promise.all(JOINING.map(useVirtualUrl));
   const run = await managed.dispatch({});
   expectResult(run, 'applied');

@@ -13,7 +13,7 @@ find_taints() {
 # Prints the flags of `CRITICAL_FLAGS` that a shell script names outside its comments, each with the word after it.
 find_critical_flags() {
   sed -E 's/(^|[[:space:]])#.*//' | tr -d '"'"'" | tr ';()\\\t' '     ' |
-    grep -oE -e '--[a-z0-9-]+(=[^ ]*| +[^ -][^ ]*)?' | grep -E '^--('"$CRITICAL_FLAGS"')([= ]|$)' | sed 's/^/critical /'
+    grep -oE '[-]-[a-z0-9-]+(=[^ ]*| +[^ -][^ ]*)?' | grep -E '^--('"$CRITICAL_FLAGS"')([= ]|$)' | sed 's/^/critical /'
 }
 
 find_port() {

@@ -196,6 +196,8 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
       await user.install(await user.pack());
       const { repository, 'ssh-known-hosts': keys } = await managed.localInputs();
       await user.write('../.ssh/known_hosts', keys);
+      // As with `ssh -i`, the option below does not apply to a jump host.
+      if (hasSshNames) await user.write('../.ssh/config', `IdentityFile ${fleet.privateKeyFile}\n`);
       const args = [
         'recover',
         SURVIVOR,

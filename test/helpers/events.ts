@@ -30,18 +30,22 @@ export function pushEvent(given: {
 export function pullRequestEvent(given: {
   readonly headSha: string;
   readonly baseSha: string;
+  /** GitHub's test merge of the two. */
+  readonly mergeSha?: string;
+  readonly number?: number;
   readonly headRepository?: string | null;
   readonly action?: string;
   readonly name?: string;
 }): ActionEvent {
   const { headSha, baseSha, headRepository = 'octo/fleet', action = 'opened', name = 'pull_request' } = given;
+  const { number = 7, mergeSha = 'e'.repeat(40) } = given;
   const pull = {
-    number: 7,
+    number,
     head: { sha: headSha, repo: headRepository === null ? null : { full_name: headRepository } },
     base: { sha: baseSha, ref: 'main', repo: { full_name: 'octo/fleet' } },
   };
   // GITHUB_SHA is the merge commit that GitHub creates for the run.
-  return { name, payload: { action, pull_request: pull, repository }, sha: 'e'.repeat(40), ref: 'refs/pull/7/merge' };
+  return { name, payload: { action, pull_request: pull, repository }, sha: mergeSha, ref: `refs/pull/${number}/merge` };
 }
 
 export function mergeGroupEvent(headSha: string, baseSha: string): ActionEvent {
@@ -70,6 +74,7 @@ export function environmentOf({ name, sha, ref }: ActionEvent): Record<string, s
     GITHUB_RUN_ID: '4711',
     GITHUB_SERVER_URL: 'https://github.com',
     GITHUB_SHA: sha,
+    GITHUB_WORKFLOW_REF: `octo/fleet/.github/workflows/fleet-role.yml@${ref}`,
     RUNNER_NAME: 'runner-of-the-test',
   };
 }

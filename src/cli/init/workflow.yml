@@ -37,7 +37,7 @@ on:
       mode:
         description: "mode: status and dry-run test access and change nothing"
         type: choice
-        options: [status, dry-run, apply, rejoin, restart, upgrade, drain, uncordon, purge-keys]
+        options: [status, drift, dry-run, apply, rejoin, restart, upgrade, drain, uncordon, purge-keys]
         default: status
       host:
         description: "host: the node for rejoin, drain, uncordon or purge-keys, or the only node to restart or upgrade"

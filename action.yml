@@ -121,7 +121,7 @@ inputs:
     description: "Allow applying a commit whose history lacks the last applied commit. A revert does not need this."
     default: "false"
   require-reviewed-plan:
-    description: "Refuse role and membership changes that the merged pull request's plan did not show. Requires pull-requests: read."
+    description: "Refuse role and membership changes that no merged pull request showed: true, false or merges. With merges, a direct push and a manual run need no review. Requires pull-requests: read."
     default: "false"
   drift-issue:
     description: "Track drift in a GitHub issue, and close the issue when the drift is resolved."

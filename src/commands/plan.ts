@@ -13,9 +13,13 @@ import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { type CommandContext, createReport } from './shared/context.js';
 import { measureAndPlan } from './shared/measure-and-plan.js';
+import { findUnappliedChange } from './shared/unapplied-change.js';
 
 export async function plan(context: CommandContext): Promise<RunReport> {
-  if (!context.event.contactsHosts) return planOffline(context);
+  if (!context.event.contactsHosts) {
+    const report = planOffline(context);
+    return { ...report, unapplied: await findUnappliedChange(context, report) };
+  }
   return context.io.during('Checking the hosts', () =>
     withClients(context, async (access) => {
       const assessments = await access.assessAll();

@@ -65,6 +65,14 @@ export interface Repository {
   mergeBase(one: string, other: string): Promise<string | null>;
   /** A commit counts as its own ancestor. Returns `unknown` if the history is unavailable. */
   isAncestor(ancestor: string, descendant: string): Promise<'yes' | 'no' | 'unknown'>;
+  /** Those of a merge are the branch's previous commit, and then the merged one. Empty if the commit is unreadable. */
+  parents(commit: string): Promise<readonly string[]>;
+  /**
+   * The commits of a branch from `tip` backwards, without those inside merged branches. Empty if the history is
+   * unavailable.
+   * @param until the list ends before this commit, or after this many.
+   */
+  firstParents(tip: string, until: string | number): Promise<readonly string[]>;
   /** Where a clone has a commit that `head` does not descend from. */
   placeOf(commit: string, head: string): Promise<CommitPlace>;
   /**
@@ -331,6 +339,28 @@ class GitRepository implements Repository {
     } catch (error) {
       rethrowFetchError(error);
       return 'unknown';
+    }
+  }
+
+  async parents(commit: string): Promise<readonly string[]> {
+    try {
+      // In a shallow repository, only the raw commit still names its parents.
+      const raw = await this.#query(await this.#ensureFetched('files', [commit]), ['cat-file', 'commit', commit]);
+      const [header = ''] = raw.toString().split('\n\n', 1);
+      return header.match(/(?<=^parent )\w+$/gm) ?? [];
+    } catch (error) {
+      rethrowFetchError(error);
+      return [];
+    }
+  }
+
+  async firstParents(tip: string, until: string | number): Promise<readonly string[]> {
+    const [other, limit] = typeof until === 'string' ? [until, `^${until}`] : [tip, `--max-count=${until}`];
+    try {
+      return linesOf(await this.#query(await this.#history(tip, other), ['rev-list', '--first-parent', limit, tip]));
+    } catch (error) {
+      rethrowFetchError(error);
+      return [];
     }
   }
 

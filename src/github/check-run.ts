@@ -21,6 +21,7 @@ export interface CheckRunTarget {
   readonly repo: string;
   readonly name: string;
   readonly headSha: string;
+  readonly externalId?: string;
   /** The workflow run's page. */
   readonly detailsUrl: string | null;
 }
@@ -133,7 +134,7 @@ export class CheckRun {
   /** Creates or updates the check run. Returns whether GitHub accepted the request. */
   async #send(body: Body): Promise<boolean> {
     if (this.#creationDenied) return false;
-    const { owner, repo, name, headSha, detailsUrl } = this.#target;
+    const { owner, repo, name, headSha, externalId, detailsUrl } = this.#target;
     const { checks } = this.#github.rest;
     try {
       const { data } =
@@ -143,6 +144,7 @@ export class CheckRun {
               repo,
               name,
               head_sha: headSha,
+              ...(externalId === undefined ? {} : { external_id: externalId }),
               ...body,
               ...(detailsUrl === null ? {} : { details_url: detailsUrl }),
             })

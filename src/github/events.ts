@@ -1,6 +1,6 @@
 // Decides what a run does, from the GitHub event that started it. With `mode: auto`:
 //
-//   pull request               plan, compared with the merge base
+//   pull request               plan of its merge, compared with the base branch
 //   merge queue, manual run    plan
 //   push to the fleet branch   apply, compared with the last applied commit
 //   push to another branch     plan
@@ -67,13 +67,22 @@ export type BaseSpec =
   | { readonly kind: 'ref'; readonly ref: string }
   /** The merge base of the local branch and the default branch. */
   | { readonly kind: 'fork' }
-  /** The merge base of the head with that branch; `tip` is its commit when the event happened. */
-  | { readonly kind: 'merge-base'; readonly branch: string; readonly tip: string }
+  | PullRequestBase
   /**
    * Each cluster's last applied commit, if it is the head or an ancestor. Without a record, `before` is used if it is a
    * known ancestor. Otherwise there is no base, and every host counts as added.
    */
   | { readonly kind: 'record'; readonly before: string | null };
+
+/** The base branch of a pull request. `selectPullRequestCommits` chooses the commit. */
+export interface PullRequestBase {
+  readonly kind: 'pull-request';
+  readonly branch: string;
+  /** The branch's commit according to the event. */
+  readonly tip: string;
+  /** The refs and commits that may be GitHub's test merge of the pull request, newest first. */
+  readonly testMerges: readonly string[];
+}
 
 /** The base is each cluster's last applied commit, with no fallback. */
 const RECORD: BaseSpec = { kind: 'record', before: null };
@@ -109,7 +118,7 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
     pull === undefined ? needsHosts(COMMANDS[mode], inputs.observe) : pullRequestContactsHosts(pull, mode, inputs);
   // The event's commits are those of the workflow's repository. Of another one, the run reads the fleet branch.
   const head = isOwnRepository ? commit : fleetBranchRef(inputs.branch);
-  const base = isOwnRepository ? chooseBase(payload, mode) : RECORD;
+  const base = isOwnRepository ? chooseBase(env, payload, mode) : RECORD;
   return {
     kind: 'run',
     mode,
@@ -216,8 +225,13 @@ function pullRequestContactsHosts(
   return allowed && (COMMANDS[mode].access === 'optional' || requiresHosts);
 }
 
-function chooseBase({ pull_request: pull, merge_group: group, before }: Payload, mode: Mode): BaseSpec {
-  if (pull !== undefined) return { kind: 'merge-base', branch: pull.base.ref, tip: pull.base.sha };
+function chooseBase(env: Environment, payload: Payload, mode: Mode): BaseSpec {
+  const { pull_request: pull, merge_group: group, before } = payload;
+  if (pull !== undefined) {
+    // A job that is run again keeps its GITHUB_SHA, although GitHub may have made a newer test merge.
+    const testMerges = [`refs/pull/${pull.number}/merge`, ...(env.GITHUB_SHA ? [env.GITHUB_SHA] : [])];
+    return { kind: 'pull-request', branch: pull.base.ref, tip: pull.base.sha, testMerges };
+  }
   if (group !== undefined) return { kind: 'ref', ref: group.base_sha };
   // For a new branch, `before` is all zeros.
   if (before === undefined || /^0+$/.test(before)) return RECORD;
@@ -230,7 +244,7 @@ function findEventCommit(
   env: Environment,
   { pull_request: pull, head_commit: pushed }: Payload,
 ): string {
-  // GITHUB_SHA is a synthetic merge commit for a pull request, and the tag object for an annotated tag.
+  // GITHUB_SHA is the test merge for a pull request, and the tag object for an annotated tag.
   const sha = pull?.head.sha ?? (event === 'push' ? pushed?.id : null) ?? env.GITHUB_SHA;
   if (!sha)
     throw new UserError(`The event ${event} has no commit: GITHUB_SHA is empty. Set the ${optionNamed('ref')}.`);

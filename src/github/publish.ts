@@ -91,7 +91,7 @@ async function publishCheckRun(
   { checkRun, logger, docs, pullRequest }: Destinations,
 ): Promise<void> {
   const reportKind = COMMANDS[report.plan.mode].report;
-  const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan) : [];
+  const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan, report.testMerge) : [];
   let output = checkRunOutput(report, docs);
   // The apply after the merge reads this record, to see which changes were reviewed.
   if (reportKind === 'proposal' && pullRequest !== undefined)

@@ -1,6 +1,6 @@
-// Lets an apply check that its role changes were reviewed, for the input `require-reviewed-plan`. The plan of a pull
-// request records a digest of each change in its check run. After the merge, the apply finds that pull request, and
-// looks up its own changes among those digests.
+// Stores and reads what the plan of a pull request showed, for the input `require-reviewed-plan`. The plan records a
+// digest of each role change in its check run. After the merge, an apply finds the pull request of a commit, and looks
+// up its own changes among those digests.
 
 import { createHash } from 'node:crypto';
 import { showsRoleChange } from '../operations/step-properties.js';
@@ -28,17 +28,27 @@ export function recordPlan({ inventory, clusters }: Plan, pullRequest: number): 
 export interface ReviewQuery {
   readonly owner: string;
   readonly repo: string;
-  /** The commit being applied, and the name of the fleet branch. */
-  readonly commit: string;
+  /** A commit of the fleet branch, followed by the later ones that the run applies. */
+  readonly commits: readonly string[];
+  /** The name of the fleet branch. */
   readonly branch: string;
   readonly inventory: string | null;
   /** The GitHub App that owns this run's check run. Null means GitHub Actions. */
   readonly appId: number | null;
 }
 
-/** Reads what the merged pull request's plan showed. If that cannot be determined, no change counts as reviewed. */
-export async function findReview(github: GitHub, query: ReviewQuery): Promise<Review> {
-  const { owner, repo, commit, branch, inventory, appId } = query;
+export interface PullRequestReview extends Review {
+  /** GitHub has answered that no pull request brought in the commit. */
+  readonly isDirectPush?: boolean;
+}
+
+/**
+ * Reads what the plan showed of the pull request that brought in the first commit. If that cannot be determined, no
+ * change counts as reviewed.
+ */
+export async function findReview(github: GitHub, query: ReviewQuery): Promise<PullRequestReview> {
+  const { owner, repo, commits, branch, inventory, appId } = query;
+  const [commit = ''] = commits;
   const { repos, checks } = github.rest;
   const page = { owner, repo, per_page: 100 };
   // The permission that the next request needs, for the advice if GitHub denies it.
@@ -49,9 +59,13 @@ export async function findReview(github: GitHub, query: ReviewQuery): Promise<Re
     const merged = pulls.filter((each) => each.merged_at && each.base.ref === branch);
     permission = 'contents: read';
     const mergeCommits = await Promise.all(merged.map(({ number }) => readMergeCommit(github, query, number)));
-    const pull = merged.find((_, index) => mergeCommits[index] === commit);
-    if (pull === undefined)
-      return unreviewed(`${commit.slice(0, 12)} is not the merge of a pull request into ${branch}.`);
+    // A rebase puts several commits on the branch, and the last of them counts as the merge.
+    const mergeCommit = commits.find((each) => mergeCommits.includes(each));
+    const pull = merged.find((_, index) => mergeCommits[index] === mergeCommit);
+    if (pull === undefined) {
+      const reason = `${commit.slice(0, 12)} is not the merge of a pull request into ${branch}.`;
+      return { ...unreviewed(reason), isDirectPush: merged.length === 0 };
+    }
 
     permission = 'checks: write';
     const runs = await github.paginate(checks.listForRef, { ...page, ref: pull.head.sha, filter: 'all' });
@@ -97,6 +111,6 @@ export function unreviewed(reason: string): Review {
 }
 
 /** 128 bits, so that the changes of a cluster with 1,000 hosts fit into a check run. */
-function digest(...parts: readonly (string | null)[]): string {
+export function digest(...parts: readonly (string | null)[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32);
 }

@@ -9,22 +9,24 @@ import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
 import type { Verdict } from '../report/verdict.js';
 import type { Settings } from '../settings/settings.js';
-import type { Review } from '../state/cluster-state.js';
+import { type ApplyOutcome, checkRunId, defaultCheckName, findApplyOutcome } from './apply-outcome.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
-import { connectGitHub } from './client.js';
+import { connectGitHub, describeApiError } from './client.js';
 import { type DriftIssueOptions, syncDriftIssue } from './drift-issue.js';
 import type { RunContext } from './events.js';
 import { syncPlanComment } from './plan-comment.js';
 import { renderIssue } from './publish.js';
-import { findReview } from './reviewed-plan.js';
+import { findReview, type PullRequestReview } from './reviewed-plan.js';
 import { runUrl } from './urls.js';
 
 /** The GitHub API features that are available to a workflow run with a token. */
 export interface Workflow {
   /** Null if the input `check-run` is false. */
   readonly checkRun: CheckRun | null;
-  /** Which changes the plan of the pull request that was merged as `commit` has shown. */
-  readonly findReview: (commit: string, inventory: string | null) => Promise<Review>;
+  /** What the pull request showed that brought in the first of these commits. The others follow it, up to the head. */
+  readonly findReview: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
+  /** Null if the commit's check runs cannot be read. */
+  readonly findApplyOutcome: (commit: string) => Promise<ApplyOutcome | null>;
   /** Opens, updates or closes the drift issue. A run that failed leaves it as it is. */
   updateDriftIssue(report: RunReport, verdict: Verdict): Promise<void>;
   /** Does nothing unless the input `comment` is set and the run plans a pull request. */
@@ -44,9 +46,9 @@ export function connectWorkflow(
   const { token, checkName, repository } = settings;
   if (token === null || event.checkCommit === null) return null;
   const github = connectGitHub(token, { logger, signal });
-  // A repository with several inventories has one job for each, and their check runs need distinct names.
-  const name = checkName ?? ['fleet-role', event.mode, settings.inventory ?? ''].join(' ').trim();
-  const target = { name, headSha: event.checkCommit, detailsUrl: runUrl(process.env) };
+  const name = checkName ?? defaultCheckName(event.mode, settings);
+  const externalId = checkRunId(event.mode, settings);
+  const target = { name, headSha: event.checkCommit, externalId, detailsUrl: runUrl(process.env) };
   const checkRun = settings.checkRun ? new CheckRun(github, { ...context.repo, ...target }, logger, onCheckRun) : null;
 
   /** @param isRelevant false if no comment should be created. An existing one is updated in any case. */
@@ -59,6 +61,9 @@ export function connectWorkflow(
     await syncPlanComment({ github, logger, ...context.repo, pullRequest, key, markdown, isRelevant });
   };
 
+  // An apply asks about the same commit for each host, and again in each assessment.
+  const reviews = new Map<string | undefined, Promise<PullRequestReview>>();
+
   return {
     checkRun,
     commentPlan(report: RunReport) {
@@ -69,10 +74,19 @@ export function connectWorkflow(
     },
     commentFailure: ({ cause }: Failure) =>
       comment(() => escapeProse(`The latest commit could not be planned. ${cause}`), false),
-    findReview(commit: string, inventory: string | null) {
-      const branch = branchName(context.ref);
-      return findReview(github, { ...context.repo, commit, branch, inventory, appId: checkRun?.appId ?? null });
+    findReview(commits, inventory) {
+      const query = { ...context.repo, commits, branch: branchName(context.ref), inventory };
+      const review = reviews.get(commits[0]) ?? findReview(github, { ...query, appId: checkRun?.appId ?? null });
+      reviews.set(commits[0], review);
+      return review;
     },
+    findApplyOutcome: (ref) =>
+      findApplyOutcome(github, { ...context.repo, ref }, settings).catch((error: unknown) => {
+        logger.notice(
+          `Cannot tell whether the base branch has been applied. ${describeApiError(error, 'checks: write')}`,
+        );
+        return null;
+      }),
     async updateDriftIssue(report, { result }) {
       if (result === 'failed') return;
       const keys = driftIssueKeys(settings, report.plan.inventory ?? '');

@@ -1,13 +1,14 @@
-import type { MovedBase } from '../fleet/diff/moved-base.js';
-import { CommitError, type Repository } from '../git/repository.js';
+import type { Repository } from '../git/repository.js';
 import type { BaseSpec } from '../github/events.js';
-import { changedFiles, type FleetAtCommit } from './fleet-reader.js';
+import { selectPullRequestCommits } from './pull-request.js';
 
 export interface BaseCommit {
   /** Null if there is no base, or if it cannot be found. */
   readonly commit: string | null;
   /** Why a base that should exist cannot be found. */
   readonly unreadable: string | null;
+  /** Set for a pull request. Its `testMerge` is read in place of the head, unless it is null. */
+  readonly pullRequest?: { readonly branch: string; readonly tip: string; readonly testMerge: string | null };
 }
 
 /**
@@ -30,11 +31,12 @@ export async function resolveBase(
       if (tip === null) return found(head);
       return found((await repository.mergeBase(tip, head)) ?? head);
     }
-    case 'merge-base': {
-      const commit = await repository.mergeBase(base.tip, head);
-      if (commit !== null) return found(commit);
+    case 'pull-request': {
+      const { tip, ...selected } = await selectPullRequestCommits(repository, base, head);
+      const pullRequest = { branch: base.branch, tip, testMerge: selected.head === head ? null : selected.head };
+      if (selected.base !== null) return { ...found(selected.base), pullRequest };
       // This throws if the reason is that the remote did not supply the base branch.
-      await repository.files(base.tip);
+      await repository.files(tip);
       const why = `The merge base of the pull request with ${base.branch} cannot be found.`;
       return { commit: null, unreadable: why };
     }
@@ -45,22 +47,5 @@ export async function resolveBase(
       const isAncestor = before !== null && (await repository.isAncestor(before, head)) === 'yes';
       return found(isAncestor ? before : null);
     }
-  }
-}
-
-/** The inventory files that changed on a pull request's base branch since the merge base; null if there are none. */
-export async function findBaseBranchChanges(
-  repository: Repository,
-  base: BaseSpec,
-  atBase: FleetAtCommit,
-): Promise<MovedBase | null> {
-  const mergeBase = atBase.files.commit;
-  if (base.kind !== 'merge-base' || base.tip === mergeBase) return null;
-  try {
-    const files = changedFiles(atBase.paths, atBase.files, await repository.files(base.tip));
-    return files.length === 0 ? null : { branch: base.branch, mergeBase, tip: base.tip, files };
-  } catch (error) {
-    if (error instanceof CommitError) return null;
-    throw error;
   }
 }

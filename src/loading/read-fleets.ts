@@ -1,10 +1,10 @@
 // Loads the inventory for a run, at two commits. The head is the one to plan or apply, and the base is the one that it
-// is compared with, such as the merge base of a pull request. Their difference is the edit.
+// is compared with, such as the base branch of a pull request. Their difference is the edit.
 
 import { checkEdit } from '../fleet/diff/check-edit.js';
 import { withContinuityProblems, withOrphanedVarsWarnings, withVaultProblems } from '../fleet/diff/continuity.js';
 import { withHiddenFileWarnings } from '../fleet/diff/hidden-variables.js';
-import type { MovedBase } from '../fleet/diff/moved-base.js';
+import type { MovedBase, TestMerge } from '../fleet/diff/moved-base.js';
 import { hasLeftItsGroup } from '../fleet/diff/removals.js';
 import type { Fleet, Host } from '../fleet/fleet.js';
 import { fleetBranchRef } from '../git/refs.js';
@@ -14,8 +14,9 @@ import type { Inventory } from '../inventory/inventory.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
 import { type Base, NO_BASE } from '../plan/inputs/plan-inputs.js';
 import type { Settings } from '../settings/settings.js';
-import { findBaseBranchChanges, resolveBase } from './base-commit.js';
+import { resolveBase } from './base-commit.js';
 import { changedFiles, type FleetAtCommit, FleetReader } from './fleet-reader.js';
+import { findLinesAtHead } from './pull-request.js';
 import type { Audience, Confidential } from './secrets/confidential.js';
 import { readWorkTree, type WorkTree, withoutLineEndingChanges } from './work-tree.js';
 
@@ -25,7 +26,9 @@ export interface Fleets {
   /** The head with the findings of the edit since a commit that `at` can read, instead of since the base. */
   readonly headSince: (commit: string) => Promise<Fleet>;
   readonly base: Base;
-  /** For a pull request, the inventory changes on its base branch since the merge base. Null if there are none. */
+  /** Set if the head is the test merge of a pull request. */
+  readonly testMerge: TestMerge | null;
+  /** For a pull request, the inventory changes on its base branch since the base. Null if there are none. */
   readonly movedBase: MovedBase | null;
   /** All inventory files are identical in the base and the head. */
   readonly sameInventory: boolean;
@@ -41,6 +44,8 @@ export interface Fleets {
   readonly at: (commit: string) => Promise<Base>;
   /** The tip of the fleet branch as it is now, if that has superseded the head. A clone may have several. */
   readonly newerCommits: () => Promise<readonly string[]>;
+  /** The inventory and variables files that differ between the head and another commit. */
+  readonly changedFilesAt: (commit: string) => Promise<readonly string[]>;
 }
 
 /**
@@ -57,12 +62,14 @@ export async function readFleets(
   sops?: SopsDecrypter,
   audience: Audience = 'others',
 ): Promise<Fleets> {
-  const { files, ignoredInventory } = await listHeadFiles(repository, head, settings);
+  const { files: requested, ignoredInventory } = await listHeadFiles(repository, head, settings);
   const reader = new FleetReader(repository, settings, mask, sops, audience);
   const at = (commit: string): Promise<Base> => readAsBase(reader, commit, ignoredInventory);
 
+  const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
+  const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
+
   // The base is read before the head, and revised after it. `FleetReader` explains why.
-  const { commit, unreadable } = await resolveBase(repository, base, files.commit, settings.branch);
   let before: Base = commit === null ? { ...NO_BASE, unreadable } : await at(commit);
   let atBase = before.commit === null ? null : await reader.readEarlierCommit(before.commit);
   const atHead = await reader.readHead(files, atBase);
@@ -70,6 +77,15 @@ export async function readFleets(
     await reader.reviseBase(before.commit, atBase, atHead);
     atBase = await reader.readEarlierCommit(before.commit);
     before = await at(before.commit);
+  }
+
+  let testMerge: TestMerge | null = null;
+  let movedBase: MovedBase | null = null;
+  if (pullRequest !== undefined) {
+    const { branch, tip } = pullRequest;
+    if (files !== requested) testMerge = { branch, files: await findLinesAtHead(atHead, requested) };
+    const moved = atBase === null ? [] : await listFilesChangedOnBranch(reader, atBase, tip);
+    if (moved.length > 0) movedBase = { branch, files: moved };
   }
 
   const changed = listEditedFiles(atBase, atHead);
@@ -81,10 +97,12 @@ export async function readFleets(
     base: before,
     at,
     newerCommits: () => findNewerCommits(repository, files.commit, base, settings),
+    changedFilesAt: async (other) => listEditedFiles(await reader.readEarlierCommit(other), atHead),
     sameInventory: atBase !== null && changed.length === 0,
     changedFiles: changed,
     uncommitted: () => listUncommittedFiles(repository, reader, atHead, settings),
-    movedBase: atBase === null ? null : await findBaseBranchChanges(repository, base, atBase),
+    testMerge,
+    movedBase,
   };
 }
 
@@ -106,6 +124,19 @@ async function readAsBase(reader: FleetReader, commit: string, ignoredInventory:
     return { commit, fleet, unreadable: null };
   } catch (error) {
     if (error instanceof CommitError) return { ...NO_BASE, unreadable: error.message };
+    throw error;
+  }
+}
+
+async function listFilesChangedOnBranch(
+  reader: FleetReader,
+  atBase: FleetAtCommit,
+  tip: string,
+): Promise<readonly string[]> {
+  try {
+    return listEditedFiles(atBase, await reader.readEarlierCommit(tip));
+  } catch (error) {
+    if (error instanceof CommitError) return [];
     throw error;
   }
 }

@@ -43,7 +43,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   const isOffline = observed === null;
   const rollout = rolloutScope({ desired, intent });
   const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
-  const { steps, refused, end } = isOffline ? planOffline(state) : planSteps(state);
+  const { steps, refused, end } = isOffline ? planOffline(state) : planObserved(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const { facts } = scope;
 
@@ -69,6 +69,15 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     // One preflight check needs only the inventory. The caller runs the others, for a plan that has observed the hosts.
     preflight: isOffline ? { ran: false, results: decideOutcomes(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
+}
+
+/** An apply that is stopped for lack of a review still lists its steps, which the operator is asked to accept. */
+function planObserved(state: ClusterState): ReturnType<typeof planSteps> {
+  const planned = planSteps(state);
+  const lacksReview = planned.steps.length === 0 && planned.refused.some(({ code }) => code === 'plan-differs');
+  if (!lacksReview) return planned;
+  const accepted = planSteps({ ...state, intent: { ...state.intent, review: undefined } });
+  return { ...planned, steps: accepted.steps };
 }
 
 function planOffline(state: ClusterState): ReturnType<typeof planSteps> {

@@ -19,6 +19,7 @@ import { preflightBlocks } from './sections/preflight.js';
 import { stepTableBlocks } from './sections/step-table.js';
 import { timelineBlocks } from './sections/timeline.js';
 import { isUnchanged, listReportedFailures, selectFindings } from './select-findings.js';
+import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { describePurpose } from './summary/purpose.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
@@ -46,6 +47,8 @@ export function formatTitle(report: RunReport): string {
   const withSteps = changed.find(({ steps }) => steps.length > 0);
   const chosen = findWorstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
   if (chosen === undefined) return 'No cluster was found.';
+  const [notice] = listMergeNotices(report);
+  if (notice !== undefined && refused === undefined) return notice[0];
   const result = describeResult(report, chosen);
   if (changed.length <= 1) return result;
   return `${chosen.cluster.name}: ${result} The report covers ${count(changed.length - 1, 'more cluster')}.`;
@@ -73,18 +76,12 @@ export function buildClusterSections(
   return { sections, unchanged };
 }
 
-/** Warns if the inventory has changed on the base branch of a pull request. */
-export function describeMovedBase({ movedBase }: RunReport): readonly string[] {
-  if (movedBase === null) return [];
-  const changed = `${formatList(movedBase.files)} changed on ${movedBase.branch} after this branch diverged.`;
-  return [`${changed} Update this branch to see what the merge will do.`];
-}
-
 function buildContent(report: RunReport): readonly Block[] {
   if (report.status !== undefined) return statusBlocks(report.status);
   if (report.explanation !== null) return explanationBlocks(report.explanation);
   const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
-  return [...sections, ...remainingFailureBlocks(report, sections), buildFooter(report, unchanged)];
+  const notices = listMergeNotices(report).map((lines): Block => ({ kind: 'text', lines, hasHeadline: true }));
+  return [...notices, ...sections, ...remainingFailureBlocks(report, sections), buildFooter(report, unchanged)];
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
@@ -145,7 +142,7 @@ function buildFooter(report: RunReport, unchanged: readonly ClusterPlan[]): Bloc
   const discoveries = report.plan.clusters
     .filter(({ cluster }) => cluster.valid && cluster.discoverySummary !== '')
     .map(({ cluster }) => cluster.discoverySummary);
-  const lines = [...describeUnchangedClusters(report, unchanged), ...describeMovedBase(report), ...discoveries];
+  const lines = [...describeUnchangedClusters(report, unchanged), ...discoveries];
   if (discoveries.length > 0 && report.outside.length > 0) lines.push(`Other hosts: ${formatList(report.outside)}.`);
   lines.push(describeComparison(report));
   return { kind: 'text', lines: [...new Set(lines)] };
@@ -154,7 +151,8 @@ function buildFooter(report: RunReport, unchanged: readonly ClusterPlan[]): Bloc
 /** Such as `hosts.yml was read at c0ffee00c0ff and compared with ba5eba11ba5e.` */
 function describeComparison(report: RunReport): string {
   const { inventory, head, observed } = report.plan;
-  const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}`;
+  const merge = report.testMerge ? `, the merge of this branch into ${report.testMerge.branch},` : '';
+  const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}${merge}`;
   const comparison = `${inventory ?? 'The inventory'} was read ${source}${describeBase(report)}.`;
   if (observed) return comparison;
   return (

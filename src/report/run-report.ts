@@ -1,8 +1,8 @@
 import type { Fitness } from '../fitness/fitness.js';
-import type { MovedBase } from '../fleet/diff/moved-base.js';
+import type { MovedBase, TestMerge } from '../fleet/diff/moved-base.js';
 import type { Explanation } from '../fleet/explain.js';
 import type { Diagnostic } from '../messages/diagnostic.js';
-import type { Plan } from '../plan/plan.js';
+import type { ClusterPlan, Plan } from '../plan/plan.js';
 import type { FleetStatus } from '../status/status-json.js';
 import type { Legend } from './formats/legend.js';
 
@@ -32,8 +32,12 @@ export interface RunReport {
   readonly repositoryUrl?: string | null;
   /** Hosts of the head's inventory that are in no cluster. */
   readonly outside: readonly string[];
-  /** Set if the inventory changed on a pull request's base branch after the merge base. */
+  /** Set if the plan's head is the test merge of a pull request. */
+  readonly testMerge?: TestMerge | null;
+  /** Set if the inventory has changed on a pull request's base branch after the plan's base. */
   readonly movedBase: MovedBase | null;
+  /** Set if the merge of this pull request would also apply an earlier change of its base branch. */
+  readonly unapplied?: UnappliedChange | null;
   /** By cluster name, for the clusters that were assessed. */
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */
@@ -42,6 +46,13 @@ export interface RunReport {
   readonly status?: FleetStatus;
   /** Explains the placeholders of confidential values. It is set once those values have been replaced. */
   readonly legend?: Legend;
+}
+
+export interface UnappliedChange {
+  /** The newest commit of the base branch whose apply has not succeeded. Null if no apply has run. */
+  readonly failedCommit: string | null;
+  /** The clusters that it affects, each planned from the last applied commit to the pull request's merge. */
+  readonly plans: readonly ClusterPlan[];
 }
 
 /** A failed step or run. Its `cause` is one line. */

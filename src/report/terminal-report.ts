@@ -18,7 +18,7 @@ import { count } from '../text/sentences.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems, type Retry, textBlocks } from './block.js';
 import { purgedPathBlocks } from './commands/purge-keys.js';
 import { statusBlocks } from './commands/status.js';
-import { buildClusterSections, buildDocument, describeMovedBase } from './document.js';
+import { buildClusterSections, buildDocument } from './document.js';
 import { withLegend } from './formats/legend.js';
 import type { RunReport } from './run-report.js';
 import { listCauses } from './sections/causes.js';
@@ -27,6 +27,7 @@ import { listPreflightWarnings } from './sections/preflight.js';
 import { timelineBlocks } from './sections/timeline.js';
 import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
+import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { joinSummary, type Summary } from './summary/parts.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary/summary.js';
@@ -62,7 +63,10 @@ export function buildTerminalReport(report: RunReport, options: TerminalReportOp
   if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
   if (report.explanation !== null || clusters.length === 0) return buildDocument(report);
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
-  const introduction = textBlocks([...describeUnchangedClusters(report, unchanged), ...describeMovedBase(report)]);
+  const introduction = textBlocks([
+    ...listMergeNotices(report).flat(),
+    ...describeUnchangedClusters(report, unchanged),
+  ]);
   const ending = isInterrupted(report) ? interruptionBlocks(report, options.host, options.retry) : [];
   return withLegend([...introduction, ...sections, ...ending], report.legend);
 }

@@ -81,7 +81,8 @@ export interface Settings {
   readonly lockTimeout: number;
   readonly parallelism: number;
   /** An apply refuses a role change that the plan of the merged pull request did not show. */
-  readonly requireReviewedPlan: boolean;
+  /** With `merges`, a direct push and a manual run need no review. */
+  readonly requireReviewedPlan: boolean | 'merges';
   /** Allows an unreachable server to be removed. */
   readonly forceUnreachable: boolean;
   readonly allowRollback: boolean;
@@ -103,6 +104,10 @@ export function readSettings(readInput: (name: string) => string): Settings {
     if (value === 'all' || value === 'none') return value;
     return boolean('rollout', false, 'true, false, all or none') ? 'servers' : 'declared';
   };
+  const readReviewRequirement = (): Settings['requireReviewedPlan'] =>
+    text('require-reviewed-plan') === 'merges'
+      ? 'merges'
+      : boolean('require-reviewed-plan', false, 'true, false or merges');
   const settings: Settings = {
     mode: choice('mode', ['auto', ...MODES], 'auto'),
     host: line('host'),
@@ -142,7 +147,7 @@ export function readSettings(readInput: (name: string) => string): Settings {
     stepTimeout: parseDuration('step-timeout', text('step-timeout'), { fallback: 600, min: 300 }),
     lockTimeout: parseDuration('lock-timeout', text('lock-timeout'), { fallback: 1800, min: 1 }),
     parallelism: parseParallelism(text('parallelism') ?? '20'),
-    requireReviewedPlan: boolean('require-reviewed-plan', false),
+    requireReviewedPlan: readReviewRequirement(),
     forceUnreachable: boolean('force-unreachable', false),
     allowRollback: boolean('allow-rollback', false),
     ignorePreflight: parseIgnoredChecks(text('ignore-preflight')),

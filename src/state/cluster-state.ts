@@ -42,7 +42,7 @@ export interface Intent {
   /** `install-guards: never`: the planner installs no guards, and refuses a change that needs them. */
   readonly skipGuards?: boolean;
   /** When set, only the role and membership changes that it includes are allowed. */
-  readonly review?: Review;
+  readonly review?: Review | undefined;
   /** Whether a drain waits for runner jobs, evicts them at once, or is skipped. */
   readonly drain: 'wait' | 'evict' | 'none';
   /** The codes of the preflight checks that do not block this run. */
@@ -61,6 +61,8 @@ export interface Intent {
   readonly relation: Relation;
   /** Set if the head does not descend from what was applied. The refusal of a stale commit describes it. */
   readonly appliedCommit?: AppliedCommit;
+  /** Set if the commit of a workflow's event may no longer be meant. The run is then refused before it begins. */
+  readonly supersession?: Supersession | undefined;
   /** Set if the edit's lost hosts may no longer be meant. The removal of their members is then refused. */
   readonly withdrawal?: Withdrawal | undefined;
 
@@ -91,12 +93,17 @@ export type Withdrawal = { readonly hosts: readonly string[] } & (
   | { readonly kind: 'unknown'; readonly why: string }
 );
 
-/** The role and membership changes that a pull request's plan showed. */
+/** The role and membership changes that count as reviewed. */
 export interface Review {
   includes(cluster: string, host: string, change: Role | 'nobody' | 'lost'): boolean;
   /** A sentence that says why any other change counts as unreviewed. */
   readonly reason: string;
+  /** A manual run would need no review. */
+  readonly exemptsManualRuns?: boolean;
 }
+
+/** The fleet branch has a commit with another inventory than the head's, or it could not be read. */
+export type Supersession = { readonly commit: string } | { readonly why: string };
 
 /** `none`: there is no apply record. `unknown`: the ancestry could not be determined. */
 export type Relation = 'none' | 'forward' | 'same' | 'behind' | 'diverged' | 'unknown';

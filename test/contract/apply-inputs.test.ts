@@ -44,7 +44,7 @@ function mergeAs(sha: string, number = 7, ref = 'main'): void {
 }
 
 function lookUp(query: Partial<ReviewQuery>) {
-  const defaults = { owner: 'octo', repo: 'fleet', commit: merge, branch: 'main', inventory: 'hosts', appId: null };
+  const defaults = { owner: 'octo', repo: 'fleet', commits: [merge], branch: 'main', inventory: 'hosts', appId: null };
   return findReview(connectGitHub('full-token', { baseUrl: site.github.url, throttle: false }), {
     ...defaults,
     ...query,
@@ -114,7 +114,7 @@ async function apply(
     onSecretFiles() {},
     during: (_text, work) => work(),
     progress() {},
-    findReview: (sha, inventory) => lookUp({ commit: sha, inventory }),
+    findReview: (commits, inventory) => lookUp({ commits, inventory }),
   });
   const { steps = [], refusals = [] } = report.plan.clusters[0] ?? {};
   return {
@@ -180,7 +180,10 @@ describe('require-reviewed-plan', () => {
     ['a token without permission', () => site.github.withheld.add('pull-requests')],
     [
       'a superseded plan',
-      () => site.run(pullRequestEvent({ headSha: head, baseSha: head }), { inputs: { 'check-name': 'control plane' } }),
+      () =>
+        site.run(pullRequestEvent({ headSha: head, baseSha: base }), {
+          inputs: { 'check-name': 'control plane', 'base-ref': head },
+        }),
     ],
   ])('refuses a move with %s', async (_name, arrange) => {
     await arrange();

@@ -94,7 +94,8 @@ export class OnGitHub {
     const number = this.#numberOf(branch);
     this.session.shell(mergeCommands(number, branch, method));
     const after = this.sha('main');
-    this.github.pulls.push({ number, base: 'main', head, mergeCommit: after });
+    const commits = this.session.shell(`git rev-list ${before}..${after}`).split('\n');
+    this.github.pulls.push({ number, base: 'main', head, mergeCommit: after, commits });
     return pushEvent({ before, after });
   }
 

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { ActionResult } from '../helpers/action.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { MERGE_METHODS } from '../helpers/merges.js';
 import { type Cost, withCost } from '../test-fleet/cost.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { k3sSource } from '../test-fleet/programs.js';
@@ -25,6 +26,7 @@ import {
 import { leftoverKeys } from './leftover-keys.js';
 import { killDuringCopy, readVolume, writeVolume } from './local-volumes.js';
 import { ManagedFleet } from './managed-fleet.js';
+import { expectMergesToMatchChecks, REVIEWED } from './merges.js';
 import { rerunLimits } from './playbook-advice.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
@@ -168,6 +170,16 @@ if (hasVolumes) {
   });
 }
 
+if (tool === 'collection-mac') {
+  for (const method of isFullSuite ? MERGE_METHODS : (['squash'] as const)) {
+    stage(`no ${method} merge changes a role that its check did not show, or that has been reverted`, async () => {
+      const before = await fileTimes(fleet);
+      await expectMergesToMatchChecks(managed, MOVED, method);
+      expect(await fileTimes(fleet)).toEqual(before);
+    });
+  }
+}
+
 stage('a pull request gets a check run with the plan and changes no host', async () => {
   const before = await fileTimes(fleet);
   const baseSha = await managed.git('rev-parse', 'HEAD');
@@ -223,10 +235,12 @@ stage(
     const before = await managed.git('rev-parse', 'HEAD');
     await managed.git('merge', '--no-ff', '--no-edit', 'move');
     const after = await managed.git('rev-parse', 'HEAD');
-    if (hasVolumes) await killDuringCopy(managed, 'mini-4', await managed.git('rev-parse', 'move'));
+    const head = await managed.git('rev-parse', 'move');
+    managed.github.pulls.push({ number: 7, base: 'main', head, mergeCommit: after });
+    if (hasVolumes) await killDuringCopy(managed, 'mini-4', head);
     const removal = outlivesRemoval ? watchRemoval() : null;
     [move, moveCost] = await withCost(fleet, async () => {
-      const running = managed.run(pushEvent({ before, after }));
+      const running = managed.run(pushEvent({ before, after }), { inputs: REVIEWED });
       if (workloads) await expectDrainToWait(running);
       return running;
     });

@@ -42,6 +42,7 @@ export class ManagedFleet {
       await temporaryFolder('managed'),
     );
     await command('git', ['init', '--quiet', '--initial-branch=main', managed.#folder]);
+    await managed.shell('git config user.name a; git config user.email a@example.org');
     await managed.setController(true);
     return managed;
   }
@@ -66,8 +67,12 @@ export class ManagedFleet {
   }
 
   async git(...args: readonly string[]): Promise<string> {
-    const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
-    return (await command('git', ['-C', this.#folder, ...author, ...args])).trim();
+    return (await command('git', ['-C', this.#folder, ...args])).trim();
+  }
+
+  /** Runs a shell script in the repository. */
+  async shell(script: string): Promise<string> {
+    return (await command('sh', ['-ec', script], { cwd: this.#folder })).trim();
   }
 
   /** Commits the inventory with these roles and returns the commit's SHA. */

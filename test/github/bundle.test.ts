@@ -65,7 +65,10 @@ describe.concurrent('the bundle', () => {
     const killWhen = (log: string): boolean => /Waiting 9\d s/.test(log);
     const { outputs } = await fleet.run(pullRequest, { killWhen, signal: 'SIGINT', post: false });
     context
-      .expect({ result: outputs.result, requests: fleet.github.requests.length })
+      .expect({
+        result: outputs.result,
+        requests: fleet.github.requests.filter(({ method }) => method === 'POST').length,
+      })
       .toEqual({ result: 'refused', requests: 1 });
   });
 

@@ -69,7 +69,12 @@ function run(name: Name, inputs: Partial<EventInputs> = {}): EventContext & { ki
   return context;
 }
 
-const mergeBase: BaseSpec = { kind: 'merge-base', branch: 'main', tip: BASE };
+const mergeBase: BaseSpec = {
+  kind: 'pull-request',
+  branch: 'main',
+  tip: BASE,
+  testMerges: ['refs/pull/7/merge', 'e'.repeat(40)],
+};
 const record: BaseSpec = { kind: 'record', before: null };
 const recordOrBefore: BaseSpec = { kind: 'record', before: BEFORE };
 const before: BaseSpec = { kind: 'ref', ref: BEFORE };

@@ -20,7 +20,10 @@ describe.each([
     const logger = new RecordingLogger();
     const github = connectGitHub('full-token', { baseUrl: server.url, throttle, logger });
     const query = { owner: 'octo', repo: 'fleet', branch: 'main', inventory: 'hosts', appId: null };
-    return { server, reasonFor: async (commit: string) => (await findReview(github, { ...query, commit })).reason };
+    return {
+      server,
+      reasonFor: async (commit: string) => (await findReview(github, { ...query, commits: [commit] })).reason,
+    };
   }
 
   test('the merged pull request is found among others that contain the commit', async () => {

@@ -24,6 +24,8 @@ export interface PullRequest {
   readonly head: string;
   /** Null while the pull request is open. */
   readonly mergeCommit: string | null;
+  /** The commits that the merge put on the base branch, which are several after a rebase. */
+  readonly commits?: readonly string[];
 }
 
 interface Annotation {
@@ -38,6 +40,7 @@ interface Annotation {
 interface CheckRunBody {
   readonly name?: string;
   readonly head_sha?: string;
+  readonly external_id?: string;
   readonly details_url?: string;
   readonly status?: string;
   readonly conclusion?: string;
@@ -197,7 +200,7 @@ export class GitHubServer {
     const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
     if (list === 'pulls') {
       const pulls = this.pulls
-        .filter(({ head, mergeCommit }) => commit === mergeCommit || commit === head)
+        .filter(({ head, mergeCommit, commits = [] }) => [head, mergeCommit, ...commits].includes(commit))
         .map(({ number, base, head, mergeCommit }) => {
           const mergedAt = mergeCommit === null ? null : '2026-01-01T00:00:00Z';
           return { number, merged_at: mergedAt, base: { ref: base }, head: { sha: head } };
@@ -207,7 +210,13 @@ export class GitHubServer {
     if (list === 'check-runs') {
       const runs = this.checkRuns
         .filter(({ headSha }) => headSha === commit)
-        .map(({ id, name, app, history }) => ({ id, name, app, output: { text: null, ...history.at(-1)?.output } }));
+        .map(({ id, name, app, status, conclusion, detailsUrl, repository, history }) => ({
+          ...{ id, name, app, status, conclusion },
+          external_id: history[0]?.external_id ?? '',
+          details_url: detailsUrl ?? null,
+          html_url: `https://github.com/${repository}/runs/${id}`,
+          output: { text: null, ...history.at(-1)?.output },
+        }));
       return { status: 200, body: { total_count: runs.length, check_runs: runs } };
     }
     const [, owner, repo, kind, id, part] =

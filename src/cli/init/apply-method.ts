@@ -8,6 +8,7 @@ import { completeChoices, withEarlierChoices } from './choices.js';
 import { choicesIn, isGenerated } from './existing-workflow.js';
 import { planAccess } from './logins.js';
 import { nextSteps } from './next-steps.js';
+import { ownAction, PLACEHOLDER_ACTION } from './own-action.js';
 import type { InitSession } from './session.js';
 import { terminalSteps } from './terminal-steps.js';
 import { renderWorkflow, type WorkflowSpec } from './workflow.js';
@@ -42,6 +43,11 @@ export async function applyThroughWorkflow(
   const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
   const access = await planAccess(hosts, io, chosen.sshUser ?? null);
   const spec = await completeChoices(chosen, project, access, settings, questions, names.path);
+  if (!spec.requiresReview)
+    say(
+      `The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
+        `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`,
+    );
   return {
     workflowEdit: await planWorkflowEdit(session, spec, names),
     nextSteps(paths) {

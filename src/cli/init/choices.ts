@@ -34,7 +34,7 @@ export function readChoices(options: Options, { branch, sshUser }: Settings): Pa
     if (!isHosted(choices.runsOn)) choices.network = 'self-hosted';
   }
   if (planRunner !== undefined) choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
-  if (action !== undefined) choices.action = action;
+  if (action !== undefined) Object.assign(choices, { action, requiresReview: true });
   if (network !== undefined) choices.network = network;
   if (comment !== undefined) choices.comment = comment === 'true';
   if (branch !== null) choices.branch = branchName(branch);
@@ -96,6 +96,8 @@ export async function completeChoices(
     },
     sshUser: access.sshUser,
     comment: chosen.comment ?? false,
+    // An earlier workflow keeps its version of the action, which may be one that would reject the input.
+    requiresReview: chosen.requiresReview !== false || chosen.action === ownAction(),
     passwords,
     plansWithVault,
   };

@@ -80,6 +80,7 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
     branch: hostsInput('branch'),
     sshUser: hostsInput('ssh-user') || null,
     comment: plan.ownStep('with', 'comment') === 'true',
+    requiresReview: hostsInput('require-reviewed-plan') === 'merges',
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter((name) => hostsInput(name) !== '').sort(),
     plansWithVault: plan.ownStep('with', 'vault-password') !== '',
     sopsJobs: (['plan', 'hosts'] as const).filter(hasSopsKey),

@@ -43,6 +43,8 @@ export interface WorkflowSpec {
   readonly sshUser: string | null;
   /** Whether each plan is also posted as a comment on its pull request. */
   readonly comment: boolean;
+  /** Whether the job `hosts` has `require-reviewed-plan: merges`, which earlier releases of the action reject. */
+  readonly requiresReview?: boolean;
   /** The passwords that the job `hosts` gets from secrets. */
   readonly passwords: readonly Password[];
   /** The plan job gets the Vault password only if roles or addresses depend on it. */
@@ -61,6 +63,10 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   document.setIn(['on', 'push', 'paths'], spec.paths);
   if (comment)
     document.setIn(['jobs', 'plan', 'permissions'], { contents: 'read', checks: 'write', 'pull-requests': 'write' });
+  if (spec.requiresReview === false) {
+    document.deleteIn(['jobs', 'hosts', 'permissions', 'pull-requests']);
+    document.deleteIn(['jobs', 'hosts', 'steps', 1, 'with', 'require-reviewed-plan']);
+  }
   fillNetworkStep(document, spec, names);
   fillJob(document, spec, names, {
     job: 'plan',

@@ -82,6 +82,7 @@ jobs:
       contents: read
       checks: write
       issues: write
+      pull-requests: read
     steps:
       - uses: tailscale/github-action@780049a30b6ff5c378a9e7b389d15ece7a204888 # v4.1.3
         with:
@@ -101,5 +102,7 @@ jobs:
           force-unreachable: ${{ inputs.force || false }}
           abandon: ${{ inputs.abandon || false }}
           drift-issue: true
+          # Stops a merge whose role changes no pull request showed. A manual apply accepts them.
+          require-reviewed-plan: merges
           ssh-private-key: ${{ secrets.FLEET_SSH_KEY }}
           ssh-known-hosts: ${{ vars.FLEET_KNOWN_HOSTS }}

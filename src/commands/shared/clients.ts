@@ -69,6 +69,7 @@ function createAccess(context: CommandContext, hosts: Hosts): FleetAccess {
   const { settings, event, io, intent, repository, fleets } = context;
   const waiting: WaitOptions = { clock: Date.now, sleep: realSleep(io.signal), signal: io.signal };
   const usesLastAppliedBase = event.base.kind === 'record' || COMMANDS[event.mode].inventory === 'present';
+  const history = { repository, fleets, intent, usesLastAppliedBase, ...context.commitRules };
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({
       hosts,
@@ -78,7 +79,7 @@ function createAccess(context: CommandContext, hosts: Hosts): FleetAccess {
       ...waiting,
       parallelism: settings.parallelism,
     }),
-    assess: (input, clients) => assess(input, { ...clients, repository, fleets, intent, usesLastAppliedBase }),
+    assess: (input, clients) => assess(input, { ...clients, ...history }),
     assessAll: () => assessAll(context, access),
   };
   return access;

@@ -9,6 +9,7 @@ import type { ClusterPlan, Plan } from '../../plan/plan.js';
 import type { RunReport } from '../../report/run-report.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Intent } from '../../state/cluster-state.js';
+import { type CommitRules, chooseCommitRules } from './commit-rules.js';
 import { audienceOf, type Io } from './io.js';
 
 /** The input of every command: the request, and the fleet as declared at the base and head commits. */
@@ -23,6 +24,8 @@ export interface CommandContext {
   readonly inputs: readonly PlanInput[];
   /** The options that the planner reads. */
   readonly intent: Intent;
+  /** What an assessment has to look up about the commit before it may be applied. */
+  readonly commitRules?: CommitRules;
 }
 
 export async function createContext(
@@ -35,7 +38,16 @@ export async function createContext(
   const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(settings, event, fleets, repository);
-  return { settings, event, io, repository, fleets, inputs, intent };
+  return {
+    settings,
+    event,
+    io,
+    repository,
+    fleets,
+    inputs,
+    intent,
+    commitRules: chooseCommitRules(settings, event, io, fleets),
+  };
 }
 
 /** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
@@ -94,6 +106,7 @@ export function createReport(
     isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
+    testMerge: fleets.testMerge,
     movedBase: fleets.movedBase,
     explanation: null,
     fitness: new Map(),

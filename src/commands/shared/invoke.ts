@@ -79,7 +79,8 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       signal,
       temp: process.env.RUNNER_TEMP || tmpdir(),
       mask: maskSecret,
-      ...(workflow !== null && event.isOwnRepository && { findReview: workflow.findReview }),
+      ...(workflow !== null &&
+        event.isOwnRepository && { findReview: workflow.findReview, findApplyOutcome: workflow.findApplyOutcome }),
       onSecretFiles,
       during: (...args) => progress.during(...args),
       wait: (...args) => progress.wait(...args),

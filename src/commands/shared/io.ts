@@ -1,11 +1,11 @@
 // The Action and the CLI run the same commands. Each passes them an `Io`, through which a command reads its
 // environment, logs, shows progress and asks for confirmation.
 
+import type { Workflow } from '../../github/workflow.js';
 import type { Workstation } from '../../hosts/ssh/options.js';
 import type { Audience } from '../../loading/secrets/confidential.js';
 import type { Logger } from '../../messages/logger.js';
 import type { RunReport } from '../../report/run-report.js';
-import type { Review } from '../../state/cluster-state.js';
 
 /** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
 export const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -22,8 +22,9 @@ export interface Io extends Operator {
   readonly mask: (secret: string) => void;
   /** Called with secret files before they are created, and with temporary directories, for cleanup in the post step. */
   readonly onSecretFiles: (paths: readonly string[]) => void;
-  /** Finds the plan that was reviewed for a commit. Absent outside a workflow of the fleet repository. */
-  readonly findReview?: (commit: string, inventory: string | null) => Promise<Review>;
+  /** These read earlier check runs, and are absent outside a workflow of the fleet repository. */
+  readonly findReview?: Workflow['findReview'];
+  readonly findApplyOutcome?: Workflow['findApplyOutcome'];
   /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
   /** Shows what the work of `during` is waiting for, in a command that has no report yet. */

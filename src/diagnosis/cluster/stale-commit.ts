@@ -1,13 +1,16 @@
 import { byFrontEnd, optionValue } from '../../messages/option-names.js';
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
-import { APPLY, git } from '../../operations/remedy.js';
-import type { Intent } from '../../state/cluster-state.js';
+import { APPLY, git, rejoin } from '../../operations/remedy.js';
+import type { Intent, Supersession } from '../../state/cluster-state.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 import { namesOf } from '../../text/lists.js';
 import type { ClusterDetector, Finding } from '../finding.js';
 
 // The commit of this run does not descend from the last applied one, so applying it could undo a change. Usually a
 // clone has not pulled, is on an old branch, or has amended the commit. The advice therefore brings the applied commit
 // into the clone's history, and `allow-rollback` is only its fallback.
+//
+// The commit of a workflow's event is also stale if the fleet branch has got another inventory since.
 
 const ROLL_BACK = { ...APPLY, allowRollback: true };
 
@@ -15,7 +18,12 @@ type AppliedCommit = NonNullable<Intent['appliedCommit']>;
 
 export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
   const { intent, observed, desired } = state;
-  if (!observed.isLive || members.identity === null || intent.allowRollback || !isCommitStale(intent)) return [];
+  if (!observed.isLive || members.identity === null || intent.allowRollback) return [];
+  if (!isCommitStale(intent)) {
+    // A run that has drained a node finishes its change, which leaves the next run less to repair than stopping would.
+    if (intent.supersession === undefined || hosts.some((host) => host.did('drain'))) return [];
+    return [{ ...explainSupersession(intent.supersession, rejoinTarget(intent)), hosts: namesOf(hosts) }];
+  }
   const { cause, fix } =
     intent.appliedCommit === undefined
       ? explainUnreadRecord(desired.cluster.name)
@@ -25,6 +33,19 @@ export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
 
 export function isCommitStale({ relation }: Pick<Intent, 'relation'>): boolean {
   return relation === 'behind' || relation === 'diverged' || relation === 'unknown';
+}
+
+function explainSupersession(supersession: Supersession, rejoinHost: string | null): Finding {
+  const again = rejoinHost === null ? APPLY : rejoin(rejoinHost);
+  if ('why' in supersession) {
+    const cause = `The fleet branch could not be checked for a newer inventory. ${supersession.why}`;
+    return { cause, fix: advise('To try again, run:', again) };
+  }
+  const cause = `Commit ${supersession.commit.slice(0, 12)} has superseded this one, and has another inventory.`;
+  return {
+    cause,
+    fix: advise(again === APPLY ? 'If no run applies that commit, run:' : 'To use that commit, run:', again),
+  };
 }
 
 function explainUnreadRecord(cluster: string): Finding {

@@ -1,5 +1,6 @@
 import { bareOption, optionNoun, optionValue } from '../../messages/option-names.js';
 import type { Refusal } from '../../operations/refusal.js';
+import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isGivenUp } from '../../state/lost-hosts/absence.js';
@@ -14,7 +15,7 @@ export function checkPolicies(facts: Facts): readonly Refusal[] {
     .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);
 }
 
-/** The plan of the merged pull request must have shown the change, and that the host is treated as lost if it is. */
+/** The plan of a merged pull request must have shown the change, and that the host is treated as lost if it is. */
 function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
   const { desired, intent } = facts.state;
   const { review } = intent;
@@ -23,8 +24,14 @@ function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
   const wasShown = (what: HostFacts['desiredRole'] | 'lost'): boolean =>
     review.includes(desired.cluster.name, host.name, what);
   if (wasShown(host.desiredRole) && (!reliesOnLoss || wasShown('lost'))) return null;
-  const message = `${describeChange(host)}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
-  return { code: 'plan-differs', message, hosts: [host.name] };
+  const cause = `${describeChange(host)}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason}`;
+  const refusal = { code: 'plan-differs', hosts: [host.name] } as const;
+  if (review.exemptsManualRuns) {
+    const message = `${cause} To accept this plan, run ${quoteCommands(APPLY)}. Otherwise, correct the inventory or revert the merge.`;
+    return { ...refusal, message, remedy: remedyOf(APPLY) };
+  }
+  const message = `${cause} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;
+  return { ...refusal, message };
 }
 
 /** A role change needs the guards. If fleet-role may not install them, they must be active already. */

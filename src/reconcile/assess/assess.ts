@@ -23,6 +23,8 @@ import { findWithdrawal } from '../lost-hosts/reverted-edit.js';
 import { observe, readLastApplied } from '../observe/observe-cluster.js';
 import { type Ancestry, findAncestry } from './ancestry.js';
 import { applyRecordedHistory, type HistoryOptions } from './base-commit.js';
+import { findReviewedChanges, type ReviewRequirement } from './review.js';
+import { findSupersession } from './supersession.js';
 
 /** An observed cluster, with the base commit adjusted to its last-applied record. */
 export interface Assessment {
@@ -31,7 +33,12 @@ export interface Assessment {
   readonly observed: Observation;
 }
 
-export interface AssessOptions extends Clients, HistoryOptions {}
+export interface AssessOptions extends Clients, HistoryOptions {
+  /** Set if the role changes must have been reviewed. */
+  readonly reviewRequirement?: ReviewRequirement | undefined;
+  /** The head is the commit of a workflow's event, and the fleet branch must still have its inventory. */
+  readonly mayBeSuperseded?: boolean;
+}
 
 export function factsOf({ input, intent, observed }: Assessment): Facts {
   return new Facts({ desired: input.desired, intent, observed });
@@ -83,10 +90,15 @@ export async function assess(
   const runsOn = valueOr(ownNodes, []);
   const runnerUnknown = ownNodes.kind === 'unknown' ? ownNodes.why : undefined;
   const withdrawal = await findWithdrawal(input.desired, options.fleets, options.repository);
+  const supersession = options.mayBeSuperseded ? await findSupersession(options.fleets) : undefined;
+  const { reviewRequirement } = options;
+  const review = reviewRequirement
+    ? await findReviewedChanges(input, record, reviewRequirement, options)
+    : intent.review;
   return {
     input,
     observed: { ...observed, leader },
-    intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal },
+    intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
   };
 }
 

@@ -37,6 +37,7 @@ interface Rule {
 const RULES: readonly Rule[] = [
   // A run that has begun its steps reports its progress or its failure, whatever it has refused.
   { when: (report, plan) => isUnfinished(report) && hasBegunSteps(plan), summarize: summarizeUnfinished },
+  { when: (report, plan) => !isUnfinished(report) && lacksReview(plan), summarize: summarizeUnreviewed },
   // A blocked plan has refusals too, but its summary also names the change that is blocked.
   { when: (report, plan) => !isUnfinished(report) && isWholePlanBlocked(plan), summarize: summarizeBlocked },
   // A refused plan often has no steps, and the next rule would report that as "Nothing to do".
@@ -55,6 +56,10 @@ export function summarizeApply(report: RunReport, plan: ClusterPlan, findings: F
 
 function hasBegunSteps({ steps }: ClusterPlan): boolean {
   return steps.some(({ state }) => state !== 'to-come');
+}
+
+function lacksReview(plan: ClusterPlan): boolean {
+  return plan.steps.length > 0 && !hasBegunSteps(plan) && plan.refusals.some(({ code }) => code === 'plan-differs');
 }
 
 /** A preflight check blocks the plan, or the API is too slow for the change that the run was asked to make. */
@@ -76,6 +81,12 @@ function hasOnlyRefusalsToReport(report: RunReport, plan: ClusterPlan): boolean 
 
 function summarizeUnfinished(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
   return { body: [...describeUnfinishedRun(report, plan), ...firstFinding] };
+}
+
+/** The operator has to decide on a plan that nobody has seen yet, so it is described as a pull request would. */
+function summarizeUnreviewed(_report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
+  const headline = `Stopped before any change, because this plan was not reviewed: ${describePurpose(plan)}`;
+  return { body: [headline, describeDisruption(plan), ...describeAvailability(plan), ...firstFinding] };
 }
 
 function summarizeBlocked(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {

@@ -1,3 +1,4 @@
+import type { TestMerge } from '../../fleet/diff/moved-base.js';
 import type { SourceLocation } from '../../messages/problem.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
@@ -33,11 +34,21 @@ const MESSAGE_BYTES = 4_000;
  * The annotations of a plan, most severe first. A refusal is placed on the line of its first host, and a change on the
  * line that caused it.
  */
-export function buildAnnotations(plan: Plan): readonly Annotation[] {
-  const all = plan.clusters.flatMap((cluster) => [...annotateFindings(cluster), ...annotateChanges(plan, cluster)]);
+export function buildAnnotations(plan: Plan, testMerge: TestMerge | null = null): readonly Annotation[] {
+  const all = plan.clusters
+    .flatMap((cluster) => [...annotateFindings(cluster), ...annotateChanges(plan, cluster)])
+    .flatMap((annotation) => moveToHead(annotation, testMerge));
   // Several clusters may report the same unreadable file.
   const unique = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
   return unique.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level)).slice(0, MAX_ANNOTATIONS);
+}
+
+/** The plan of a test merge has that commit's line numbers. A line that only the base branch has is not annotated. */
+function moveToHead(annotation: Annotation, testMerge: TestMerge | null): readonly Annotation[] {
+  const file = testMerge?.files.find(({ path }) => path === annotation.path);
+  if (file === undefined) return [annotation];
+  const line = file.lines[annotation.line - 1] ?? null;
+  return line === null ? [] : [{ ...annotation, line }];
 }
 
 function annotateFindings({ cluster, refusals, notes }: ClusterPlan): readonly Annotation[] {

@@ -61,9 +61,16 @@ describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
     onTestFinished(() => session.close());
     mkdirSync(session.pathOf('.github/workflows'), { recursive: true });
     writeFileSync(session.pathOf(WORKFLOW_PATH), released.replaceAll('hosts.ini', 'inventory.yml'));
-    await session.run('init --yes --no-observe');
-    const written = readFileSync(session.pathOf(WORKFLOW_PATH), 'utf8');
-    expect(fieldsOf(written)).toEqual(fieldsOf(current));
-    expect(choicesIn(written)).toEqual(choicesIn(released));
+    const screen = await session.run('init --yes --no-observe');
+    const written = (): string => readFileSync(session.pathOf(WORKFLOW_PATH), 'utf8');
+    expect(fieldsOf(written())).toEqual(fieldsOf(current));
+    expect(choicesIn(written())).toEqual(choicesIn(released));
+
+    // That version would reject the value `merges`, so the input comes with the next version.
+    expect(written()).not.toContain('require-reviewed-plan');
+    const [advice] = /--action\s+\S+(?=\.$)/m.exec(screen) ?? [];
+    await session.run(`init --yes --no-observe ${advice.replace(/\s+/, ' ')}`);
+    expect(parse(written()).jobs.hosts.permissions).toHaveProperty('pull-requests', 'read');
+    expect(inputsOf(written())(null)).toHaveProperty('require-reviewed-plan', 'merges');
   });
 });

@@ -54,7 +54,7 @@ test.each([
   ['the schedule', 'drift', scheduleEvent(COMMIT)],
 ])('%s runs %s with the default settings', (_, mode, event) => {
   const settings = settingsFor(null);
-  expect(settings).toEqual({ ...readSettings(() => ''), driftIssue: true });
+  expect(settings).toEqual({ ...readSettings(() => ''), driftIssue: true, requireReviewedPlan: 'merges' });
   expect(readEvent(environmentOf(event), event.payload, settings)).toMatchObject({ mode });
 });
 

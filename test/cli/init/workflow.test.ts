@@ -22,6 +22,7 @@ const SPEC: WorkflowSpec = {
   passwords: ['become-password', 'vault-password'],
   plansWithVault: false,
   sopsJobs: [],
+  requiresReview: true,
 };
 
 test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull request without secrets', (network) => {

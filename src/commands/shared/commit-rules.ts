@@ -1,0 +1,27 @@
+// The two rules for a commit that a workflow applies: the fleet branch must not have superseded it, and its role changes
+// must have been reviewed if `require-reviewed-plan` says so. This file decides which of them hold for a run.
+
+import type { RunContext } from '../../github/events.js';
+import { unreviewed } from '../../github/reviewed-plan.js';
+import type { Fleets } from '../../loading/read-fleets.js';
+import { COMMANDS } from '../../operations/command-properties.js';
+import type { AssessOptions } from '../../reconcile/assess/assess.js';
+import type { Settings } from '../../settings/settings.js';
+import type { Io } from './io.js';
+
+export type CommitRules = Pick<AssessOptions, 'mayBeSuperseded' | 'reviewRequirement'>;
+
+const OUTSIDE_WORKFLOW = unreviewed('Only a workflow of the fleet repository can look up the reviewed plan.');
+
+export function chooseCommitRules(settings: Settings, event: RunContext, io: Io, { head }: Fleets): CommitRules {
+  const { run, access, isDestructive } = COMMANDS[event.mode];
+  const isApply = run === 'apply' && access === 'writes' && !isDestructive;
+  const mayBeSuperseded = (isApply || run === 'rejoin') && settings.ref === null && event.checkCommit === head.commit;
+
+  const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
+  const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
+  if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded };
+  const findPullRequest = async (commits: readonly string[]) =>
+    (await io.findReview?.(commits, head.inventory)) ?? OUTSIDE_WORKFLOW;
+  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest } };
+}

@@ -1,0 +1,62 @@
+// The merge of a pull request applies all that the fleet branch declares, and not only its own edit. For example, a move
+// is merged while its Mac is asleep, and the apply is refused. The next merge, which may only update the workflow, then
+// drains two nodes. The plan of that pull request has to say so.
+
+import { startsOnPush } from '../../github/push-filter.js';
+import { changedFiles } from '../../loading/fleet-reader.js';
+import { planInputs } from '../../plan/inputs/plan-inputs.js';
+import { makePlan } from '../../plan/make-plan.js';
+import type { ClusterPlan } from '../../plan/plan.js';
+import type { RunReport, UnappliedChange } from '../../report/run-report.js';
+import type { CommandContext } from './context.js';
+
+/** Each commit costs a request. The nightly drift check usually ends the search within a day's commits. */
+const MAX_COMMITS = 50;
+
+interface LastApplies {
+  readonly applied: string;
+  readonly failedCommit: string | null;
+}
+
+/** Null if the base branch is known to be applied, if that is unknown, or if the merge starts no apply. */
+export async function findUnappliedChange(context: CommandContext, report: RunReport): Promise<UnappliedChange | null> {
+  const { fleets, intent } = context;
+  const base = fleets.base.commit;
+  if (!report.isPullRequest || base === null || !(await startsApply(context, base))) return null;
+  const last = await findLastApplies(context, base);
+  if (last === null || last.applied === base) return null;
+
+  const planned = new Set(report.plan.clusters.flatMap(listWork));
+  const plans = planInputs(fleets.head, await fleets.at(last.applied))
+    .map((input) => makePlan(input, intent, null))
+    .filter((plan) => plan.base !== null && listWork(plan).some((work) => !planned.has(work)));
+  return plans.length === 0 ? null : { failedCommit: last.failedCommit, plans };
+}
+
+async function startsApply({ repository, fleets, io }: CommandContext, base: string): Promise<boolean> {
+  const [before, after] = [await repository.files(base), await repository.files(fleets.head.commit)];
+  return startsOnPush(io.env, after, changedFiles([...before.entries.keys(), ...after.entries.keys()], before, after));
+}
+
+async function findLastApplies({ repository, io }: CommandContext, tip: string): Promise<LastApplies | null> {
+  if (io.findApplyOutcome === undefined) return null;
+  const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
+  const unfinished: string[] = [];
+  for (const commit of commits.slice(0, MAX_COMMITS)) {
+    const outcome = await io.findApplyOutcome(commit);
+    if (outcome === null) return null;
+    if (outcome === 'applied') return { applied: commit, failedCommit: unfinished[0] ?? null };
+    if (outcome === 'unfinished') unfinished.push(commit);
+  }
+  // No run on GitHub has succeeded, so the hosts are taken to be as they were before the first one that failed.
+  const oldest = unfinished.at(-1);
+  const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
+  return parent === undefined ? null : { applied: parent, failedCommit: unfinished[0] ?? null };
+}
+
+/** Keys for what a plan does, by which two plans can be compared. */
+function listWork({ cluster, purpose }: ClusterPlan): readonly string[] {
+  return purpose.flatMap(({ kind, hosts }) =>
+    (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])),
+  );
+}

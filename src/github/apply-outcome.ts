@@ -1,0 +1,43 @@
+// Finds out from a commit's check runs whether it has been applied. The plan of a pull request cannot ask the cluster,
+// because its job has no SSH key.
+
+import type { Mode } from '../operations/command-properties.js';
+import type { Settings } from '../settings/settings.js';
+import type { GitHub } from './client.js';
+import { digest } from './reviewed-plan.js';
+
+/** `unfinished`: the latest apply has failed, was refused or cancelled, or is still running. */
+export type ApplyOutcome = 'applied' | 'unfinished' | 'none';
+
+type FleetInputs = Pick<Settings, 'inventory' | 'dryRun'>;
+
+/**
+ * The `external_id` of a run's check run, which identifies it under any `check-name`. Later versions read it, so its
+ * format is fixed.
+ */
+export function checkRunId(mode: Mode, { inventory, dryRun }: FleetInputs): string {
+  return `fleet-role ${mode}${dryRun ? ' dry-run' : ''} ${digest(inventory)}`;
+}
+
+/** A repository with several inventories has one job for each, and their check runs need distinct names. */
+export function defaultCheckName(mode: Mode, { inventory }: Pick<Settings, 'inventory'>): string {
+  return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
+}
+
+export async function findApplyOutcome(
+  github: GitHub,
+  target: { readonly owner: string; readonly repo: string; readonly ref: string },
+  { inventory }: Pick<Settings, 'inventory'>,
+): Promise<ApplyOutcome> {
+  const runs = await github.paginate(github.rest.checks.listForRef, { ...target, filter: 'all', per_page: 100 });
+  const inputs = { inventory, dryRun: false };
+  for (const { external_id: id, name, conclusion } of runs.toSorted((a, b) => b.id - a.id)) {
+    // Earlier releases set no ID.
+    const isOf = (mode: Mode): boolean =>
+      id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs);
+    if (isOf('apply')) return conclusion === 'success' ? 'applied' : 'unfinished';
+    // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
+    if (isOf('drift') && conclusion === 'success') return 'applied';
+  }
+  return 'none';
+}

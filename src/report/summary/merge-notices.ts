@@ -1,0 +1,33 @@
+// What the merge of a pull request does besides the plan that its check shows. These notices precede the plan, and the
+// first of them becomes the title, because a reviewer may read nothing else.
+
+import { formatList } from '../../text/lists.js';
+import type { RunReport } from '../run-report.js';
+import { describePurpose } from './purpose.js';
+
+/** Each notice is a headline and its explanation. */
+export function listMergeNotices(report: RunReport): readonly (readonly [string, string])[] {
+  return [describeMovedBase(report), describeUnapplied(report)].filter((notice) => notice !== null);
+}
+
+function describeMovedBase({ movedBase }: RunReport): readonly [string, string] | null {
+  if (movedBase === null) return null;
+  const { branch, files } = movedBase;
+  return [
+    `This plan is out of date, because the inventory has changed on ${branch}.`,
+    `The plan lacks the latest changes of ${formatList(files)}. Update this branch to see what the merge will do.`,
+  ];
+}
+
+function describeUnapplied({ unapplied }: RunReport): readonly [string, string] | null {
+  if (!unapplied) return null;
+  const { plans, failedCommit } = unapplied;
+  const cause =
+    failedCommit === null
+      ? 'No run on GitHub has applied the latest inventory of the base branch.'
+      : `The apply of commit ${failedCommit.slice(0, 12)} has not succeeded.`;
+  return [
+    `Merging retries an unapplied change: ${plans.map(describePurpose).join(' ')}`,
+    `${cause} If that change is no longer wanted, revert it before you merge this pull request.`,
+  ];
+}

@@ -1,0 +1,220 @@
+import { describe, expect, test } from 'vitest';
+import { OnGitHub } from '../docs/on-github.js';
+import { adopted, MACS } from '../docs/samples/samples.js';
+import { type ActionEvent, plainEvent, pullRequestEvent } from '../helpers/events.js';
+import { MERGE_METHODS } from '../helpers/merges.js';
+import { powerOff, reconnect } from '../model/events.js';
+
+// A merge does what its check showed, in whatever order pull requests are merged and their jobs start. The Macs get
+// their roles from the order of hosts, so git merges two moves of one server without a conflict.
+
+const SLOW = { timeout: 120_000 };
+const AS_ADOPTED = ['mini1', 'mini2', 'mini3'];
+
+async function macs(): Promise<OnGitHub> {
+  return OnGitHub.of(await adopted(MACS));
+}
+
+const move = (on: OnGitHub, hosts: string) => () => on.session.run(`move ${hosts}`);
+const shell = (on: OnGitHub, command: string) => () => on.session.shell(command);
+const updateWorkflow = (on: OnGitHub) =>
+  shell(on, 'mkdir -p .github/workflows; echo "# A newer pin" >>.github/workflows/fleet-role.yml');
+
+function servers({ session }: OnGitHub): string[] {
+  return Object.keys(session.state.machines).filter((name) => session.state.machines[name].server === 'runs');
+}
+
+/** Merges a reviewed move of mini3 to mini4 while mini4 is asleep, and wakes mini4. */
+async function refuseMove(on: OnGitHub): Promise<void> {
+  await on.propose('move', move(on, 'mini3 mini4'));
+  on.session.state = powerOff(on.session.state, 'mini4');
+  expect((await on.merge('move')).check.conclusion).toBe('failure');
+  on.session.state = reconnect(on.session.state, 'mini4');
+}
+
+/** Two pull requests replace mini3, and both are green. Their merges together also demote mini2. */
+async function mergeFirstOfTwoMoves(on: OnGitHub): Promise<void> {
+  await on.propose('first', move(on, 'mini3 mini4'));
+  const { check } = await on.propose('second', move(on, 'mini3 mini5'));
+  expect(check.title).toMatch(/demote mini3/i);
+  expect((await on.merge('first')).check.conclusion).toBe('success');
+}
+
+describe('a pull request that is behind its base branch', () => {
+  test('shows its merge, on the lines of its own head, and that merge is applied', SLOW, async () => {
+    const on = await macs();
+    await mergeFirstOfTwoMoves(on);
+    const { check } = await on.pullRequest('second');
+    expect(check).toMatchObject({ conclusion: 'success', headSha: on.sha('second') });
+    expect(check.title).toMatch(/demote mini2/i);
+    const lines = on.session.shell('git show second:inventory.yml').split('\n');
+    const annotated = check.annotations.map(({ start_line: line }) =>
+      lines
+        .slice(line - 2, line)
+        .join()
+        .trim(),
+    );
+    expect(new Set(annotated)).toEqual(new Set(['mini5:,      github_runner_cluster_node_role: server']));
+
+    await on.merge('second', 'squash');
+    expect(servers(on)).toEqual(['mini1', 'mini4', 'mini5']);
+  });
+
+  test(
+    'includes a variables file that only the base branch has, or else says that it is out of date',
+    SLOW,
+    async () => {
+      const on = await macs();
+      await on.propose('second', move(on, 'mini3 mini5'));
+      const before = { baseSha: on.sha('main'), headSha: on.sha('second'), mergeSha: on.sha('refs/pull/101/merge') };
+      on.session.shell('mkdir host_vars; echo "github_runner_cluster_node_role: server" >host_vars/mini4.yml');
+      on.session.commit();
+
+      // The job runs again, and GitHub has made no new test merge.
+      const { check } = await on.run(pullRequestEvent({ ...before, number: 101 }), {});
+      expect(check.title).toBe('This plan is out of date, because the inventory has changed on main.');
+      expect(check.summary).toContain('host_vars/mini4.yml');
+      expect((await on.pullRequest('second')).check.title).not.toMatch(/out of date|mini3/);
+    },
+  );
+
+  test('keeps its plan if it is merged before its job starts', SLOW, async () => {
+    const on = await macs();
+    await on.propose('move', move(on, 'mini3 mini4'));
+    const event = pullRequestEvent({ number: 101, baseSha: on.sha('main'), headSha: on.sha('move') });
+    on.mergeWithoutJob('move');
+    expect((await on.run(event, {})).check.title).toMatch(/^(?=.*demote mini3)(?=.*promote mini4)/i);
+  });
+});
+
+describe('a merge whose role changes no pull request showed', () => {
+  test('is stopped, also in later pushes, until the manual run that it names', SLOW, async () => {
+    const on = await macs();
+    await mergeFirstOfTwoMoves(on);
+    const before = on.session.state.machines;
+    const { check } = await on.merge('second');
+    expect(check.conclusion).toBe('failure');
+    expect(check.title).toMatch(/^Stopped before any change.*demote mini2/i);
+    expect(check.summary).toMatch(/pull request 102 did not show this change\. To accept this plan, .*apply/);
+    expect(check.summary).toContain('! mini2  server → agent');
+
+    await on.propose('update', updateWorkflow(on));
+    expect((await on.merge('update')).check.title).toBe(check.title);
+    updateWorkflow(on)();
+    on.session.commit();
+    expect((await on.push()).check.title).toBe(check.title);
+    expect(on.session.state.machines).toEqual(before);
+
+    expect((await on.manual({ mode: 'apply' })).check.conclusion).toBe('success');
+    expect(servers(on)).toEqual(['mini1', 'mini4', 'mini5']);
+  });
+
+  test('is stopped if a rebase has put the change into a commit before its last', SLOW, async () => {
+    const on = await macs();
+    await on.propose('first', move(on, 'mini3 mini4'));
+    await on.propose('second', async () => {
+      await move(on, 'mini3 mini5')();
+      on.session.commit();
+      updateWorkflow(on)();
+    });
+    on.mergeWithoutJob('first', 'rebase');
+    expect((await on.merge('second', 'rebase')).check.title).toMatch(/^Stopped.*mini2/);
+    expect(servers(on)).toEqual(AS_ADOPTED);
+  });
+
+  test('is stopped if GitHub does not say where it came from', SLOW, async () => {
+    const on = await macs();
+    await on.propose('move', move(on, 'mini3 mini4'));
+    on.github.withheld.add('pull-requests');
+    expect((await on.merge('move')).check.summary).toContain('pull-requests');
+    expect(servers(on)).toEqual(AS_ADOPTED);
+  });
+});
+
+test('one run applies a queue of merges by every method, and a direct push among them', SLOW, async () => {
+  const on = await macs();
+  const edits = [move(on, 'mini3 mini4'), updateWorkflow(on), updateWorkflow(on)];
+  let event: ActionEvent;
+  for (const [index, method] of MERGE_METHODS.toReversed().entries()) {
+    await on.propose(method, async () => {
+      await edits[index]();
+      on.session.commit();
+      on.session.shell(`echo ${method} >>README.md`);
+    });
+    event = on.mergeWithoutJob(method, method);
+    if (index > 0) continue;
+    await move(on, 'mini2 mini5')();
+    on.session.commit();
+  }
+  expect((await on.start(event)).check.conclusion).toBe('success');
+  expect(servers(on)).toEqual(['mini1', 'mini4', 'mini5']);
+});
+
+describe('after the apply of a reviewed move was refused', () => {
+  test('the title of a pull request says whether its merge retries the move, and the merge does', SLOW, async () => {
+    const on = await macs();
+    on.session.shell(
+      'mkdir -p .github/workflows; echo "on: {push: {paths: [inventory.yml, .github/**]}}" >.github/workflows/fleet-role.yml',
+    );
+    on.session.commit();
+    await refuseMove(on);
+    const failed = on.sha('main').slice(0, 12);
+
+    const titleOf = async (branch: string, edit: () => unknown) => (await on.propose(branch, edit)).check.title;
+    expect(await titleOf('readme', shell(on, 'echo text >README.md'))).toMatch(/^Nothing to do/);
+    expect(await titleOf('revert', shell(on, 'git revert -n -m1 main'))).not.toContain('retries');
+    on.mergeWithoutJob('readme');
+
+    const { check } = await on.propose('update', updateWorkflow(on));
+    expect(check.title).toMatch(/^Merging retries an unapplied change: (?=.*demote mini3)(?=.*promote mini4)/i);
+    expect(check.summary).toContain(failed);
+    expect(check.summary).not.toContain('Nothing to do');
+    await on.merge('update', 'squash');
+    expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+    expect(await titleOf('again', updateWorkflow(on))).toMatch(/^Nothing to do/);
+  });
+
+  test('require-reviewed-plan: true permits the retry after a later commit, but no direct push', SLOW, async () => {
+    const on = await macs();
+    const inputs = { 'require-reviewed-plan': 'true' };
+    await refuseMove(on);
+    on.session.shell('echo text >README.md');
+    on.session.commit();
+    expect((await on.manual({ mode: 'apply' }, { inputs })).check.conclusion).toBe('success');
+
+    await move(on, 'mini4 mini5')();
+    on.session.commit();
+    expect((await on.push({ inputs })).check.summary).toContain('is not the merge of a pull request');
+    expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+  });
+
+  test('a drift check shows that a terminal has applied it', SLOW, async () => {
+    const on = await macs();
+    await refuseMove(on);
+    await on.session.run('apply');
+    expect((await on.nightly()).check.conclusion).toBe('success');
+    expect((await on.propose('update', updateWorkflow(on))).check.title).toMatch(/^Nothing to do/);
+  });
+});
+
+test('a job that starts late changes nothing if the inventory has changed since, and only then', SLOW, async () => {
+  const on = await macs();
+  await on.propose('move', move(on, 'mini3 mini4'));
+  const late = on.mergeWithoutJob('move', 'squash');
+  const moved = on.sha('main');
+  on.session.revert();
+  const before = on.session.state.machines;
+  for (const event of [late, plainEvent('workflow_dispatch', moved)]) {
+    const { check } = await on.start(event, { inputs: { mode: 'apply' } });
+    expect(check.title).toContain(`Commit ${on.sha('main').slice(0, 12)} has superseded`);
+  }
+  // A force push supersedes it too.
+  on.session.shell(`git reset -q --hard ${moved}^`);
+  expect((await on.start(late)).check.title).toContain('has superseded');
+  expect(on.session.state.machines).toEqual(before);
+
+  on.session.shell(`git reset -q --hard ${moved}; echo text >README.md`);
+  on.session.commit();
+  expect((await on.start(late)).check.conclusion).toBe('success');
+  expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+});

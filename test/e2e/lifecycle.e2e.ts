@@ -172,7 +172,7 @@ if (hasVolumes) {
 
 if (tool === 'collection-mac') {
   for (const method of isFullSuite ? MERGE_METHODS : (['squash'] as const)) {
-    stage(`no ${method} merge changes a role that its check did not show, or that has been reverted`, async () => {
+    stage(`a merge changes no role that its check did not show, or that has been reverted (${method})`, async () => {
       const before = await fileTimes(fleet);
       await expectMergesToMatchChecks(managed, MOVED, method);
       expect(await fileTimes(fleet)).toEqual(before);

@@ -30,7 +30,7 @@ describe('options in messages', { timeout: 60_000 }, () => {
     expect(unwrapped(stderr)).toContain(advice);
     expect(JSON.parse(stdout).clusters[0].problems[0].message).toContain(advice);
     expect(outputs['failure-reason']).toContain(advice);
-    expect((await readFile(summaryFile, 'utf8')).replaceAll('`', '')).toContain(advice);
+    expect(await readFile(summaryFile, 'utf8')).toContain(advice.replaceAll('"', '`'));
   });
 
   test('the Action names its inputs', async () => {

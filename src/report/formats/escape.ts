@@ -7,6 +7,7 @@
  */
 
 import { pageAtUrl } from '../../messages/manual.js';
+import { QUOTED_COMMAND, TEMPLATE_SETTING } from './unbreakable-text.js';
 
 /** Longer names and values are truncated with `…`. */
 const NAME_LIMIT = 200;
@@ -28,8 +29,8 @@ export function escapeInvisible(text: string, limit = SENTENCE_LIMIT): string {
 }
 
 /** Formats a name or value as a Markdown code span that is also safe in a table cell. */
-export function code(text: string): string {
-  const shown = escapeInvisible(text, NAME_LIMIT)
+export function code(text: string, limit = NAME_LIMIT): string {
+  const shown = escapeInvisible(text, limit)
     // Renderers disagree on an escaped pipe that follows a backslash.
     .replace(/\\\|/g, '\\\\x7c')
     .replace(/\|/g, '\\|');
@@ -43,7 +44,7 @@ export function code(text: string): string {
 
 /**
  * Formats a sentence as one line of Markdown that is also safe in a table cell. Plain words are unchanged. Other words,
- * and text between backticks, become code spans.
+ * and text between backticks, become code spans. A quoted command or a line to paste becomes a single span.
  */
 export function escapeProse(text: string): string {
   return escapeProseWithLinks(text, new Map());
@@ -58,7 +59,7 @@ export function escapeProseWithLinks(text: string, links: ReadonlyMap<string, st
     const hasClosingBacktick = index < parts.length - 1;
     let piece: string;
     if (!isAfterOpeningBacktick) piece = escapeWords(part, markdown === '', links);
-    else if (hasClosingBacktick) piece = part.trim() === '' ? '' : code(part);
+    else if (hasClosingBacktick) piece = part.trim() === '' ? '' : code(part, SENTENCE_LIMIT);
     else piece = escapeWords(`\`${part}`, false, links);
     // Adjacent code spans would be parsed as one span with a longer delimiter.
     markdown += markdown.endsWith('`') && piece.startsWith('`') ? ` ${piece}` : piece;
@@ -94,12 +95,40 @@ export function escapeForLog(text: string): string {
     .join('\n');
 }
 
-/** Splits text into words, but keeps a setting such as `github_runner_cluster_node_role: server` together. */
-const PIECES = /[a-z]+(?:_[a-z]+)+: (?:server|agent|true|false)\b|\S+/g;
+/** Such as `github_runner_cluster_node_role: server`. */
+const SETTING = String.raw`[a-z][a-z\d]*(?:_[a-z\d]+)+: (?:server|agent|true|false)\b`;
+/** A playbook's options at the end of a clause, as in `Run your playbook with --limit n4.` */
+const PLAYBOOK_OPTIONS = String.raw`--limit [\w.,-]*\w(?: -e \w+=\S*\w)*(?=[.,](?!\S))`;
+/** Several words between double quotes, such as a line for known_hosts or a command of an unknown program. */
+const QUOTATION = String.raw`\(?"[^"\s]+ [^"]*[^"\s]"`;
+/** Punctuation up to the end of a word. Anything else directly after a code span could be Markdown. */
+const WORD_END = String.raw`(?<after>[.,;:!?)]*)(?!\S)`;
+/** Splits text into words, but keeps together what the reader would copy as a whole. */
+const PIECES = new RegExp(
+  String.raw`(?:(?<command>${QUOTED_COMMAND})|(?<setting>\(?(?:${TEMPLATE_SETTING}|${SETTING}|${PLAYBOOK_OPTIONS}))|(?<quotation>${QUOTATION}))${WORD_END}|\S+`,
+  'g',
+);
 
 function escapeWords(text: string, startsLine: boolean, links: ReadonlyMap<string, string>): string {
-  let index = 0;
-  return text.replace(PIECES, (token) => escapeWord(token, startsLine && index++ === 0, links));
+  let markdown = '';
+  let end = 0;
+  for (const match of text.matchAll(PIECES)) {
+    markdown += text.slice(end, match.index) + escapePiece(match, startsLine && end === 0, links);
+    end = match.index + match[0].length;
+  }
+  return markdown + text.slice(end);
+}
+
+function escapePiece(match: RegExpExecArray, startsLine: boolean, links: ReadonlyMap<string, string>): string {
+  const { command, setting, quotation, after } = match.groups ?? {};
+  const piece = command ?? setting ?? quotation;
+  if (piece === undefined) return escapeWord(match[0], startsLine, links);
+  // A quotation of plain words, such as the label of a button, stays prose.
+  const isProse = quotation?.split(' ').every((word) => escapeWord(word, false, links) === word);
+  if (isProse) return match[0];
+  const before = piece.startsWith('(') ? '(' : '';
+  const content = piece.slice(before.length);
+  return `${before}${code(setting === undefined ? content.slice(1, -1) : content, SENTENCE_LIMIT)}${after}`;
 }
 
 /** Punctuation that has no Markdown meaning before or after a word. */
@@ -109,8 +138,8 @@ const TRAILING_PUNCTUATION = new Set('.,;:!?)"\'”’»…');
 const SIGNS = new Set(['', '–', '—', '→', '←', '≥', '≤', '×', '·']);
 /** A word, optionally hyphenated. A digit after a hyphen is excluded, because `GH-1` would become a link. */
 const PLAIN_WORD = /^\p{L}[\p{L}\p{M}\p{Nd}]*(?:['\u2019-]\p{L}[\p{L}\p{M}\p{Nd}]*)*$/u;
-/** Such as `3`, `30s` or `80%`. */
-const PLAIN_NUMBER = /^\d{1,6}(?:[a-z]{1,2}|%)?$/;
+/** Such as `3`, `1,000`, `2.5`, `3/5`, `30s` or `80%`. Seven digits in a row could be a commit. */
+const PLAIN_NUMBER = /^\d{1,6}(?:,\d{3})*(?:[./–]\d{1,6})?(?:[a-z]{1,2}|%)?$/;
 /** GitHub links such words to commits. */
 const LIKE_A_COMMIT = /^[0-9a-f]{7,}$/i;
 
@@ -129,7 +158,7 @@ function escapeWord(token: string, startsLine: boolean, links: ReadonlyMap<strin
   const page = pageAtUrl(word);
   if (page !== null) return `${before}[${code(page)}](${word})${after}`;
   // At the start of a line, `-` and `1.` begin a list.
-  const isListMarker = startsLine && (word === '-' || (/^\d+$/.test(word) && /^[.)]/.test(after)));
+  const isListMarker = startsLine && before === '' && (word === '-' || (/^\d+$/.test(word) && /^[.)]/.test(after)));
   return isPlain(word) && !isListMarker ? token : `${before}${code(word)}${after}`;
 }
 

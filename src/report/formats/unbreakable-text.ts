@@ -46,17 +46,20 @@ const ARGUMENTS = `(?:${QUOTED_ARGUMENT}|${OTHER_DOUBLE_QUOTE}|${ORDINARY_CHARAC
 const OPENING_QUOTE = String.raw`\(?(?<quote>["\x60])`;
 /** The captured `quote` again. After a space or "=" it would begin an argument, and before `'` it is an escape. */
 const CLOSING_QUOTE = String.raw`(?<![ =])\k<quote>(?!')`;
-/** Such as `("docker start k3s").`, including the punctuation that follows. */
-const QUOTED_COMMAND = String.raw`${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSING_QUOTE}\S*`;
+/** Such as `("docker start k3s"`. */
+export const QUOTED_COMMAND = `${OPENING_QUOTE}${FIRST_WORD} ${ARGUMENTS}${CLOSING_QUOTE}`;
 
 /** Such as `ansible_host: "{{ address }}"`. */
-const TEMPLATE_SETTING = String.raw`\w+(?:: |=)"\{\{ [^\n]*? \}\}"\S*`;
+export const TEMPLATE_SETTING = String.raw`\w+(?:: |=)"\{\{ [^\n]*? \}\}"`;
 /** Such as `"n1 ssh-ed25519 AAAAC3Nz"`. */
 const KNOWN_HOSTS_LINE = String.raw`"\S+ (?:ssh|ecdsa|sk)-\S+ [\w+/=]+"`;
 /** A URL or a path. A path is in single quotes if it contains a space. */
 const MANUAL_PAGE = String.raw`(?<!\S)(?:'/[^'\n]*|\S*)/docs/[\w-]+\.md\S*`;
 
-const UNBREAKABLE = new RegExp(`${QUOTED_COMMAND}|${TEMPLATE_SETTING}|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`);
+/** A command or a setting includes the punctuation that follows it. */
+const UNBREAKABLE = new RegExp(
+  String.raw`(?:${QUOTED_COMMAND}|${TEMPLATE_SETTING})\S*|${KNOWN_HOSTS_LINE}|${MANUAL_PAGE}`,
+);
 const WORDS = new RegExp(String.raw`${UNBREAKABLE.source}|\S+`, 'g');
 
 /** Whether the line has text that could not be pasted with a line break in it. */

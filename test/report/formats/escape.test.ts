@@ -38,12 +38,27 @@ describe('prose', () => {
     ['it joins https://node1.ts.net:6443.', 'it joins `https://node1.ts.net:6443`.'],
     ['host deadbeef, GH-1', 'host `deadbeef`, `GH-1`'],
     ['3 of 5 voters — none yet', '3 of 5 voters — none yet'],
+    ['(3) of 1,000, or 2.5 in 3/5 (3)', '(3) of 1,000, or 2.5 in 3/5 (3)'],
+    ['10.0.0.1 and 1234567', '`10.0.0.1` and `1234567`'],
+    ['Run "docker logs --tail=50 server" on n2.', 'Run `docker logs --tail=50 server` on n2.'],
+    ['Start it ("docker start k3s"), then wait.', 'Start it (`docker start k3s`), then wait.'],
+    ['Run "git commit -m "Promote n4"".', 'Run `git commit -m "Promote n4"`.'],
+    ['Run "rm -rf /var/lib/x", then "cd a".', 'Run `rm -rf /var/lib/x`, then `cd a`.'],
+    ['Add: files: "{{ [\'a\'] if (b) else [] }}"', 'Add: `files: "{{ [\'a\'] if (b) else [] }}"`'],
+    ['Set k3s_control_node: true.', 'Set `k3s_control_node: true`.'],
+    ['Run it with --limit n4,n5.', 'Run it with `--limit n4,n5`.'],
+    ['Press "Run workflow".', 'Press "Run workflow".'],
     ['1. one', '`1`. one'],
     ['@octocat #1', '`@octocat` `#1`'],
     ['an odd ` backtick', 'an odd `` ` `` backtick'],
   ])('writes %j as %j', (text, markdown) => {
     expect(escapeProse(text)).toBe(markdown);
   });
+});
+
+test('a long command is not cut short', () => {
+  const command = `docker run ${'--volume a:b '.repeat(40)}k3s`;
+  expect(escapeProse(`Run "${command}".`)).toBe(`Run \`${command}\`.`);
 });
 
 describe('code', () => {
@@ -75,7 +90,14 @@ describe('hostile text', () => {
   test.each(HOSTILE.map((text) => [text.slice(0, 60), text]))(
     'is escaped in every output format: %j',
     (_short, text) => {
-      for (const markdown of [code(text), escapeProse(text)]) {
+      const pieces = [
+        `"docker ${text}"`,
+        `("x ${text}")`,
+        `a: "{{ ${text} }}"`,
+        `"git log"${text}`,
+        `--limit ${text}.`,
+      ];
+      for (const markdown of [code(text), ...[text, ...pieces].map(escapeProse)]) {
         expect(forgedIn(markdown)).toEqual([]);
         expect(markdown).not.toContain('\n');
         expect(cellsOf(`| x | ${markdown} | y |`)).toBe(3);

@@ -1,7 +1,9 @@
 import * as core from '@actions/core';
 import { invoke } from '../commands/shared/invoke.js';
-import { actionFilesUrl, releaseFilesUrl } from '../github/urls.js';
+import { actionFilesUrl, releaseFilesUrl, workflowUrls } from '../github/urls.js';
 import { setManualRoot } from '../messages/manual.js';
+import { APPLY_RUN, type CurrentWorkflow, setWorkflow } from '../messages/workflow-form.js';
+import { changesHosts, MODES } from '../operations/command-properties.js';
 import { cleanUp } from './post.js';
 import { STATE, saveState } from './state.js';
 
@@ -13,6 +15,7 @@ export async function runAction(): Promise<number> {
   }
   saveState(STATE.mainRan, 'true');
   setManualRoot(actionFilesUrl(process.env) ?? releaseFilesUrl() ?? '');
+  setWorkflow(readWorkflow());
   const secretFiles: string[] = [];
   return invoke({
     readInput: core.getInput,
@@ -22,4 +25,12 @@ export async function runAction(): Promise<number> {
     },
     onCheckRun: (open) => saveState(STATE.checkRun, open === null ? '' : JSON.stringify(open)),
   });
+}
+
+function readWorkflow(): CurrentWorkflow | null {
+  const urls = workflowUrls(process.env);
+  const mode = MODES.find((each) => each === core.getInput('mode'));
+  // A push runs an apply, and the inputs that a plan, a status or a drift check advises are meant for one.
+  const run = mode !== undefined && changesHosts(mode) ? { mode, host: core.getInput('host') } : APPLY_RUN;
+  return urls && { ...urls, run };
 }

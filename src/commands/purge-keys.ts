@@ -10,6 +10,7 @@
 // `planPurge` decides the steps.
 
 import { UserError } from '../messages/errors.js';
+import { commandFor } from '../messages/option-names.js';
 import type { PlanInput } from '../plan/inputs/plan-inputs.js';
 import { assessPurge, executePurge, type PurgeOptions } from '../reconcile/purge-keys.js';
 import type { RunReport } from '../report/run-report.js';
@@ -58,7 +59,7 @@ function selectCluster(context: CommandContext, host: string): PlanInput {
   const input = findClusterOfHost(context);
   if (input.desired.cluster.servers.includes(host))
     throw new UserError(
-      `${host} is declared as a server, and needs its keys. Choose an agent that "fleet-role status" names.`,
+      `${host} is declared as a server, and needs its keys. Choose an agent that ${commandFor('status')} names.`,
     );
   requireManagedAndNamed(context, input);
   return input;

@@ -1,5 +1,6 @@
 // The pages on GitHub that reports link to.
 
+import { encodePath } from '../report/formats/markdown.js';
 import type { Environment } from './events.js';
 import { ownRelease } from './own-release.js';
 
@@ -14,6 +15,19 @@ export function runUrl(env: Environment): string | null {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
   if (!server || !repository || !id) return null;
   return `${server}/${repository}/actions/runs/${id}/attempts/${env.GITHUB_RUN_ATTEMPT ?? '1'}`;
+}
+
+/** The pages of the workflow that is running; null outside a workflow. */
+export function workflowUrls(env: Environment): { readonly formUrl: string; readonly fileUrl: string } | null {
+  // Such as `octo/fleet/.github/workflows/fleet-role.yml@refs/heads/main`.
+  const [, name = '', file] = /^(.+?)\/\.github\/workflows\/([^/]+?\.ya?ml)@/.exec(env.GITHUB_WORKFLOW_REF ?? '') ?? [];
+  const repository = repositoryUrl(env, name);
+  if (repository === null || file === undefined) return null;
+  const path = encodePath(file);
+  return {
+    formUrl: `${repository}/actions/workflows/${path}`,
+    fileUrl: `${repository}/blob/HEAD/.github/workflows/${path}`,
+  };
 }
 
 /** The base URL of fleet-role's files at the version that the workflow uses; null for an action in a local path. */

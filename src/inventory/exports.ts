@@ -4,6 +4,7 @@
 //   inventory/.lab.proxmox.yml.export.json   fleet-role reads this in its place. Ansible skips hidden files.
 
 import { quote } from 'shlex';
+import { describeCommand } from '../messages/workflow-form.js';
 import { withLineFeeds } from './line-endings.js';
 
 export function exportPathOf(source: string): string {
@@ -18,6 +19,11 @@ export function exportedSource(path: string): string | null {
 
 export function exportCommand(source: string): string {
   return `fleet-role export -i ${quote(source)}`;
+}
+
+/** The command as a part of a sentence. */
+export function quoteExportCommand(source: string): string {
+  return describeCommand(['fleet-role', 'export'], `"${exportCommand(source)}"`);
 }
 
 export function isScript(text: string): boolean {

@@ -2,7 +2,7 @@ import { split } from 'shlex';
 import { isMap, isScalar, isSeq, type YAMLMap } from 'yaml';
 import type { Problem, SourceLocation } from '../messages/problem.js';
 import { awaitsCredential, withoutAssignedValue } from './credentials.js';
-import { exportCommand, exportedSource, isDynamic, isScript } from './exports.js';
+import { exportedSource, isDynamic, isScript, quoteExportCommand } from './exports.js';
 import type { Group, Groups } from './groups.js';
 import { expandHostPattern } from './host-names.js';
 import { ownWords, type Quoting, quoting } from './quoting.js';
@@ -48,7 +48,7 @@ export function addInventoryFile(file: InventoryFile): void {
 }
 
 function notExported({ path, text }: InventoryFile): InventoryParseError {
-  const message = `a plan does not run inventory ${isScript(text) ? 'scripts' : 'plugins'}. To save this one's hosts, groups and addresses, run "${exportCommand(path)}"`;
+  const message = `a plan does not run inventory ${isScript(text) ? 'scripts' : 'plugins'}. To save this one's hosts, groups and addresses, run ${quoteExportCommand(path)}`;
   return new InventoryParseError('not-read', ownWords(message), 1);
 }
 

@@ -9,12 +9,16 @@
  * | `optionValue('drain', 'none')`  | drain: none      | --drain none       |
  * | `optionValue('rollout', true)`  | rollout: true    | --rollout          |
  *
+ * In a workflow, advice also says where to enter a value, and names the form's fields in place of a command. Those words
+ * are in workflow-form.ts.
+ *
  * Like a locale, the front end is a constant of the process, and is chosen before any message is written. A message is
  * therefore final from the start: no output has to translate it, and the user's text in it is never searched. Modules
  * are loaded before the choice, so a message with an option must be built in a function, and not in a constant.
  */
 
 import { quoteWords } from '../text/quoting.js';
+import { currentWorkflow, describeCommand, describeInput, IN_WORKFLOW_FILE, setWorkflow } from './workflow-form.js';
 
 /** The inputs in action.yml that default to true or false. Their flags need no value. */
 export const SWITCH_NAMES = [
@@ -90,6 +94,7 @@ let givenOptions: ((command: string) => string) | undefined;
 export function setFrontEnd(name: FrontEndName, optionsFor?: (command: string) => string): void {
   frontEnd = name;
   givenOptions = optionsFor;
+  setWorkflow(null);
 }
 
 /** Completes a `fleet-role` command for this terminal. JSON and Markdown are read elsewhere, and keep the bare one. */
@@ -128,22 +133,26 @@ export function option(...names: readonly [OptionName, ...OptionName[]]): string
   return words.length === 0 ? `${last} ${optionNoun()}` : `${words.join(', ')} and ${last} ${optionNoun()}s`;
 }
 
-/** What the user types to give an option this value. */
-export function optionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
+/** An option with its value, for a message that only mentions or quotes it. Advice uses `optionValue`. */
+export function bareOptionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
   const flag = flagOf(name);
   const cli = typeof value === 'string' ? `${flag} ${value}` : value ? flag : `--no-${name}`;
   return byFrontEnd({ action: `${name}: ${value}`, cli });
 }
 
-/** Follows a printed `fleet-role` command, and tells the user of a workflow which input replaces its flag. */
-export function inputHint<N extends OptionName>(name: N, value: ValueOf<N>): string {
-  return byFrontEnd({ action: ` (the input ${optionValue(name, value)})`, cli: '' });
+/** What the user types to give an option this value. In a workflow, it also says where to type it. */
+export function optionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
+  const workflow = currentWorkflow();
+  return workflow === null ? bareOptionValue(name, value) : describeInput(workflow, [name, String(value)]);
 }
 
-/** How the user runs a command: with the inputs `mode` and `host`, or with the CLI's arguments. */
-export function commandFor(mode: string, host?: string): string {
-  return byFrontEnd({
-    action: host === undefined ? `mode: ${mode}` : `mode: ${mode} and host: ${host}`,
-    cli: quoteWords('fleet-role', mode, ...(host === undefined ? [] : [host])),
-  });
+/** An option that the form lacks, for advice that leaves its value to the user, as in `increase lock-timeout`. */
+export function optionToChange(name: OptionName): string {
+  return currentWorkflow() === null ? bareOption(name) : `\`${name}\` ${IN_WORKFLOW_FILE}`;
+}
+
+/** How the user runs fleet-role with these arguments: as a quoted command, or with the workflow's form. */
+export function commandFor(...args: readonly [command: string, ...rest: string[]]): string {
+  const words = ['fleet-role', ...args];
+  return describeCommand(words, quoteWords(...words));
 }

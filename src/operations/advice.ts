@@ -1,7 +1,19 @@
 // Advice puts a problem and its fix into words. This file builds and extends advice, and turns it into the message of a
 // refusal or a note. The fix as data, which is called a remedy, is defined in remedy.ts.
 
-import { isCommand, MANUAL, quoteCommands, type Remedy, type RemedyAction } from './remedy.js';
+import type { Cluster } from '../fleet/fleet.js';
+import { describeMoveEdit } from '../fleet/topology/move-edit.js';
+import { currentWorkflow } from '../messages/workflow-form.js';
+import {
+  type FixCommand,
+  formatActionCommands,
+  isCommand,
+  MANUAL,
+  type MoveCommand,
+  quoteFixCommands,
+  type Remedy,
+  type RemedyAction,
+} from './remedy.js';
 
 /**
  * A problem and its fix, in words and as a remedy. The words and the commands are kept apart, because a report shows
@@ -67,7 +79,23 @@ export interface InlinedAdvice {
 export function inlineCommands(advice: Advice): InlinedAdvice {
   const { text, remedy, shown } = advice;
   if (!hasCommands(advice)) return { message: text, remedy, advice };
-  return { message: `${dropColonAfterRun(text)} ${quoteCommands(...shown)}.`, remedy, advice };
+  return { message: appendCommands(text, formatActionCommands(shown)), remedy, advice };
+}
+
+/** Ends the sentence that introduces the commands by quoting them. */
+export function appendCommands(text: string, commands: readonly FixCommand[]): string {
+  return `${dropColonAfterRun(text)} ${quoteFixCommands(commands)}.`;
+}
+
+/**
+ * The end of a sentence that advises a move, such as `replace it:`, after which its command follows. A workflow's form
+ * cannot edit the inventory, so a workflow spells out the edit, and offers the command only as a shortcut.
+ * @param lead the words that introduce the command on a terminal.
+ */
+export function introduceMove(cluster: Cluster, move: MoveCommand, lead: 'replace it:' | 'run'): string {
+  if (currentWorkflow() === null) return lead;
+  const edit = `merge a pull request in which ${move.to} replaces ${move.host}: ${describeMoveEdit(cluster, move)}.`;
+  return `${edit} To have that edit written for you, run${lead.endsWith(':') ? ':' : ''}`;
 }
 
 /**

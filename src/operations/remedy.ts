@@ -7,6 +7,7 @@
 // A remedy and its actions are part of the plan and status JSON, so their keys must not change.
 
 import type { Role } from '../fleet/fleet.js';
+import { describeCommand, isManualRun } from '../messages/workflow-form.js';
 import { shellWord } from '../text/quoting.js';
 import type { MaintenanceMode } from './restart-record.js';
 
@@ -195,9 +196,28 @@ export function isCommand(action: RemedyAction): action is Command {
   return 'command' in action || action.kind === 'git' || action.kind in CHANGES_HOSTS;
 }
 
-/** The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. */
+/**
+ * The commands as part of a sentence, such as `"docker start k3s" on n2, then "fleet-role apply"`. In a workflow, the
+ * fields of its form take the place of a command that the form can run.
+ */
 export function quoteCommands(...actions: readonly RemedyAction[]): string {
-  return formatActionCommands(actions)
-    .map(({ host, command }) => (host === null ? `"${command}"` : `"${command}" on ${host}`))
+  return quoteFixCommands(formatActionCommands(actions));
+}
+
+export function quoteFixCommands(commands: readonly FixCommand[]): string {
+  return commands
+    .map(({ host, command }) =>
+      host === null ? describeCommand(splitWords(command), `"${command}"`) : `"${command}" on ${host}`,
+    )
     .join(', then ');
+}
+
+/** Whether this is a workflow run, and the workflow's form can run the command. */
+export function canRunFromForm({ host, command }: FixCommand): boolean {
+  return host === null && isManualRun(splitWords(command));
+}
+
+/** The reverse of `shellWords`. */
+function splitWords(command: string): readonly string[] {
+  return (command.match(/(?:\\.|[^ \\])+/gsu) ?? []).map((word) => word.replace(/\\(.)/gsu, '$1'));
 }

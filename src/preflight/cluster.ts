@@ -1,3 +1,4 @@
+import { commandFor } from '../messages/option-names.js';
 import type { RefusalCode } from '../operations/refusal.js';
 import { STATUS } from '../operations/remedy.js';
 import { valueOr } from '../state/observed/known.js';
@@ -52,18 +53,13 @@ export function checkMembership(scope: Scope): readonly CheckResult[] {
   );
 }
 
-/** The repair stops servers, and only a status warns of the effect on quorum and jobs. */
-const SEE_STATUS = 'Run "fleet-role status" for the repair.';
-
-const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, readonly [evidence: string, fix: string]>> = {
-  NOSPACE: ['etcd has a NOSPACE alarm and rejects writes.', SEE_STATUS],
-  CORRUPT: ['etcd has a CORRUPT alarm.', SEE_STATUS],
-  unhealthy: [
-    'etcd fails its health check, because of an alarm or because it has no leader.',
-    'Check the k3s logs. ' +
-      'To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".',
-  ],
+const ALARMS: Readonly<Record<Exclude<EtcdHealth, 'healthy'>, string>> = {
+  NOSPACE: 'etcd has a NOSPACE alarm and rejects writes.',
+  CORRUPT: 'etcd has a CORRUPT alarm.',
+  unhealthy: 'etcd fails its health check, because of an alarm or because it has no leader.',
 };
+const LIST_ALARMS =
+  'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".';
 
 /** Every member reports the alarms of the whole cluster, so one healthy response rules them out. */
 export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): readonly CheckResult[] {
@@ -75,8 +71,10 @@ export function checkEtcdAlarms({ facts, servers }: Scope, probes: HostProbes): 
     responses.some((response) => valueOr(response, null) === each),
   );
   if (health === 'healthy') return [result('pass', [], 'etcd has no alarms.')];
-  if (health === 'unhealthy') return [result('failure', [], ...ALARMS[health])];
-  if (health !== undefined) return [{ ...result('failure', [], ...ALARMS[health]), actions: [STATUS] }];
+  if (health === 'unhealthy') return [result('failure', [], ALARMS[health], LIST_ALARMS)];
+  // The repair stops servers, and only a status warns of the effect on quorum and jobs.
+  const seeStatus = `Run ${commandFor('status')} for the repair.`;
+  if (health !== undefined) return [{ ...result('failure', [], ALARMS[health], seeStatus), actions: [STATUS] }];
   const why = responses.find((response) => response.kind === 'unknown')?.why ?? 'no server is healthy';
   const fix = "Check that etcd's listen-metrics-urls includes an http URL, by default http://127.0.0.1:2381.";
   return [result('unknown', [], `etcd's health could not be read: ${why}.`, fix)];

@@ -5,6 +5,7 @@
 
 import type { Diagnostic } from '../messages/diagnostic.js';
 import type { SourceLocation } from '../messages/problem.js';
+import { currentWorkflow, IN_TERMINAL } from '../messages/workflow-form.js';
 import type { FixCommand, Remedy } from '../operations/remedy.js';
 
 export type Block = HeadingBlock | TextBlock | PreformattedBlock | ListBlock | TableBlock;
@@ -65,6 +66,8 @@ export interface Item extends Pick<Diagnostic<string | null>, 'code'> {
   readonly remedy?: Remedy;
   /** The places that the text names. Markdown links to them. */
   readonly locations?: readonly ItemLocation[];
+  /** A URL of ours that the text contains. Markdown shows its last segment as a link. */
+  readonly url?: string;
 }
 
 export interface ItemLocation extends SourceLocation {
@@ -97,11 +100,12 @@ export function retryBlock(lead: string, command: string, retry: Retry = { optio
 
 /**
  * The shell comment that says where the command at `index` runs. A command for the fleet repository needs one only if
- * it follows a command for a host.
+ * it follows a command for a host, or if it is read on GitHub.
  */
 export function describeWhereToRun(commands: readonly FixCommand[], index: number): readonly string[] {
   const host = commands[index]?.host ?? null;
   if (host !== null) return [`# on ${host}`];
+  if (currentWorkflow() !== null) return index > 0 && commands[index - 1]?.host === null ? [] : [`# ${IN_TERMINAL}`];
   const previousHost = commands[index - 1]?.host ?? null;
   return previousHost === null ? [] : ['# in the fleet repository'];
 }

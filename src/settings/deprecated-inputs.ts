@@ -1,11 +1,11 @@
 import { UserError } from '../messages/errors.js';
 import {
   bareOption,
+  bareOptionValue,
   OPTION_NAMES,
   type OptionName,
   optionNamed,
   optionNoun,
-  optionValue,
 } from '../messages/option-names.js';
 
 type ReadInput = (name: OptionName) => string;
@@ -44,7 +44,7 @@ export function translateInputs(read: ReadInput): ReadInput {
     }
     if ((value || oldValue) !== '' && read('layout').trim() === 'ordered') {
       throw new UserError(
-        `The ${optionNamed(value ? name : oldName)} conflicts with ${optionValue('layout', 'ordered')}; remove one of them.`,
+        `The ${optionNamed(value ? name : oldName)} conflicts with ${bareOptionValue('layout', 'ordered')}; remove one of them.`,
       );
     }
     return value || oldValue;
@@ -61,7 +61,9 @@ export function deprecationNotices(read: ReadInput, isOnRunner: boolean): readon
   const rollout = read('rollout').trim();
   const replacement = ROLLOUT_VALUES.get(rollout);
   if (replacement !== undefined) {
-    notices.push(`${optionValue('rollout', rollout)} is deprecated. Use ${optionValue('rollout', replacement)}.`);
+    notices.push(
+      `${bareOptionValue('rollout', rollout)} is deprecated. Use ${bareOptionValue('rollout', replacement)}.`,
+    );
   }
   return notices;
 }

@@ -2,6 +2,7 @@ import { isMeshAddress } from '../fleet/addresses.js';
 import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from '../fleet/upgrade/known-issues.js';
 import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../messages/manual.js';
+import { commandFor } from '../messages/option-names.js';
 import type { Facts } from './facts.js';
 import type { HostFacts } from './host-facts.js';
 import { memoize } from './memoize.js';
@@ -65,7 +66,8 @@ function describeFix(facts: Facts, host: HostFacts, fixedIn: string | null): str
   const fixed = `${fixedIn}+k3s1`;
   const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
   if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
-  if (!host.isMember) return `Upgrade only the servers, with "fleet-role upgrade HOST", and then declare ${fixed}.`;
+  if (!host.isMember)
+    return `Upgrade only the servers, with ${commandFor('upgrade', 'HOST')}, and then declare ${fixed}.`;
   const advice = nodeIpAdvice(observedExposures(facts).server) ?? `See ${manualLink(KNOWN_ISSUES_GUIDE)}.`;
   return `The servers cannot skip to ${fixed}. ${advice}`;
 }

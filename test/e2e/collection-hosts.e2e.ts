@@ -121,7 +121,7 @@ stage("a demotion ends regrading's level, cordon and taint", async () => {
   await fleet.kubectl('cordon mini-1');
   const run = await managed.dispatch(MOVE);
   expectResult(run, 'applied');
-  expect(unwrapped(run.log)).toContain('fleet-role apply --rollout');
+  expect(unwrapped(run.log)).toContain('the workflow (`mode: apply`, `rollout: true`');
   expect(await fleet.kubectl('get node mini-1 -o jsonpath={.spec}', 'mini-2')).not.toMatch(
     /unschedulable|control-plane/,
   );

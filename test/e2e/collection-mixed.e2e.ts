@@ -90,7 +90,7 @@ async function merge({ baseSha, headSha }: { baseSha: string; headSha: string })
 }
 
 async function followPurgeAdvice({ log, outputs }: ActionResult): Promise<void> {
-  const [, host] = /"fleet-role purge-keys (\S+)"/.exec(unwrapped(log));
+  const [, host] = /`mode: purge-keys`, `host: (\S+)`/.exec(unwrapped(log));
   const confirm = JSON.parse(outputs.plan).clusters[0].name;
   expectResult(await dispatch({ mode: 'purge-keys', host, confirm }), 'applied');
 }
@@ -150,7 +150,7 @@ stage('a pull request gets a check run, and its merge moves a server from Docker
   const checkRun = newUser.origin.github.checkRuns.at(-1);
   expect(checkRun).toMatchObject({ name: 'fleet-role plan', headSha: pullRequest.headSha, conclusion: 'success' });
   expect.soft(unwrapped(checkRun?.summary ?? '')).toMatch(/Demote `mini-1`.*promote `mini-4`/);
-  expect.soft(checkRun?.summary).not.toContain('--rollout');
+  expect.soft(checkRun?.summary).not.toContain('rollout: true');
   const before = await nodeInstances();
   move = await merge(pullRequest);
   expectResult(move, 'applied');

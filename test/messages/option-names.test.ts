@@ -7,7 +7,6 @@ import {
   bareOption,
   commandFor,
   flagOf,
-  inputHint,
   OPTION_NAMES,
   option,
   optionNamed,
@@ -34,10 +33,8 @@ test.each([
   ['rollout: all', '--rollout all', () => optionValue('rollout', 'all')],
   ['check-run: false', '--no-check-run', () => optionValue('check-run', false)],
   ['--command', '--command', () => flagOf('command')],
-  [' (the input rollout: true)', '', () => inputHint('rollout', true)],
-  ['mode: plan', '"fleet-role plan"', () => commandFor('plan')],
-  ['mode: rejoin and host: n1', '"fleet-role rejoin n1"', () => commandFor('rejoin', 'n1')],
-])('the Action says %s, and the CLI says %s', (action, cli, words) => {
+  ['"fleet-role rejoin n1"', '"fleet-role rejoin n1"', () => commandFor('rejoin', 'n1')],
+])('outside a workflow, the Action says %s, and the CLI says %s', (action, cli, words) => {
   expect(words()).toBe(action);
   useCliWording();
   expect(words()).toBe(cli);
@@ -63,7 +60,7 @@ describe('the CLI accepts what a message tells the user to type', () => {
 describe('the source', () => {
   const src = fileURLToPath(new URL('../../src/', import.meta.url));
   const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter(
-    (path) => path.endsWith('.ts') && path !== 'messages/option-names.ts',
+    (path) => path.endsWith('.ts') && !['messages/option-names.ts', 'messages/workflow-form.ts'].includes(path),
   );
   const codeOf = (path: string) => readFileSync(src + path, 'utf8');
 
@@ -113,6 +110,7 @@ describe('the source', () => {
 
   test.each([
     ['byFrontEnd', 'option-names'],
+    ['describeCommand', 'workflow-form'],
     ['manualLink', 'manual'],
   ])('does not call %s while it is loaded, before the front end is chosen', async (name, file) => {
     // If a module calls the function, the error's stack shows where.
@@ -130,6 +128,17 @@ describe('the source', () => {
       await import('./src/cli/main.ts');`;
     const args = ['--import', './scripts/typescript.mjs', '--input-type=module', '--eval', script];
     expect(await command(process.execPath, args, { cwd: `${src}..` })).toContain('intercepted');
+  });
+
+  test('quotes no call of fleet-role in plain text, which a workflow could not replace with its form', () => {
+    const found = files
+      .filter((path) => !path.startsWith('cli/'))
+      .flatMap((path) =>
+        stringsIn(codeOf(path), 'cli')
+          .filter(({ text }) => /"fleet-role [a-z]/.test(text))
+          .map(({ line, text }) => `${path}:${line}: ${text}`),
+      );
+    expect(found).toEqual([]);
   });
 
   test('chooses the front end in one place', () => {

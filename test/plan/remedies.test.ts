@@ -3,7 +3,7 @@ import { formatActionCommands } from '../../src/operations/remedy.js';
 import { checkMemberRemoval } from '../../src/plan/rules/etcd-membership.js';
 import { Facts } from '../../src/state/facts.js';
 import { known, unknown } from '../../src/state/observed/known.js';
-import { useCliWording } from '../helpers/front-end.js';
+import { useCliWording, useWorkflowWording } from '../helpers/front-end.js';
 import { crashLoop, loseDatastore, onSqlite, playbook, stop, straySqlite, uninstall, wipe } from '../model/events.js';
 import { INTENT } from '../model/explore.js';
 import { quiesce, type State, votersOf } from '../model/fleet.js';
@@ -181,7 +181,8 @@ test('needs-rejoin mentions a workflow only in the Action', async () => {
     world.state = loseDatastore(world.state, 'n2');
     return (await world.run({ kind: 'apply' })).plan.refusals[0]?.message;
   };
-  expect(await advice()).toMatch(/a workflow with mode: rejoin and host: n2, or run "fleet-role rejoin n2"\.$/);
+  useWorkflowWording();
+  expect(await advice()).toContain('its etcd member, run the workflow (`mode: rejoin`, `host: n2`).');
   useCliWording();
   expect(await advice()).toMatch(/its etcd member, run "fleet-role rejoin n2"\.$/);
 });

@@ -12,7 +12,7 @@
 // cordon and appears late, for example, the drain returns to phase 2.
 
 import { addAbortListener } from 'node:events';
-import { bareOption } from '../../messages/option-names.js';
+import { bareOption, optionToChange } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known } from '../../state/observed/known.js';
 import { isDnsPod } from '../../state/pods/dns.js';
@@ -230,7 +230,7 @@ class NodeDrain {
     const details = describeRunnerWait(runners, pending, state);
     if (waited >= drainTimeoutSeconds) {
       return failed(
-        `${this.#node} still had ${count} after ${formatMinutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${bareOption('drain-timeout')}.`,
+        `${this.#node} still had ${count} after ${formatMinutes(drainTimeoutSeconds)}: ${details} Retry when the node is idle, or increase ${optionToChange('drain-timeout')}.`,
       );
     }
     this.#report(`Waiting for ${count} on ${this.#node} (${formatMinutes(waited)}): ${details}`, drainTimeoutSeconds);

@@ -1,4 +1,4 @@
-import { bareOption, optionValue } from '../../messages/option-names.js';
+import { optionToChange, optionValue } from '../../messages/option-names.js';
 import { valueOr } from '../../state/observed/known.js';
 import { findBudgets } from '../../state/pods/scheduling.js';
 import {
@@ -133,7 +133,11 @@ function explainTermination(pod: Pod, isNodeReady: boolean, now: number): Evicti
     const cause = isTerminating(pod)
       ? `terminating, with a grace period until ${pod.deletionTimestamp}`
       : 'terminating';
-    return { pod, cause, fix: `Set ${bareOption('step-timeout')} above the terminationGracePeriodSeconds of the pod.` };
+    return {
+      pod,
+      cause,
+      fix: `Set ${optionToChange('step-timeout')} above the terminationGracePeriodSeconds of the pod.`,
+    };
   }
   if (pod.finalizers.length > 0) {
     const fix = 'Check the controller that owns the finalizer.';

@@ -1,4 +1,4 @@
-import { bareOption } from '../../messages/option-names.js';
+import { bareOption, optionToChange } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known } from '../../state/observed/known.js';
 import { isFinished, keyOf, listObjects, type Pod, WORKFLOW_LABEL } from '../../state/pods/workloads.js';
@@ -45,7 +45,7 @@ export async function awaitWorkflowPods(servers: Servers, node: string, options:
       progress(`Waiting for ${jobs} (${formatMinutes(waited)}): ${listObjects(pods.value)}.`);
     } else if (first.length > 0) {
       return failed(
-        `After ${formatMinutes(waited)}, there were still ${jobs}: ${listObjects(first)}. Retry when they have finished, cancel them, or increase ${bareOption('drain-timeout')}.`,
+        `After ${formatMinutes(waited)}, there were still ${jobs}: ${listObjects(first)}. Retry when they have finished, cancel them, or increase ${optionToChange('drain-timeout')}.`,
       );
     } else {
       progress(

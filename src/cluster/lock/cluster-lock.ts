@@ -5,7 +5,7 @@
 // therefore lose the lock, for example while its laptop sleeps, so it calls `verify` before it changes anything.
 
 import { randomUUID } from 'node:crypto';
-import { bareOption } from '../../messages/option-names.js';
+import { optionToChange } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, valueOr } from '../../state/observed/known.js';
 import { type WaitOptions, waitFor } from '../../system/wait.js';
@@ -94,7 +94,7 @@ export async function acquireLock(servers: Servers, options: LockOptions): Promi
     if (other !== undefined) {
       const owner = `${withoutUuid(other.holder)} (Lease kube-system/${other.name})`;
       if (waited >= options.lockTimeoutSeconds) {
-        const message = `The cluster is locked by ${owner}. This run waited ${formatMinutes(waited)}. Retry when the lock is released, or increase ${bareOption('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
+        const message = `The cluster is locked by ${owner}. This run waited ${formatMinutes(waited)}. Retry when the lock is released, or increase ${optionToChange('lock-timeout')}. If its holder is no longer running, run ${quoteWords('kubectl', '--namespace', 'kube-system', 'delete', 'lease', other.name)}.`;
         return { kind: 'busy', message };
       }
       const report = `Waiting for ${owner} to release the lock.`;

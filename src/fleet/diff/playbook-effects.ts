@@ -4,6 +4,7 @@
 
 import type { Inventory, Resolved } from '../../inventory/inventory.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor, flagOf } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
@@ -41,7 +42,7 @@ export function recreatedContainers({ before, after, kept }: Edit): readonly War
   ];
   const [first] = rollouts;
   if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(ROLLOUT))) {
-    const offer = `To have every apply do that itself, run "fleet-role init" once, which sets ${ROLLOUT}.`;
+    const offer = `To have every apply do that itself, run ${commandFor('init')} once, which sets ${ROLLOUT}.`;
     rollouts[0] = { ...first, message: `${first.message} ${offer}` };
   }
   // A rollout cannot anticipate new labels, because only the playbook knows them.
@@ -72,7 +73,7 @@ function rolloutWarning(
   rollout: 'servers' | 'all',
   canUseRestart: boolean,
 ): readonly Warning[] {
-  const command = rollout === 'all' ? '"fleet-role apply --rollout all"' : '"fleet-role apply --rollout"';
+  const command = commandFor('apply', flagOf('rollout'), ...(rollout === 'all' ? [rollout] : []));
   const advice = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
   const fix = canUseRestart ? `${advice} Or follow ${manualLink(ONE_AT_A_TIME)}.` : advice;
   return recreationWarning(affected, cause, fix).map((warning) => ({ ...warning, rollout }));

@@ -1,5 +1,7 @@
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
+import { capitalize } from '../../text/sentences.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
@@ -35,7 +37,7 @@ function upgradePathWarnings({ before, kept }: Edit, pairs: Edit['kept'], change
   const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
-  const downgrade = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. "fleet-role status" shows the running versions.`;
+  const downgrade = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. ${capitalize(commandFor('status'))} shows the running versions.`;
   return checkUpgradePath(from ?? '', to ?? '', hasEtcd, exposures).map((fault) => {
     const message = fault.kind === 'downgrade' ? downgrade : fault.message;
     return { code: 'upgrade-path', message, file, line, hosts };
@@ -57,9 +59,9 @@ function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionC
 
 function describeUpgradeOrder(pairs: Edit['kept']): string {
   const onCompose = pairs.filter(({ host }) => host.runtime === 'compose').length;
-  if (onCompose === pairs.length) return 'run your playbook, and then "fleet-role upgrade".';
+  if (onCompose === pairs.length) return `run your playbook, and then ${commandFor('upgrade')}.`;
   const exception = onCompose > 0 ? ' On Compose hosts, run the playbook first.' : '';
-  return `run "fleet-role upgrade" before your playbook.${exception}`;
+  return `run ${commandFor('upgrade')} before your playbook.${exception}`;
 }
 
 /** Exact releases are compared as versions. A channel such as `stable` is compared as text. */

@@ -5,7 +5,7 @@
 // `raspberry_pis`.
 
 import type { Inventory, Variable } from '../../inventory/inventory.js';
-import { option, optionNoun, optionValue } from '../../messages/option-names.js';
+import { bareOptionValue, option, optionNoun } from '../../messages/option-names.js';
 import type { Problem } from '../../messages/problem.js';
 import type { Pin, Role } from '../fleet.js';
 import { quoteFrom, VariableReader } from '../variable-reader.js';
@@ -86,7 +86,7 @@ export function byControlNodes(
   const hasRoleGroups = namedAgents.length === 1 && findRoleGroups(inventory, 'server', null).length === 1;
   const disjoint = parent === 'all' && !hasRoleGroups ? groupsWithBoth(inventory, new Set(control)) : [];
   if (disjoint.length > 1) {
-    const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the ${optionNoun()} "${optionValue('cluster-groups', disjoint.join(','))}". Otherwise give them a common parent group.`;
+    const message = `Groups ${disjoint.join(' and ')} each have hosts with k3s_control_node: true. If they are separate clusters, set the ${optionNoun()} "${bareOptionValue('cluster-groups', disjoint.join(','))}". Otherwise give them a common parent group.`;
     return {
       ...notFound(DEFAULT_CLUSTER_NAME, 'unclear-roles', message, locationOf(inventory, disjoint[0] ?? 'all')),
       isCertain: false,

@@ -2,7 +2,7 @@
 // the groups `server` and `agent`, counts as an agent, but may be a load balancer.
 
 import type { Inventory } from '../../inventory/inventory.js';
-import { option } from '../../messages/option-names.js';
+import { commandFor, option } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { HOST_ROLE_VARIABLES, isGlobal, PINS } from '../variables.js';
@@ -10,7 +10,7 @@ import { roleConflict } from './by-role-variables.js';
 import type { DiscoveredCluster, Member } from './discovered-cluster.js';
 import { isK3sName, parseRoleGroupName } from './group-names.js';
 
-const PIN_HINT = `list the groups in ${PINS}, which "fleet-role init" writes`;
+const advisePins = (): string => `list the groups in ${PINS}, which ${commandFor('init')} writes`;
 
 /** Warnings about choices that discovery made from names alone. `all` is empty if only some clusters were selected. */
 export function discoveryDoubts(
@@ -63,7 +63,7 @@ function assumedAgents(inventory: Inventory, cluster: DiscoveredCluster): readon
   if (assumed[0] === undefined) return [];
   const hosts = assumed.map((member) => member.name);
   const listed = [...new Set(hosts.flatMap((host) => inventory.groups.directGroupsOf(host)))];
-  const message = `${listNames(hosts)} (in ${listNames(listed)}) ${hosts.length === 1 ? 'counts as an agent' : 'count as agents'} only through the parent group ${name}. List each k3s node in an agent group, and move other machines out of ${name}. Or ${PIN_HINT}.`;
+  const message = `${listNames(hosts)} (in ${listNames(listed)}) ${hosts.length === 1 ? 'counts as an agent' : 'count as agents'} only through the parent group ${name}. List each k3s node in an agent group, and move other machines out of ${name}. Or ${advisePins()}.`;
   return [{ code: 'assumed-agent', message, ...assumed[0].location, hosts }];
 }
 
@@ -82,6 +82,6 @@ function ignoredGroups({ groups }: Inventory, clusters: readonly DiscoveredClust
     return hosts.length > 0 && !hosts.some((host) => members.has(host));
   });
   if (ignored[0] === undefined) return [];
-  const message = `The hosts in ${listNames(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm that, ${PIN_HINT}. To choose other groups, set the ${option('server-groups', 'agent-groups')}.`;
+  const message = `The hosts in ${listNames(ignored.map(({ name }) => name))} are not counted as k3s nodes, because other groups match better. To confirm that, ${advisePins()}. To choose other groups, set the ${option('server-groups', 'agent-groups')}.`;
   return [{ code: 'ignored-group', message, ...ignored[0].location, hosts: [] }];
 }

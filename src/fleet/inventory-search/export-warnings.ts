@@ -5,7 +5,7 @@
 // the playbook runs the plugin and sees the new version, but the plan would have nothing to do.
 
 import { type Dump, readTexts } from '../../inventory/dumps.js';
-import { computeExportChecksum, exportCommand, exportedSource } from '../../inventory/exports.js';
+import { computeExportChecksum, exportedSource, quoteExportCommand } from '../../inventory/exports.js';
 import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { type CommitFiles, folderOf, type InventorySource } from '../../inventory/paths.js';
 import { isTemplate } from '../../inventory/templates.js';
@@ -39,7 +39,7 @@ export async function exportWarnings(
 }
 
 export function adviseReplacingDump({ file, origin }: Dump): string {
-  return `To replace ${file} with an export of only hosts, groups and addresses, run "${exportCommand(origin ?? 'SOURCE')}"${origin === null ? ' with the path of your plugin or script' : ''}.`;
+  return `To replace ${file} with an export of only hosts, groups and addresses, run ${quoteExportCommand(origin ?? 'SOURCE')}${origin === null ? ' with the path of your plugin or script' : ''}.`;
 }
 
 /** An export contains the checksum of its sources, which shows whether they were edited after it. */
@@ -62,7 +62,7 @@ async function outdatedExports(
     if (isExportOf(origin) || isExportOf(...earlier, origin)) return [];
     const [subject, selection] =
       earlier.length === 0 ? [origin, origin] : [`${origin} or a source before it`, source.path || '.'];
-    const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run "${exportCommand(selection)}" and commit the result.`;
+    const message = `${subject} has changed since its export, so its hosts and groups may be outdated. Run ${quoteExportCommand(selection)} and commit the result.`;
     return warnAboutFile(origin, { code: 'unread-inventory', message });
   });
 }

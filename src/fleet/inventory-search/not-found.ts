@@ -1,7 +1,7 @@
 // The errors for a commit in which no single inventory with a k3s cluster can be selected.
 
-import { exportCommand } from '../../inventory/exports.js';
-import { option, optionNoun, optionValue } from '../../messages/option-names.js';
+import { quoteExportCommand } from '../../inventory/exports.js';
+import { bareOptionValue, option, optionNoun } from '../../messages/option-names.js';
 import type { Problem } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { likelyCollectionGroups } from '../discovery/collection-groups.js';
@@ -20,7 +20,7 @@ export function isNotFound(result: Candidate | NotFound): result is NotFound {
 }
 
 export function noInventoryProblem(): NotFound {
-  const message = `No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the ${option('inventory', 'server-groups', 'agent-groups')}. Files that .gitignore excludes are not searched. For an inventory plugin or script, run "${exportCommand('PATH')}".`;
+  const message = `No inventory with a k3s cluster was found in this commit. Expected server and agent groups (such as master and node), hosts with k3s_control_node, or the group github_runner_cluster. Set the ${option('inventory', 'server-groups', 'agent-groups')}. Files that .gitignore excludes are not searched. For an inventory plugin or script, run ${quoteExportCommand('PATH')}.`;
   return { code: 'no-inventory', message, file: null };
 }
 
@@ -32,7 +32,7 @@ export function missingConfiguredInventory(path: string): NotFound {
 export function ambiguousInventories(candidates: readonly Candidate[]): NotFound {
   const lines = candidates.map(({ location, clusters }) => {
     const servers = clusters.flatMap((cluster) => cluster.servers).join(', ');
-    return `"${optionValue('inventory', location.path)}" (servers: ${servers === '' ? 'not readable' : servers})`;
+    return `"${bareOptionValue('inventory', location.path)}" (servers: ${servers === '' ? 'not readable' : servers})`;
   });
   const message = `${candidates.length} inventories in this commit contain a k3s cluster. Choose one with the ${optionNoun()} ${lines.join(', or ')}.`;
   // No file is reported. In a base commit, it would become the `previousPath` of the search in the head commit, and
@@ -59,7 +59,7 @@ export function noClusterProblem(path: string, candidate: Candidate | null): Not
   }
   const sites = candidate === null ? [] : likelyCollectionGroups(candidate.inventory);
   if (sites.length > 0) {
-    const message = `${path} has variables of exadev.github_runner, but no group github_runner_cluster. Name each cluster's group with the ${optionNoun()} "${optionValue('cluster-groups', sites.join(','))}". Groups and host counts: ${shown}.`;
+    const message = `${path} has variables of exadev.github_runner, but no group github_runner_cluster. Name each cluster's group with the ${optionNoun()} "${bareOptionValue('cluster-groups', sites.join(','))}". Groups and host counts: ${shown}.`;
     return { code: 'no-cluster', message, namesFile: true, file: path };
   }
   const message = `No server group with hosts was found in ${path}. Groups and host counts: ${shown}. Set the ${option('server-groups', 'agent-groups')}, or set k3s_control_node: true on each server.`;

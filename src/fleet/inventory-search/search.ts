@@ -5,10 +5,10 @@
 // name finds only an example, so the search continues and selects `lab.yml`. A wrong choice would apply another
 // cluster's roles, so a tie is an error, and so is a broken inventory that was probably meant.
 
-import { exportCommand } from '../../inventory/exports.js';
+import { quoteExportCommand } from '../../inventory/exports.js';
 import { type CommitFiles, type InventorySource, inventoryAt, isExample } from '../../inventory/paths.js';
 import { configPaths, describeSkipped, type SearchRounds, searchRounds } from '../../inventory/search-rounds.js';
-import { option, optionNoun, optionValue } from '../../messages/option-names.js';
+import { bareOptionValue, option, optionNoun } from '../../messages/option-names.js';
 import type { Problem, Warning } from '../../messages/problem.js';
 import { FIXED_INVENTORY_PATHS, usesDeprecatedController } from '../deprecated.js';
 import { isK3sName, parseRoleGroupName } from '../discovery/group-names.js';
@@ -215,8 +215,8 @@ class InventorySearch {
       dynamicIn(each) === undefined && !isExample(each.location.path) && hasReadableCluster(each);
     const usable = bestCandidates((await this.#findAll(() => true)).filter(isUsable));
     if (usable.length === 0) return selected;
-    const choices = usable.map(({ location }) => `"${optionValue('inventory', location.path)}"`).join(' or ');
-    const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise run "${exportCommand(dynamic.file ?? '')}".`;
+    const choices = usable.map(({ location }) => `"${bareOptionValue('inventory', location.path)}"`).join(' or ');
+    const message = `${dynamic.file} is a plugin, a script or encrypted, so fleet-role cannot read it. A static inventory in this commit contains a k3s cluster. If your k3s playbook uses it, set the ${optionNoun()} ${choices}. Otherwise run ${quoteExportCommand(dynamic.file ?? '')}.`;
     const paths = usable.flatMap((each) => each.paths);
     return { code: 'not-read', message, namesFile: true, file: dynamic.file, paths };
   }

@@ -16,7 +16,7 @@ import {
   otherVariablesFolders,
   variablesFiles,
 } from '../../inventory/variables-files.js';
-import { option, optionValue } from '../../messages/option-names.js';
+import { bareOptionValue, option } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { warnAboutFile } from '../../messages/problem.js';
 import type { Cluster } from '../fleet.js';
@@ -68,7 +68,7 @@ function unreadFolderWarning(entries: Entries, source: InventorySource, folder: 
   const message =
     playbooks === folder
       ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
-      : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${optionValue('playbook-dir', playbooks || '.')}".`;
+      : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${bareOptionValue('playbook-dir', playbooks || '.')}".`;
   return { code: 'unread-variables', message, file, line: null, hosts: [] };
 }
 

@@ -68,7 +68,7 @@ export function upgradeOneHost(host: Host): string {
     ? `Commit ${UPGRADE_PLAYBOOK} from ${manualLink(guide)}, and set`
     : 'Set';
   return byFrontEnd({
-    action: `${lead} the ${optionNamed('command')} to: ${upgradeCommand}`,
+    action: `${lead} the ${optionNamed('command')} to: \`${upgradeCommand}\``,
     cli: `${lead} the option ${quoteWords('--command', upgradeCommand)}.`,
   });
 }

@@ -1,4 +1,5 @@
 import { isTemplate } from '../../inventory/templates.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { SourceLocation, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import { DEPRECATED_NAMES } from '../deprecated.js';
@@ -102,7 +103,7 @@ function buildEdit(host: Declared): Omit<OverrideEdit, 'hosts'> {
   const assign = (own?: string): string =>
     `${COMPOSE_FILES}${isIni ? '=' : ': '}${JSON.stringify(composeFilesTemplate(host, own))}`;
   if (list === undefined) {
-    const instruction = `Run "fleet-role init", or add this next to ${ENABLED}:`;
+    const instruction = `Run ${commandFor('init')}, or add this next to ${ENABLED}:`;
     return { kind: 'add', location, instruction, line: assign() };
   }
   if (isTemplate(list.value)) {

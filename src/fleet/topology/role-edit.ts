@@ -12,13 +12,22 @@ export interface RoleEdit extends SourceLocation {
 
 /** The edit to suggest for giving a host this role. It uses whatever gives the host its current role. */
 export function roleEdit({ hosts }: Cluster, host: Host, role: Role): RoleEdit {
-  const origin = host.sources.get(ROLE_SOURCE)?.value;
-  if (origin === undefined || host.sources.has(`${PREFIX}node_role`))
-    return variableEdit(host, `${PREFIX}node_role`, role);
-  if (origin === 'k3s_control_node') return variableEdit(host, origin, role === 'server');
-  if (!origin.startsWith('the group ')) return variableEdit(host, origin, role);
+  const variable = roleVariableFor(host, role);
+  if (variable !== null) return variableEdit(host, variable.name, variable.value);
   const targetGroup = hosts.find((each) => each.role === role)?.sources.get(ROLE_SOURCE)?.value;
   return { host: host.name, ...host.location, text: `belongs in ${targetGroup ?? `a group of ${role}s`}` };
+}
+
+/** The variable that would give a host this role, with its value; null if the host has to change groups instead. */
+export function roleVariableFor(
+  host: Host,
+  role: Role,
+): { readonly name: string; readonly value: string | boolean } | null {
+  const origin = host.sources.get(ROLE_SOURCE)?.value;
+  if (origin === undefined || host.sources.has(`${PREFIX}node_role`))
+    return { name: `${PREFIX}node_role`, value: role };
+  if (origin === 'k3s_control_node') return { name: origin, value: role === 'server' };
+  return origin.startsWith('the group ') ? null : { name: origin, value: role };
 }
 
 /** Sets a variable at the host's entry in the inventory file, in the syntax of that file. */

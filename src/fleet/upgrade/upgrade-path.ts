@@ -5,6 +5,7 @@
 // v1.33.4 must run v1.33.7+k3s3 before v1.33.11, which brings etcd 3.6.
 
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { Host, Role } from '../fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from '../k3s-version.js';
 import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from './known-issues.js';
@@ -105,7 +106,7 @@ function adviseSteppingStone(stone: string, exposures: Exposures): string {
   if (preparation === null)
     return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
   const upgrade = isAffected('agent')
-    ? `Upgrade only the servers to ${stone} on the way: declare it and run "fleet-role upgrade HOST". The agents must skip it: see ${manualLink(KNOWN_ISSUES_GUIDE)}.`
+    ? `Upgrade only the servers to ${stone} on the way: declare it and run ${commandFor('upgrade', 'HOST')}. The agents must skip it: see ${manualLink(KNOWN_ISSUES_GUIDE)}.`
     : `Upgrade to ${stone} on the way.`;
   return `${preparation} ${upgrade}`.trim();
 }

@@ -1,7 +1,9 @@
 import { DATASTORE, isSqliteAssumed, setsDatastore } from '../../fleet/topology/assumptions.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { Note } from '../../operations/refusal.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import type { Desired } from '../../state/desired.js';
+import { capitalize } from '../../text/sentences.js';
 
 // An offline plan has to guess the datastore. It assumes SQLite for a single server unless the inventory says
 // otherwise, but the playbook may have started that server with etcd. A SQLite server cannot be moved, so the edit that
@@ -25,7 +27,7 @@ export function correctsDatastore(desired: Desired): boolean {
 export function assumedDatastoreNotes({ desired, observed }: ClusterState): readonly Note[] {
   if (observed.isLive || !correctsDatastore(desired)) return [];
   const hosts = desired.base?.servers ?? [];
-  const message = `This plan assumes that ${hosts.join(', ')} already runs etcd, as ${DATASTORE} now says. If it runs SQLite, the apply refuses the move. "fleet-role status" shows the datastore.`;
+  const message = `This plan assumes that ${hosts.join(', ')} already runs etcd, as ${DATASTORE} now says. If it runs SQLite, the apply refuses the move. ${capitalize(commandFor('status'))} shows the datastore.`;
   return [{ code: 'sqlite-moves', message, hosts }];
 }
 

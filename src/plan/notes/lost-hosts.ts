@@ -1,4 +1,6 @@
 import { summarizeFailedVoters } from '../../diagnosis/lost-hosts/failed-voters.js';
+import type { Cluster } from '../../fleet/fleet.js';
+import { introduceMove } from '../../operations/advice.js';
 import type { Note } from '../../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
@@ -63,17 +65,17 @@ export function skippedServerNotes(facts: Facts): readonly Note[] {
   const replaceable = leftDown.filter((host) => !host.isTakenOut);
   for (const [index, server] of replaceable.entries()) {
     const agent = addedAgents[index];
-    if (agent !== undefined) notes.push(offerMove(server.name, agent.name));
+    if (agent !== undefined) notes.push(offerMove(facts.state.desired.cluster, server.name, agent.name));
   }
   return notes;
 }
 
 /** Suggests the `fleet-role move` that gives the role of the dead server `host` to the agent `to`. */
-function offerMove(host: string, to: string): Note {
+function offerMove(cluster: Cluster, host: string, to: string): Note {
   const move = { kind: 'move', host, to, lost: true } as const;
   return {
     code: 'replace-server',
-    message: `${host} is still down after this apply. If it is permanently lost, keep it off and run ${quoteCommands(move)}.`,
+    message: `${host} is still down after this apply. If it is permanently lost, keep it off and ${introduceMove(cluster, move, 'run')} ${quoteCommands(move)}.`,
     hosts: [host, to],
     remedy: { actions: [{ kind: 'reconnect', host }, APPLY], fallback: [{ kind: 'power-off', host }, move, APPLY] },
   };

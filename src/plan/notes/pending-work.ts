@@ -1,5 +1,6 @@
 import { connectionFixOf, describeUnreachable } from '../../diagnosis/host/access.js';
 import { findUnmetEndState, isTolerated, refuseUnmet } from '../../diagnosis/views/end-state.js';
+import { commandFor } from '../../messages/option-names.js';
 import { changesHosts } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
@@ -111,6 +112,6 @@ function outdatedGuards({ hosts, state }: Facts): readonly Note[] {
 function protectedSecrets({ hosts }: Facts): readonly Note[] {
   const names = hosts.filter((host) => host.did('protect-secrets')).map(({ name }) => name);
   if (names.length === 0) return [];
-  const message = `The token or another secret was readable by other users of ${names.join(', ')}. Unless you trust those users and the jobs that ran there, replace the secret. For the token, run "k3s token rotate --new-token NEW" on a server, and put the new token into your inventory and onto every node. Restart k3s on that server, then run "fleet-role restart".`;
+  const message = `The token or another secret was readable by other users of ${names.join(', ')}. Unless you trust those users and the jobs that ran there, replace the secret. For the token, run "k3s token rotate --new-token NEW" on a server, and put the new token into your inventory and onto every node. Restart k3s on that server, then run ${commandFor('restart')}.`;
   return [{ code: 'readable-secret', message, hosts: names }];
 }

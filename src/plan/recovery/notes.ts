@@ -1,3 +1,4 @@
+import { commandFor } from '../../messages/option-names.js';
 import type { Note } from '../../operations/refusal.js';
 import { APPLY, remedyOf } from '../../operations/remedy.js';
 import { runningMajority } from '../../state/etcd/regaining-quorum.js';
@@ -19,7 +20,7 @@ export function supersededNotes(facts: Facts): readonly Note[] {
   if (facts.members.recoveries.pending.length > 0) return [];
   const hosts = namesOf(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
   if (hosts.length === 0) return [];
-  const message = `${describeSuperseded(facts, hosts)} To fence such servers and set their datastores aside, run "fleet-role apply".`;
+  const message = `${describeSuperseded(facts, hosts)} To fence such servers and set their datastores aside, run ${commandFor('apply')}.`;
   return [{ code: 'superseded', message, hosts, remedy: remedyOf(APPLY) }];
 }
 
@@ -43,7 +44,7 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const unobservedServers = hosts.filter((host) => !isObserved(host) && mayBeServer(host));
   const unfenced = [...namesOf(unobservedServers), ...listUnlistedMembers(facts, survivor, request)];
   if (unfenced.length > 0) {
-    const message = `${unfenced.join(', ')} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off. If you repair one, run "fleet-role apply" as soon as it boots.`;
+    const message = `${unfenced.join(', ')} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off. If you repair one, run ${commandFor('apply')} as soon as it boots.`;
     notes.push({ code: 'unfenced', message, hosts: unfenced });
   }
 
@@ -52,7 +53,7 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const leftOut = hosts.filter((host) => !isWritable(host) && !unobservedServers.includes(host));
   for (const host of leftOut) {
     const cause = checkAccess(facts, host)[0]?.message ?? 'k3s is not installed there.';
-    const message = `The recovery leaves out ${host.name}. ${cause} Afterwards, run "fleet-role status".`;
+    const message = `The recovery leaves out ${host.name}. ${cause} Afterwards, run ${commandFor('status')}.`;
     notes.push({ code: 'unreachable', message, hosts: [host.name] });
   }
 

@@ -1,4 +1,5 @@
 import { readLog } from '../../diagnosis/advice/host-commands.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { RecoveryRecord } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
 import { quoteCommands, remedyOf, STATUS } from '../../operations/remedy.js';
@@ -130,7 +131,7 @@ function checkOwnership({ hosts }: Facts, { run }: RecoveryRequest): readonly Re
     (host) => isWritable(host) && host.did('mark-recovery', 'unmark-recovery') && host.recovery.marker?.run !== run,
   );
   if (takenOver.length === 0) return [];
-  const message = `Another run has taken over or abandoned the recovery on ${listOf(takenOver)}. Let it finish, then run "fleet-role status".`;
+  const message = `Another run has taken over or abandoned the recovery on ${listOf(takenOver)}. Let it finish, then run ${commandFor('status')}.`;
   return [{ code: 'recovery-pending', message, hosts: [], remedy: remedyOf({ kind: 'wait' }, STATUS) }];
 }
 

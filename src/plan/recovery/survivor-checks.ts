@@ -1,7 +1,7 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
 import { addStaleIdentityAdvice } from '../../diagnosis/advice/stale-identity.js';
-import { optionValue } from '../../messages/option-names.js';
+import { commandFor, optionValue } from '../../messages/option-names.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { STATUS } from '../../operations/remedy.js';
@@ -12,6 +12,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import { hasDamagedDatabase, type RecoveryRequest, type SourceEvidence } from '../../state/recovery/request.js';
 import { listOf } from '../../text/lists.js';
+import { capitalize } from '../../text/sentences.js';
 import { checkAccess } from './access.js';
 import { abandonRecoveryCommand, describeSuperseded } from './blockers.js';
 import { findMovedSurvivor, inspectionOf, listIntactVoters, NOT_INSPECTED } from './evidence.js';
@@ -133,7 +134,7 @@ export const checkSource: ResetCheck = (facts, survivor, { snapshot, evidence })
   if (damage !== null || inspection.value.isForeign) {
     const problem = damage ?? 'belongs to another cluster';
     if (snapshot !== null) {
-      const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. "fleet-role status" shows the newest snapshot.`;
+      const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${capitalize(commandFor('status'))} shows the newest snapshot.`;
       return refuse('unusable-snapshot', message);
     }
     const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${optionValue('snapshot', 'FILE')}.`;

@@ -3,6 +3,7 @@ import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } fro
 import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import { APPLY, MANUAL } from '../../operations/remedy.js';
 import type { NodeBeforeRestart } from '../../operations/restart-record.js';
@@ -159,7 +160,7 @@ function checkSameNode(
   const { name, node } = host;
   const keepsVersion = !isUpgrade && !ignoresCheck(intent, 'version-skew');
   if (keepsVersion && versionsDiffer(before.version ?? '', node?.version ?? '')) {
-    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use "fleet-role upgrade", which checks the path and the order. To accept this version and continue, add ${formatIgnoreOption('version-skew')}.`;
+    const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use ${commandFor('upgrade')}, which checks the path and the order. To accept this version and continue, add ${formatIgnoreOption('version-skew')}.`;
     return refuse('not-verified', host, message);
   }
   if (before.address === undefined || before.address === node?.address || ignoresCheck(intent, 'node-address'))

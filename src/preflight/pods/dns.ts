@@ -1,6 +1,7 @@
 import { quoteCommands, STATUS } from '../../operations/remedy.js';
 import { isDnsPod, readyDnsPods, scaleDnsArguments } from '../../state/pods/dns.js';
 import { keyOf } from '../../state/pods/workloads.js';
+import { capitalize } from '../../text/sentences.js';
 import type { Disruption } from './disruption.js';
 import { type NodeResult, warnIfAny } from './results.js';
 
@@ -35,5 +36,5 @@ export function checkDnsIsUp({ workloads }: Disruption): readonly NodeResult[] {
   if (pods.kind === 'unknown' || nodes.kind === 'unknown') return [];
   if (readyDnsPods(pods.value, nodes.value).length > 0) return [];
   const evidence = 'Cluster DNS is down already, so no job can resolve a name.';
-  return [{ status: 'warning', evidence, fix: `${quoteCommands(STATUS)} shows why.` }];
+  return [{ status: 'warning', evidence, fix: `${capitalize(quoteCommands(STATUS))} shows why.` }];
 }

@@ -4,7 +4,7 @@ import type { AnsibleRun } from '../../fleet/tools/ansible-run.js';
 import { adviseSettingToken, inlineTokenFault, writesToken } from '../../fleet/tools/token.js';
 import { ONE_AT_A_TIME, TOOLS, toolOf } from '../../fleet/tools/tools.js';
 import { manualLink } from '../../messages/manual.js';
-import { option } from '../../messages/option-names.js';
+import { commandFor, option } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { MaintenanceRequest } from '../../state/cluster-state.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -65,7 +65,7 @@ function checkKeepsVersion(command: AnsibleRun, hosts: readonly HostFacts[]): re
     `The inventory declares a newer k3s for ${listObjects(names)}, ` +
     'which the playbook would install without the checks of an upgrade.';
   const status = command.selectsTasks ? 'warning' : 'failure';
-  return [createResultBuilder('version-skew')(status, names, evidence, 'Run "fleet-role upgrade" first.')];
+  return [createResultBuilder('version-skew')(status, names, evidence, `Run ${commandFor('upgrade')} first.`)];
 }
 
 function checkMissingToken(command: AnsibleRun, hosts: readonly Host[]): readonly CheckResult[] {

@@ -1,7 +1,7 @@
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { upgradeOneHost } from '../../fleet/tools/advice.js';
 import { manualLink } from '../../messages/manual.js';
-import { optionNamed } from '../../messages/option-names.js';
+import { commandFor, optionNamed } from '../../messages/option-names.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { BinaryEvidence, BinaryObstacle, HostProbes } from '../../state/observed/preflight-evidence.js';
@@ -42,7 +42,7 @@ function checkSameVersion(
   const label = `${path} on ${name}`;
   const fix =
     `Put back the binary of ${node?.version}. Or declare ${installed.value} in the inventory ` +
-    'and run "fleet-role upgrade", which checks the path and the order.';
+    `and run ${commandFor('upgrade')}, which checks the path and the order.`;
   if (!scope.keepsVersion(host)) {
     const maxLag = desiredRole === 'agent' ? MAX_KUBELET_SKEW : 0;
     return [compareWithServers(scope, probes, { name, label, installed: installed.value, maxLag, fix })];

@@ -1,5 +1,6 @@
 import type { Host } from '../../fleet/fleet.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { waitFor } from '../../system/wait.js';
 import type { Clients } from '../clients.js';
@@ -31,5 +32,5 @@ async function compareRevisions(servers: readonly Host[], cluster: Clients['clus
 }
 
 export function adviseOnDivergence(): string {
-  return `Run "fleet-role status". If the data differs, restore a snapshot of the server that you recovered from: see ${manualLink('docs/recovery.md#if-the-servers-disagree-afterwards')}.`;
+  return `Run ${commandFor('status')}. If the data differs, restore a snapshot of the server that you recovered from: see ${manualLink('docs/recovery.md#if-the-servers-disagree-afterwards')}.`;
 }

@@ -3,6 +3,7 @@
 import type { Cluster } from '../../fleet/fleet.js';
 import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { RecoveryGoal } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
@@ -43,7 +44,7 @@ export function summarizeRecovery(
 /** `finalVoters` is undefined if the voters are unknown, or if the recovery was abandoned. */
 function describeNextStep({ servers, hosts }: Cluster, finalVoters: readonly string[] | undefined): string {
   const missing = finalVoters === undefined ? [] : servers.filter((name) => !finalVoters.includes(name));
-  if (missing.length === 0) return 'Run "fleet-role status" for the next step.';
+  if (missing.length === 0) return `Run ${commandFor('status')} for the next step.`;
   const fix = `repair ${formatList(missing)} or replace ${missing.length === 1 ? 'it' : 'them'} in the inventory`;
-  return `Next, ${fix}, and run "fleet-role apply": see ${manualLink('docs/recovery.md#5-restore-fault-tolerance')}. ${adviseAgainstPlaybook(hosts[0])}`;
+  return `Next, ${fix}, and run ${commandFor('apply')}: see ${manualLink('docs/recovery.md#5-restore-fault-tolerance')}. ${adviseAgainstPlaybook(hosts[0])}`;
 }

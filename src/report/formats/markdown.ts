@@ -12,6 +12,7 @@ import {
   type TextBlock,
 } from '../block.js';
 import { code, escapeInvisible, escapeProse, escapeProseWithLinks, outsideTable } from './escape.js';
+import { withWorkflowAdvice } from './workflow-advice.js';
 
 /** Size limits in UTF-8 bytes, which is also safe for the limits that GitHub counts in characters. */
 export const LIMITS = {
@@ -49,9 +50,10 @@ export function toMarkdown(
   docs: string | null,
   source: WebSource | null = null,
 ): string {
+  const shown = withWorkflowAdvice(blocks);
   let text = '';
   for (const maxRows of ROW_LIMITS) {
-    text = blocks.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
+    text = shown.map((block) => renderBlock(block, maxRows, { docs, source })).join('\n\n');
     if (Buffer.byteLength(text) <= bytes) return text;
   }
   return truncate(text, bytes);
@@ -155,7 +157,11 @@ function renderMessageCode(messageCode: string, docs: string | null): string {
 }
 
 /** Renders an item's text. Where it names one of the item's locations, such as `hosts.yml:12`, that word is a link. */
-function renderWithLocationLinks({ locations = [] }: Item, text: string, source: WebSource | null): string {
+function renderWithLocationLinks({ locations = [], url }: Item, text: string, source: WebSource | null): string {
+  if (url !== undefined) {
+    const label = url.slice(url.lastIndexOf('/') + 1);
+    return escapeProseWithLinks(text.replace(url, label), new Map([[label, url]]));
+  }
   const links = locations.flatMap((location) => buildLink(location, text, source) ?? []);
   const urlsByLabel = new Map(links.map(({ label, url }) => [label, url]));
   const markdown = outsideTable(escapeProseWithLinks(text, urlsByLabel));
@@ -180,6 +186,6 @@ function buildLink(
 }
 
 /** Also encodes parentheses, which would end a Markdown link. */
-function encodePath(path: string): string {
+export function encodePath(path: string): string {
   return encodeURIComponent(path.toWellFormed()).replaceAll('%2F', '/').replaceAll('(', '%28').replaceAll(')', '%29');
 }

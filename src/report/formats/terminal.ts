@@ -4,6 +4,7 @@ import { escapeForLog } from './escape.js';
 import { renderItem } from './item-lines.js';
 import { layOutParagraph, layOutWithoutWrapping, wrap } from './paragraph.js';
 import { splitIntoWords } from './unbreakable-text.js';
+import { withWorkflowAdvice } from './workflow-advice.js';
 
 export interface TerminalOptions {
   readonly columns: number;
@@ -21,7 +22,9 @@ const MIN_WRAPPED_COLUMN_WIDTH = 20;
 
 /** Renders the blocks for a terminal, with word wrapping and escaped control characters. */
 export function toTerminal(blocks: readonly Block[], options: TerminalOptions): string {
-  return blocks.map((block, index) => renderBlock(block, index === 0, options).join('\n')).join('\n\n');
+  return withWorkflowAdvice(blocks)
+    .map((block, index) => renderBlock(block, index === 0, options).join('\n'))
+    .join('\n\n');
 }
 
 function renderBlock(block: Block, isFirstBlock: boolean, options: TerminalOptions): readonly string[] {

@@ -5,7 +5,7 @@ import type { Change } from '../../fleet/diff/change.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { addAgents, adviseIfServerDown } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
-import { byFrontEnd } from '../../messages/option-names.js';
+import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -16,7 +16,7 @@ import { NOTHING_CHANGED } from './parts.js';
 
 export function describeHowToApply(report: RunReport, plan: ClusterPlan): string {
   const reportKind = COMMANDS[report.plan.mode].report;
-  if (reportKind === 'drift') return 'Nothing was written. To correct the drift, run "fleet-role apply".';
+  if (reportKind === 'drift') return `Nothing was written. To correct the drift, run ${commandFor('apply')}.`;
   const duration = describeDuration(plan);
   if (plan.refusals.length > 0) return `The other changes can be applied. ${duration}`;
 

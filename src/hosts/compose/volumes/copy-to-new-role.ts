@@ -12,10 +12,12 @@
 // `copied` finishes the renames first, whichever role it wants.
 
 import { ROLES, type Role } from '../../../fleet/fleet.js';
+import { commandFor } from '../../../messages/option-names.js';
 import { failed, IDLE, OK, type StepResult } from '../../../operations/step-result.js';
 import type { ReachedHost } from '../../../state/observed/host.js';
 import { valueOr } from '../../../state/observed/known.js';
 import { quote } from '../../../text/quoting.js';
+import { capitalize } from '../../../text/sentences.js';
 import { describeFailure } from '../../remote/command.js';
 import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
@@ -91,7 +93,7 @@ function refuseRunning(own: ConnectedHost, role: Role): Promise<StepResult> {
     if (stored.kind === 'unknown') return notCopied(stored.why);
     if (stored.value('from-volume').length === 0) return IDLE;
     return notCopied(
-      `k3s was started despite the fence. Delete ${holderPath(own)} on the host and run this again. "fleet-role status" then shows how to restore what is left in ${container.from.source}`,
+      `k3s was started despite the fence. Delete ${holderPath(own)} on the host and run this again. ${capitalize(commandFor('status'))} then shows how to restore what is left in ${container.from.source}`,
     );
   });
 }

@@ -1,5 +1,5 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
-import { flagOf } from '../../../messages/option-names.js';
+import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
 import {
   MANUAL,
@@ -26,7 +26,8 @@ function resume({ mode, host }: MaintenanceRecord): MaintenanceCommand {
 
 /** The options that the operator has to add to `resume`, because the record does not store their command. */
 function ownOptions({ allowsUnchanged }: MaintenanceRecord): string {
-  return `your ${flagOf('command')}${allowsUnchanged ? ` and ${flagOf('allow-unchanged')}` : ''}`;
+  if (!allowsUnchanged) return `your ${optionToChange('command')}`;
+  return `your ${bareOption('command')} and ${optionToChange('allow-unchanged')}`;
 }
 
 /** The command that gives the record up. */

@@ -10,7 +10,14 @@
 
 import { branchName, branchRef, fleetBranchRef } from '../git/refs.js';
 import { UserError } from '../messages/errors.js';
-import { byFrontEnd, commandFor, optionNamed, optionNoun, optionValue } from '../messages/option-names.js';
+import {
+  bareOptionValue,
+  byFrontEnd,
+  commandFor,
+  optionNamed,
+  optionNoun,
+  optionValue,
+} from '../messages/option-names.js';
 import { COMMANDS, changesHosts, type Mode, modesWhere, needsHosts } from '../operations/command-properties.js';
 import type { Settings } from '../settings/settings.js';
 
@@ -189,7 +196,7 @@ function requireFleetBranch(
 ): void {
   if (isPullRequest) {
     throw new UserError(
-      `Cannot run ${mode} on a pull request (event ${event}). Use ${commandFor('plan')} here, and run ${mode} after the merge.`,
+      `Cannot run ${mode} on a pull request (event ${event}). Use ${byFrontEnd({ action: bareOptionValue('mode', 'plan'), cli: commandFor('plan') })} here, and run ${mode} after the merge.`,
     );
   }
   if (fleetRef === null) {

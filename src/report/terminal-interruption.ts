@@ -12,7 +12,12 @@ import { describeIncompleteDrain } from './commands/drain-and-uncordon.js';
 import { describeRestartedHosts } from './commands/restart-and-upgrade.js';
 import type { RunReport } from './run-report.js';
 import { listReportedFailures, selectFindings } from './select-findings.js';
-import { countDoneSteps, formatDoneSteps, hasEndedMaintenance, NOTHING_TO_RESUME } from './summary/unfinished-run.js';
+import {
+  countDoneSteps,
+  describeNothingToResume,
+  formatDoneSteps,
+  hasEndedMaintenance,
+} from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
 /** `host` and `retry` are the HOST argument and the options of this run, which the command to continue repeats. */
@@ -31,7 +36,7 @@ export function interruptionBlocks(report: RunReport, host: string | null, retry
   ];
   if (!executesSteps(report)) return textBlocks(lines);
   // Once a restart or an upgrade has deleted its record of progress, the same command would begin anew.
-  if (hasEndedMaintenance(steps)) return textBlocks([...lines, NOTHING_TO_RESUME]);
+  if (hasEndedMaintenance(steps)) return textBlocks([...lines, describeNothingToResume()]);
   if (hasFailed && COMMANDS[mode].upgrades && nodesOutOfService.length > 0) {
     lines.push(`If the new release is at fault, see ${manualLink('docs/upgrade-k3s.md#go-back')}.`);
   }

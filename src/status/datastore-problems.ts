@@ -2,6 +2,7 @@
 
 import { addDisruptionWarnings } from '../diagnosis/advice/disruption-warnings.js';
 import { createDirectory, readLog, restartService, saveSnapshot } from '../diagnosis/advice/host-commands.js';
+import { commandFor } from '../messages/option-names.js';
 import { type Advice, adviseInWords } from '../operations/advice.js';
 import { quoteCommands } from '../operations/remedy.js';
 import { estimateMembership, isObserved } from '../state/etcd/voters.js';
@@ -48,7 +49,7 @@ function adviseOnCorruption(): Advice {
   return adviseInWords(
     'etcd has a CORRUPT alarm. Install etcdctl, which k3s does not include. Find the member with "etcdctl ' +
       'alarm list". Bring back any other server that is down, or the API may stop. Stop k3s on the corrupt ' +
-      'member, which ends its jobs. Then run "etcdctl alarm disarm" and "fleet-role rejoin HOST".',
+      `member, which ends its jobs. Then run "etcdctl alarm disarm" and ${commandFor('rejoin', 'HOST')}.`,
   );
 }
 

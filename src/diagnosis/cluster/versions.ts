@@ -1,5 +1,6 @@
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
@@ -43,5 +44,5 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
     .find(({ isInferred }) => !isInferred);
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
   const afterPlaybook = hosts.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';
-  return `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run "fleet-role upgrade".`;
+  return `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run ${commandFor('upgrade')}.`;
 }

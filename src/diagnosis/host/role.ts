@@ -1,6 +1,5 @@
 import { type Role, withArticle } from '../../fleet/fleet.js';
 import { predictRoleSideEffects, roleEdit } from '../../fleet/topology/role-edit.js';
-import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { type Advice, advise } from '../../operations/advice.js';
 import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
@@ -114,6 +113,5 @@ export const datastoreLost: HostDetector = (facts, host) => {
   if (isJoining) return null;
   if (host.hasEtcdDatastore && !isForeign(facts, host)) return null;
   const cause = `The datastore of ${host.name} is ${host.hasServerData ? 'stale' : 'missing'}.`;
-  const workflow = byFrontEnd({ action: `start a workflow with ${commandFor('rejoin', host.name)}, or `, cli: '' });
-  return finding(cause, `To replace its etcd member, ${workflow}run:`, rejoin(host.name));
+  return finding(cause, 'To replace its etcd member, run:', rejoin(host.name));
 };

@@ -1,8 +1,7 @@
 import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME, PREFIX } from '../../fleet/variables.js';
 import { manualLink } from '../../messages/manual.js';
-import { inputHint } from '../../messages/option-names.js';
-import type { Advice } from '../../operations/advice.js';
+import { type Advice, introduceMove } from '../../operations/advice.js';
 import { APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isOrWasServer } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
@@ -150,9 +149,11 @@ function adviseMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdv
   const isPinnedServer = host.host.pinned && host.desiredRole === 'server';
   const pinVariable = PREFIX + (host.host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned');
   const unpin = isPinnedServer ? `remove its ${pinVariable} from the inventory and ` : '';
+  const move = { kind: 'move', host: host.name, to: successor, lost: true } as const;
+  const replace = introduceMove(facts.state.desired.cluster, move, 'replace it:');
   return {
-    text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}replace it:`,
-    actions: [powerOff(host), { kind: 'move', host: host.name, to: successor, lost: true }, APPLY],
+    text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}${replace}`,
+    actions: [powerOff(host), move, APPLY],
   };
 }
 
@@ -202,7 +203,7 @@ function chooseApplyCommand(facts: Facts, host: HostFacts): { readonly text: str
   // A plain apply gives up a member that is declared lost, as soon as the other members hear nothing from it.
   if (facts.isAdopted && host.isDeclaredLost && host.isMember) return { text: quoteCommands(APPLY), action: APPLY };
   const forced = { ...APPLY, forceUnreachable: true };
-  return { text: `${quoteCommands(forced)}${inputHint('force-unreachable', true)}`, action: forced };
+  return { text: quoteCommands(forced), action: forced };
 }
 
 /** The condition under which to give the host up, such as `n3 stays off`. */

@@ -1,5 +1,4 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
-import { inputHint } from '../../messages/option-names.js';
 import { advise, withFallback } from '../../operations/advice.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
@@ -49,7 +48,11 @@ function explainStillPoweredOn(host: HostFacts, fault: Finding): Finding {
   const isInspected = host.observation?.kind === 'unreachable' && host.observation.inspected !== undefined;
   if (isInspected) return { cause, fix: advise(text, powerOff(host), APPLY) };
   // The login has failed, so nothing shows whether it has reached the host itself or another machine.
-  const fix = advise(`If another machine has its address, run ${quoteForcedApply()}. ${text}`, powerOff(host), APPLY);
+  const fix = advise(
+    `If another machine has its address, run ${quoteCommands(FORCED_APPLY)}. ${text}`,
+    powerOff(host),
+    APPLY,
+  );
   return { cause, fix: withFallback(fix, FORCED_APPLY) };
 }
 
@@ -65,11 +68,7 @@ function explainUnknownActivity(host: HostFacts): Finding {
   const { name } = host;
   const doubt = "the etcd leader's metrics could not be read, so its member may still be up";
   const cause = `${name} is in ${LOST_HOSTS}, but ${doubt}.`;
-  const force = `make sure that ${name} is powered off, and run ${quoteForcedApply()}`;
+  const force = `make sure that ${name} is powered off, and run ${quoteCommands(FORCED_APPLY)}`;
   const text = `Run this again. If that does not help, ${force}.`;
   return { cause, fix: withFallback(advise(text, reconnect(host)), powerOff(host), FORCED_APPLY) };
-}
-
-function quoteForcedApply(): string {
-  return `${quoteCommands(FORCED_APPLY)}${inputHint('force-unreachable', true)}`;
 }

@@ -4,7 +4,7 @@
 
 import { LOCK_POLL_SECONDS, type LockState } from '../../cluster/lock/cluster-lock.js';
 import { UserError } from '../../messages/errors.js';
-import { bareOption } from '../../messages/option-names.js';
+import { optionToChange } from '../../messages/option-names.js';
 import { type WaitOptions, waitFor } from '../../system/wait.js';
 
 export interface ConfirmOptions<T> extends Pick<WaitOptions, 'sleep' | 'signal'> {
@@ -39,7 +39,7 @@ export async function confirmDrift<T>(first: T, options: ConfirmOptions<T>): Pro
     }
     if (waitedSeconds >= lockTimeoutSeconds) {
       throw new UserError(
-        `Cannot check drift while ${holder ?? 'another run'} is changing the cluster. Retry when it has finished, or increase ${bareOption('lock-timeout')}.`,
+        `Cannot check drift while ${holder ?? 'another run'} is changing the cluster. Retry when it has finished, or increase ${optionToChange('lock-timeout')}.`,
       );
     }
     return false;

@@ -12,6 +12,7 @@
 // There are four checks: `checkStop`, `checkNodeDeletion`, `checkMemberRemoval` and `checkDatastoreMove`.
 
 import type { Host } from '../../fleet/fleet.js';
+import { commandFor } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { type Step, stopsIdleService } from '../../operations/step.js';
 import { stopsService } from '../../operations/step-properties.js';
@@ -77,7 +78,9 @@ export async function authorizeStep(
   const evidence = { ...state, ...target, entry };
   const objection = takesServerDown(step) ? checkStop(step, evidence) : await checkRemoval(step, evidence, clients);
   if (objection === null) return OK;
-  return failed(`The step ${step.action} was not run on ${step.host}, because ${objection}. Run "fleet-role status".`);
+  return failed(
+    `The step ${step.action} was not run on ${step.host}, because ${objection}. Run ${commandFor('status')}.`,
+  );
 }
 
 // Stopping, restarting or fencing a server

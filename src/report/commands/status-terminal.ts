@@ -4,6 +4,7 @@ import { renderItem } from '../formats/item-lines.js';
 import { layOutParagraph } from '../formats/paragraph.js';
 import type { TerminalOptions } from '../formats/terminal.js';
 import { hasUnbreakableText } from '../formats/unbreakable-text.js';
+import { withWorkflowAdvice } from '../formats/workflow-advice.js';
 
 const MAX_COLUMNS = 80;
 const MIN_COLUMNS = 20;
@@ -14,7 +15,7 @@ const COLUMN_GAP = '  ';
 /** Renders a status within 80 columns, without shortening any name, path or command. */
 export function statusToTerminal(blocks: readonly Block[], options: TerminalOptions): string {
   const columns = Math.max(MIN_COLUMNS, Math.min(options.columns, MAX_COLUMNS));
-  return blocks
+  return withWorkflowAdvice(blocks)
     .map((block, index) => {
       const [first = '', ...others] = renderBlock(block, columns).flatMap((line) => breakLongLine(line, columns));
       const startsWithHeading = index === 0 || block.kind !== 'text';

@@ -3,6 +3,7 @@
 import { type Fitness, suggestSwap } from '../../fitness/fitness.js';
 import { optionValue } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
+import { introduceMove } from '../../operations/advice.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { Block } from '../block.js';
@@ -16,7 +17,8 @@ export function withFitnessWarnings(plan: ClusterPlan, all: readonly Fitness[]):
     if (host?.role !== 'server' || fitness.verdict !== 'unfit') return [];
     let message = `${host.name} is unfit as a server: ${fitness.reasons.join('; ')}.`;
     if (swap?.leaves === fitness && swap.joins !== null) {
-      message += ` To replace it, run ${quoteCommands({ kind: 'move', host: host.name, to: swap.joins.host })}.`;
+      const move = { kind: 'move', host: host.name, to: swap.joins.host } as const;
+      message += ` To replace it, ${introduceMove(cluster, move, 'run')} ${quoteCommands(move)}.`;
     }
     return [{ code: 'unfit-server', message, ...host.location, hosts: [host.name] }];
   });

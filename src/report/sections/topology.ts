@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../fleet/fleet.js';
 import { isJoinAddressAssumed, isSqliteAssumed } from '../../fleet/topology/assumptions.js';
+import { describeCommand } from '../../messages/workflow-form.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 
@@ -37,6 +38,6 @@ export function describeUnmanaged(cluster: Cluster): readonly string[] {
   const joinUrls = formatList(describeJoinUrls(cluster));
   return [
     `Agents: ${agents}. Join address: ${joinUrls}. Datastore: ${describeDatastore(cluster)}.`,
-    'fleet-role is not enabled for this cluster. To set it up, run `fleet-role init`.',
+    `fleet-role is not enabled for this cluster. To set it up, run ${describeCommand(['fleet-role', 'init'], '`fleet-role init`')}.`,
   ];
 }

@@ -2,11 +2,10 @@
 // steps because it has no edit to plan, although the last commit may never have been applied.
 
 import type { Cluster } from '../../fleet/fleet.js';
-import { byFrontEnd, flagOf, optionValue } from '../../messages/option-names.js';
+import { commandFor, flagOf, optionValue } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
-import { quoteWords } from '../../text/quoting.js';
 import { count } from '../../text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { describeTopology } from '../sections/topology.js';
@@ -60,10 +59,7 @@ export function comparesNothing(report: RunReport, plan: ClusterPlan): boolean {
 }
 
 export function suggestDryRun(): string {
-  const dryRun = byFrontEnd({
-    action: `an apply with ${optionValue('dry-run', true)}`,
-    cli: quoteWords('fleet-role', 'apply', flagOf('dry-run')),
-  });
+  const dryRun = commandFor('apply', flagOf('dry-run'));
   return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }
 
@@ -87,7 +83,7 @@ function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): str
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
   );
   if (versions.length === 0) return null;
-  return `No role changes. The k3s version (${formatList(versions)}) is left to "fleet-role upgrade".`;
+  return `No role changes. The k3s version (${formatList(versions)}) is left to ${commandFor('upgrade')}.`;
 }
 
 function explainPossibleAdoption(_report: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {

@@ -1,5 +1,6 @@
 // What a report says about a run that is still in progress, has failed or was cancelled.
 
+import { commandFor } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
@@ -9,7 +10,8 @@ import type { RunReport } from '../run-report.js';
 import { describeStep } from '../step-descriptions.js';
 import { describePurpose } from './purpose.js';
 
-export const NOTHING_TO_RESUME = 'Nothing is left to resume. Check the result with "fleet-role status".';
+export const describeNothingToResume = (): string =>
+  `Nothing is left to resume. Check the result with ${commandFor('status')}.`;
 
 /** Whether the run has failed or was cancelled. */
 export function isInterrupted({ failures, cancelled }: RunReport): boolean {
@@ -62,7 +64,7 @@ function describeInterruption({ cancelled, failures }: RunReport): Line {
 }
 
 function describeHowToResume({ failures, plan: { mode } }: RunReport, { steps }: ClusterPlan): string {
-  if (hasEndedMaintenance(steps)) return NOTHING_TO_RESUME;
+  if (hasEndedMaintenance(steps)) return describeNothingToResume();
   const isApply = COMMANDS[mode].run === 'apply' && !COMMANDS[mode].isDestructive;
   const repeat = isApply ? 'Apply the same commit' : 'Run the same command';
   return failures[0]?.fix ?? `${repeat} again to resume.`;

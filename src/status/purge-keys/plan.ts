@@ -4,6 +4,7 @@
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
 import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
 import { APPLY, remedyOf, STATUS } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
@@ -60,7 +61,7 @@ function findRefusal(name: string, facts: Facts, { healthy, voters, problems }: 
   const detail = problem ? ` (${problem.code}${place})` : '';
   const message =
     `The cluster is not healthy${detail}, and a repair may need the data on ${name}. ` +
-    'Run "fleet-role status", fix what it reports, then run this again.';
+    `Run ${commandFor('status')}, fix what it reports, then run this again.`;
   return { code: 'unhealthy-cluster', message, hosts: problem?.hosts ?? [name], remedy: remedyOf(STATUS) };
 }
 

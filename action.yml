@@ -124,7 +124,7 @@ inputs:
     description: "Refuse role and membership changes that no merged pull request showed: true, false or merges. With merges, a direct push and a manual run need no review. Requires pull-requests: read."
     default: "false"
   drift-issue:
-    description: "Track drift in a GitHub issue, and close the issue when the drift is resolved."
+    description: "Track drift in a GitHub issue. A drift check or the run that repairs the drift closes it."
     default: "false"
   dry-run:
     description: "Observe the hosts and show the plan without changing anything."

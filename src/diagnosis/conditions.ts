@@ -4,6 +4,7 @@ import { memoize } from '../state/memoize.js';
 import { addDisruptionWarnings } from './advice/disruption-warnings.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
+import { noLogin } from './cluster/no-login.js';
 import { nodePressure } from './cluster/pressure.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
 import { secondCluster } from './cluster/second-cluster.js';
@@ -86,6 +87,8 @@ const HOST_DETECTORS = {
 } satisfies Record<string, HostDetector>;
 
 const CLUSTER_DETECTORS = {
+  // The SSH login has failed on every host.
+  'no-login': noLogin,
   // A server lacks its etcd member, its API server or its Node.
   'split-server': unknownState.splitServers,
   'server-certificates-expired': serverCertificatesExpired,

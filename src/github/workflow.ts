@@ -7,17 +7,18 @@ import { findWorstCluster } from '../report/commands/drift.js';
 import { escapeProse } from '../report/formats/escape.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
-import type { Verdict } from '../report/verdict.js';
 import type { Settings } from '../settings/settings.js';
 import { type ApplyOutcome, checkRunId, defaultCheckName, findApplyOutcome } from './apply-outcome.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub, describeApiError } from './client.js';
-import { type DriftIssueOptions, syncDriftIssue } from './drift-issue.js';
+import { type Drift, type DriftIssueOptions, reviewDriftIssues, shortHash, syncDriftIssue } from './drift-issue.js';
 import type { RunContext } from './events.js';
 import { syncPlanComment } from './plan-comment.js';
 import { renderIssue } from './publish.js';
 import { findReview, type PullRequestReview } from './reviewed-plan.js';
 import { runUrl } from './urls.js';
+
+type DriftCheck = (clusterGroups: readonly string[]) => Promise<RunReport | null>;
 
 /** The GitHub API features that are available to a workflow run with a token. */
 export interface Workflow {
@@ -27,8 +28,10 @@ export interface Workflow {
   readonly findReview: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
   /** Null if the commit's check runs cannot be read. */
   readonly findApplyOutcome: (commit: string) => Promise<ApplyOutcome | null>;
-  /** Opens, updates or closes the drift issue. A run that failed leaves it as it is. */
-  updateDriftIssue(report: RunReport, verdict: Verdict): Promise<void>;
+  /** Opens, updates or closes the drift issue after a drift check. */
+  updateDriftIssue(report: RunReport): Promise<void>;
+  /** Updates or closes the open drift issues after a repair. `check` runs a drift check, and gives null if cancelled. */
+  reviewDriftIssues(report: RunReport, mayClose: boolean, check: DriftCheck): Promise<void>;
   /** Does nothing unless the input `comment` is set and the run plans a pull request. */
   commentPlan(report: RunReport): Promise<void>;
   /** Replaces the plan in an existing comment, which no longer describes the pull request. */
@@ -87,13 +90,40 @@ export function connectWorkflow(
         );
         return null;
       }),
-    async updateDriftIssue(report, { result }) {
-      if (result === 'failed') return;
-      const keys = driftIssueKeys(settings, report.plan.inventory ?? '');
-      const drift = describeDrift(report);
-      await syncDriftIssue({ github, logger, ...context.repo, ...keys, runUrl: runUrl(process.env), drift });
+    async updateDriftIssue(report) {
+      if (isTrialCheck(settings, event)) return;
+      await syncDriftIssue({ github, logger, ...locateDriftIssue(settings, report), drift: describeDrift(report) });
     },
+    reviewDriftIssues: (report, mayClose, check) =>
+      reviewDriftIssues({ github, logger, ...locateDriftIssue(settings, report) }, async (groups) => {
+        const checked = await check(groups);
+        if (checked === null) return 'keep';
+        return describeDrift(checked) ?? (mayClose ? null : 'keep');
+      }),
   };
+}
+
+/**
+ * Whether a drift check must leave the issue alone. On another branch, it takes that branch's edits for commits that
+ * have not been applied. A manual dry run is meant to change nothing, and has another check name in `init`'s workflow.
+ */
+function isTrialCheck({ dryRun, ref, branch }: Settings, { isOwnRepository }: RunContext): boolean {
+  const eventName = process.env.GITHUB_EVENT_NAME;
+  if (eventName === 'schedule') return false;
+  if (dryRun && eventName === 'workflow_dispatch') return true;
+  const fleetBranch: string | undefined = branch ?? context.payload.repository?.default_branch;
+  const readsEventCommit = isOwnRepository && ref === null;
+  return readsEventCommit && fleetBranch !== undefined && branchName(context.ref) !== branchName(fleetBranch);
+}
+
+function locateDriftIssue(
+  settings: Settings,
+  { plan }: RunReport,
+): Omit<DriftIssueOptions, 'github' | 'logger' | 'drift'> {
+  const { repository, ref, branch, serverGroups, agentGroups, clusterGroups: groups } = settings;
+  const source = shortHash(JSON.stringify([repository, ref, branch, plan.inventory, serverGroups, agentGroups]));
+  const keys = driftIssueKeys(settings, plan.inventory ?? '');
+  return { ...context.repo, ...keys, scope: { source, groups }, runUrl: runUrl(process.env) };
 }
 
 /** An open issue is found again by these keys, so their format is fixed. */
@@ -109,9 +139,10 @@ function driftIssueKeys(
 }
 
 /** Null if no cluster has drift. */
-function describeDrift(report: RunReport): DriftIssueOptions['drift'] {
+function describeDrift(report: RunReport): Drift | null {
   const severity = findWorstCluster(report.plan)?.drift?.severity;
   if (severity === undefined) return null;
   const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
-  return { ...renderIssue(report, messagesUrl()), severity, servers };
+  // The ratings have no bearing on the drift. An unfit server still appears as a warning.
+  return { ...renderIssue({ ...report, fitness: new Map() }, messagesUrl()), severity, servers };
 }

@@ -140,6 +140,7 @@ export const NOTE_CODES = [
   'certificate-expiring',
   'node-pressure',
   'wrong-clock',
+  'runs-on-node',
   'join-url',
   'maintenance-pending',
   'taken-out',

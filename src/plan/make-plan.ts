@@ -111,6 +111,7 @@ function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: 
 
 function isSameCondition(note: Note, refusal: Refusal): boolean {
   if (note.code !== refusal.code) return false;
+  if (note.code === 'runs-on-node') return true;
   return note.message === refusal.message || (note.code === 'taken-out' && note.hosts[0] === refusal.causedBy);
 }
 

@@ -1,3 +1,4 @@
+import { findClusterBlockers } from '../diagnosis/views/blockers.js';
 import type { Refusal } from '../operations/refusal.js';
 import type { ClusterState } from '../state/cluster-state.js';
 import { hostsToContact } from '../state/desired.js';
@@ -28,6 +29,9 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   if (contacted.size === 0) return { steps: [], refused: [] };
   const facts = new Facts(state, rules);
   const hosts = facts.hosts.filter(({ name }) => contacted.has(name));
+  // Without a login, no kind of run can tell whether it has anything to do.
+  const noLogin = findClusterBlockers(facts, 'login');
+  if (noLogin.length > 0) return stop(noLogin);
   const run = runOf(state);
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
   const next = planRun(facts, hosts, run);

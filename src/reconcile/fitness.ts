@@ -9,7 +9,7 @@ import { type Clients, hostLimit } from './clients.js';
 interface MeasuredHost {
   readonly host: Host;
   readonly nodeName: string;
-  /** The host runs a server. If its services are unknown, it is declared as one. */
+  /** The host runs a server, or is declared as one and is not known to run an agent. */
   readonly isServer: boolean;
   /** Why the host cannot be asked for metrics. Null if it can. */
   readonly whyUnmeasurable: string | null;
@@ -48,10 +48,11 @@ export async function measureFitness(
 function describeHost(host: Host, observation: HostObservation): MeasuredHost {
   const reached = observation.kind === 'reached' ? observation : null;
   const services = reached && valueOr(reached.services, null);
+  const isDeclaredServer = host.role === 'server' && services?.agent.state !== 'running';
   return {
     host,
     nodeName: reached?.nodeName ?? host.nodeName ?? host.name,
-    isServer: services === null ? host.role === 'server' : services.server.state === 'running',
+    isServer: isDeclaredServer || services?.server.state === 'running',
     whyUnmeasurable: explainUnmeasurable(observation),
   };
 }

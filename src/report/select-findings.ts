@@ -15,7 +15,14 @@
 // A notice is a symptom in three cases: a drift check has flagged it, its host only waits for another host's refusal,
 // or it is a note with a fix while the whole run is refused. `classifyNote` gives every other note its group.
 
-import { findCausingRefusal, type Note, type NoteCode, type Notice, withNewMessage } from '../operations/refusal.js';
+import {
+  findCausingRefusal,
+  type Note,
+  type NoteCode,
+  type Notice,
+  type Refusal,
+  withNewMessage,
+} from '../operations/refusal.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './group-findings.js';
@@ -29,8 +36,8 @@ export interface Findings {
   /** The errors of the inventory. */
   readonly errors: readonly Item[];
   readonly refusals: readonly Item[];
-  /** The title of `refusals`. It is `Pending` if all of them only leave their hosts for a later run. */
-  readonly refusalLabel: 'Refused' | 'Pending';
+  /** The title of `refusals`. */
+  readonly refusalLabel: 'Refused' | 'Pending' | 'Found';
   /** The most urgent come first, because a summary shows only one. */
   readonly warnings: readonly Item[];
   /** What a recovery puts at risk, such as recent writes. */
@@ -56,6 +63,7 @@ const GROUP_BY_CODE: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'workloads-not-ready': 'warnings',
   'pods-stranded': 'warnings',
   'role-flags': 'warnings',
+  'runs-on-node': 'warnings',
   'playbook-restarts': 'warnings',
   'data-loss': 'risks',
   unfenced: 'risks',
@@ -86,13 +94,12 @@ export function selectFindings(plan: ClusterPlan): Findings {
   const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
   const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
   const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
-  const areAllLeftForLater = refusals.length > 0 && refusals.every(({ defers }) => defers);
   return {
     situation: itemsOf('situation'),
     symptoms: groupFindings(symptoms, cluster),
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
-    refusalLabel: areAllLeftForLater ? 'Pending' : 'Refused',
+    refusalLabel: chooseRefusalLabel(plan, refusals),
     warnings: groupFindings([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
@@ -100,6 +107,13 @@ export function selectFindings(plan: ClusterPlan): Findings {
     leftoverKeys: itemsOf('leftoverKeys'),
     nodeStates: notes.nodeStates ?? [],
   };
+}
+
+function chooseRefusalLabel({ drift }: ClusterPlan, refusals: readonly Refusal[]): Findings['refusalLabel'] {
+  // A drift check asks for no change. Its refusals are the faults that an apply could not repair.
+  if (drift !== undefined) return 'Found';
+  const areAllLeftForLater = refusals.length > 0 && refusals.every(({ defers }) => defers);
+  return areAllLeftForLater ? 'Pending' : 'Refused';
 }
 
 function isCausedByAnotherProblem(notice: Notice, plan: ClusterPlan): boolean {

@@ -76,6 +76,18 @@ export interface Intent {
   readonly runsOn: readonly string[];
   /** Set if the search for those pods failed: the reason. The run may then be on any node that a step would stop. */
   readonly runnerUnknown?: string | undefined;
+  /** The run only shows what a change would do, so it also warns of what would get in the way of later ones. */
+  readonly isDryRun?: boolean;
+  /** Absent on a workstation. */
+  readonly workflow?: WorkflowAccess | undefined;
+}
+
+/** Where a workflow's SSH settings come from, for the advice on a failed login. */
+export interface WorkflowAccess {
+  /** The input `ssh-private-key` is not empty. */
+  readonly hasKey: boolean;
+  readonly keySecret: string;
+  readonly knownHostsVariable: string;
 }
 
 /** The last applied commit, or a later one whose apply is unfinished. */

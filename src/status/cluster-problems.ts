@@ -1,6 +1,7 @@
 // The problems of a status that concern the cluster as a whole. The checks are independent of each other, and their
 // order is that of the report.
 
+import { findOwnPod } from '../diagnosis/cluster/own-pod.js';
 import { findVersionDifferences } from '../diagnosis/cluster/versions.js';
 import { finding, findingToAdvice } from '../diagnosis/finding.js';
 import { diagnoseCluster } from '../diagnosis/views/status.js';
@@ -27,6 +28,7 @@ export function findClusterProblems(
     ...checkLock(facts, readings, evidence),
     ...checkDatabase(facts, readings),
     ...checkServers(facts, evidence),
+    ...checkOwnPod(facts, evidence),
     ...checkGeneralConditions(facts),
     ...checkSnapshotAge(facts, readings, evidence),
     ...checkPlaybook(facts),
@@ -50,6 +52,10 @@ function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: Stat
   const message =
     'Another run holds the lock and may be changing hosts. Before you fix anything, let it finish and run:';
   return [warning('locked', [], message, { kind: 'wait' }, STATUS)];
+}
+
+function checkOwnPod(facts: Facts, { runsOn = [] }: StatusEvidence): readonly Fault[] {
+  return findOwnPod(facts, runsOn).map((found) => warning('runs-on-node', found.hosts, findingToAdvice(found).text));
 }
 
 /** Reports conditions such as a Node that the inventory does not list, a wrong clock or an expiring certificate. */

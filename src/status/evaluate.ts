@@ -4,6 +4,7 @@
 // For example, after a cancelled move from n3 to n4, the detectors find n3 stopped and n4 cordoned. One apply corrects
 // both, so the status reports the interrupted move with "fleet-role apply", and the two problems as its symptoms.
 
+import { listHostsWithoutLogin } from '../diagnosis/cluster/no-login.js';
 import { listHostsWithOrphanedGuards } from '../diagnosis/outage/orphaned-guards.js';
 import { blocksEveryRun } from '../diagnosis/situation.js';
 import { isWritingCommand } from '../operations/remedy.js';
@@ -97,6 +98,8 @@ function findProblemsOfHosts(
   canApply: boolean,
 ): readonly Fault[] {
   if (!facts.state.desired.cluster.valid || facts.hosts.length === 0) return [];
+  // If every login has failed, one problem of the cluster covers all hosts.
+  if (listHostsWithoutLogin(facts).length > 0) return [];
   // If only the guards are left of a cluster, as after an uninstall, the problems of its hosts would bury that cause.
   if (listHostsWithOrphanedGuards(facts).length > 0) return [];
   return facts.hosts.flatMap((host) => {

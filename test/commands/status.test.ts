@@ -26,7 +26,7 @@ test.each([
     `--ref=${ref}`,
   ];
   const { code, stdout, stderr } = await tryCommand('env', [...cli, ...args, ...options], { cwd: folder });
-  expect(stderr).toContain('is unhealthy');
+  expect(stderr).toContain(problem === 'unreachable' ? 'could not be checked' : 'is unhealthy');
   expect(code).toBe(exitCode);
   expect(validStatus(stdout)).toMatchObject({
     healthy: false,

@@ -1,10 +1,12 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { createHash } from 'node:crypto';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { connectGitHub } from '../../src/github/client.js';
-import { type DriftIssueOptions, syncDriftIssue } from '../../src/github/drift-issue.js';
+import { type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from '../../src/github/drift-issue.js';
 import { GitHubServer, type Issue } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 
 const RUN = 'https://github.com/acme/fleet/actions/runs/1/attempts/1';
+const ALL = { source: 'a1', groups: [] };
 
 let server: GitHubServer;
 let logger: RecordingLogger;
@@ -28,7 +30,17 @@ const drift = {
 function sync(more: Partial<DriftIssueOptions> = {}, token = 'full-token'): Promise<void> {
   const github = connectGitHub(token, { baseUrl: server.url, throttle: false });
   const fleet = 'acme/fleet inventory.yml';
-  return syncDriftIssue({ github, logger, owner: 'acme', repo: 'fleet', fleet, runUrl: RUN, drift, ...more });
+  return syncDriftIssue({
+    github,
+    logger,
+    owner: 'acme',
+    repo: 'fleet',
+    fleet,
+    scope: ALL,
+    runUrl: RUN,
+    drift,
+    ...more,
+  });
 }
 
 const issues = () => server.issues;
@@ -119,5 +131,60 @@ describe('the drift issue', () => {
     await sync({}, 'read-token');
     expect(issues()).toEqual([]);
     expect(logger.lines).toEqual([expect.stringMatching(/^notice: .*permissions: issues: write/)]);
+  });
+});
+
+describe('a run that may have repaired the drift', () => {
+  function review(
+    check: Parameters<typeof reviewDriftIssues>[1],
+    more: Partial<DriftIssueOptions> = {},
+  ): Promise<void> {
+    const github = connectGitHub('full-token', { baseUrl: server.url, throttle: false });
+    const target = { owner: 'acme', repo: 'fleet', fleet: 'acme/fleet inventory.yml', scope: ALL, runUrl: RUN };
+    return reviewDriftIssues({ github, logger, ...target, ...more }, check);
+  }
+  const only = (...groups: readonly string[]) => ({ scope: { ...ALL, groups } });
+
+  test('checks nothing unless an issue of its fleet is open', async () => {
+    const check = vi.fn(async () => null);
+    await review(check);
+    await sync({ fleet: 'other.yml', scope: { source: 'b2', groups: [] } });
+    await review(check);
+    expect(check).not.toHaveBeenCalled();
+  });
+
+  test('leaves an issue to the job that opened it under another check name', async () => {
+    await sync({ fleet: 'nightly', ...only('a') });
+    const check = vi.fn(async () => ({ ...drift, title: 'One difference' }));
+    await review(check);
+    expect(check).toHaveBeenCalledExactlyOnceWith(['a']);
+    await sync({ fleet: 'nightly', drift: null, ...only('a') });
+    expect(issues()).toMatchObject([{ title: 'One difference', state: 'closed' }]);
+  });
+
+  test('closes an issue only if it covers all its clusters', async () => {
+    await sync(only('a', 'b'));
+    await review(async () => null, only('a'));
+    await sync({ drift: null, ...only('b') });
+    expect(issues()).toMatchObject([{ state: 'open' }]);
+    await review(async () => null, only('b', 'a'));
+    expect(issues()).toMatchObject([{ state: 'closed' }]);
+  });
+
+  test.each([
+    '<!-- fleet-role drift of acme%2Ffleet%20inventory.yml -->\n<!-- fleet-role state severity=error&unchecked=false -->',
+    `<!-- fleet-role drift ${createHash('sha256').update('first').digest('hex').slice(0, 16)} -->`,
+  ])("closes an earlier release's issue %j", async (head) => {
+    await sync();
+    Object.assign(issues()[0] as Issue, { body: `${head}\nOld` });
+    await review(async () => null, { legacyKey: 'first' });
+    expect(issues()).toMatchObject([{ state: 'closed' }]);
+  });
+
+  test('only logs a check that fails', async () => {
+    await sync();
+    await review(() => Promise.reject(new Error('The fetch failed.')));
+    expect(issues()).toMatchObject([{ state: 'open', comments: [] }]);
+    expect(logger.lines).toEqual([expect.stringMatching(/^notice: The drift issue stays open.* The fetch failed/)]);
   });
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { measureFitness } from '../../src/reconcile/fitness.js';
 import { unknown } from '../../src/state/observed/known.js';
+import { stop } from '../model/events.js';
 import { desiredOf, fleetOf, observeFleet } from '../model/run.js';
 import { withHost } from '../model/support.js';
 
@@ -26,4 +27,12 @@ test('a host whose Docker engine is hung is not asked for measurements', async (
   const [first] = await measureFitness({ input: { desired: desiredOf(change) }, observed }, clients, false);
   expect(new Set(asked)).toEqual(new Set(['n2', 'n3']));
   expect(JSON.stringify(first)).toContain('its Docker engine is hung');
+});
+
+test('a declared server whose k3s is stopped is not rated as an agent', async () => {
+  const change = ['SS', 'SS', 'SS', 'AA'];
+  const observed = observeFleet(stop(fleetOf(change), 'n1'));
+  const clients = { cluster: { publishedFitness: async () => null }, hosts: { metrics: async () => unknown('none') } };
+  const ratings = await measureFitness({ input: { desired: desiredOf(change) }, observed }, clients, false);
+  expect(ratings.map(({ isServer }) => isServer)).toEqual([true, true, true, false]);
 });

@@ -43,10 +43,10 @@ export async function withClients<T>(context: CommandContext, work: (access: Fle
   }
 }
 
-function openHosts({ settings, event, io }: CommandContext): Hosts {
+function openHosts({ settings, event, io, intent }: CommandContext): Hosts {
   const connector = createConnector({
     temp: io.temp,
-    privateKeys: readPrivateKeys(settings.sshPrivateKey ?? ''),
+    privateKeys: readPrivateKeys(settings.sshPrivateKey ?? '', intent.workflow?.keySecret),
     knownHosts: settings.sshKnownHosts,
     sshUser: settings.sshUser,
     becomePassword: settings.becomePassword,
@@ -122,12 +122,12 @@ async function assessAll({ inputs, event, io }: CommandContext, access: FleetAcc
 }
 
 /** @throws UserError if this run may not connect to some host in the way that the inventory asks for. */
-function checkConnections({ inputs, settings, event, io }: CommandContext): void {
+function checkConnections({ inputs, settings, event, intent: { workflow } }: CommandContext): void {
   const hosts = inputs.flatMap(({ desired }) => hostsToContact(desired).map(({ host }) => host));
   const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
-  if (ssh !== undefined && settings.sshKnownHosts === null && io.workstation === undefined) {
+  if (ssh !== undefined && settings.sshKnownHosts === null && workflow !== undefined) {
     throw new UserError(
-      `The ${optionNamed('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Set it to the hosts' public keys: run ssh-keyscan and verify the fingerprints on the hosts.`,
+      `The ${optionNamed('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Store the hosts' public keys in the variable ${workflow.knownHostsVariable}, and check that the workflow passes it on. To get them, run ssh-keyscan and verify the fingerprints on the hosts.`,
     );
   }
   const local = hosts.find(({ connection }) => connection.type === 'local');

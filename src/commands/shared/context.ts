@@ -1,6 +1,7 @@
 import type { Repository } from '../../git/repository.js';
 import type { RunContext } from '../../github/events.js';
 import { repositoryUrl } from '../../github/urls.js';
+import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
 import { createSops } from '../../loading/secrets/sops.js';
 import { COMMANDS } from '../../operations/command-properties.js';
@@ -37,17 +38,9 @@ export async function createContext(
   const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
   const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
   const inputs = createInputs(settings, event, io, fleets);
-  const intent = createIntent(settings, event, fleets, repository);
-  return {
-    settings,
-    event,
-    io,
-    repository,
-    fleets,
-    inputs,
-    intent,
-    commitRules: chooseCommitRules(settings, event, io, fleets),
-  };
+  const intent = createIntent(settings, event, io, fleets, repository);
+  const commitRules = chooseCommitRules(settings, event, io, fleets);
+  return { settings, event, io, repository, fleets, inputs, intent, commitRules };
 }
 
 /** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
@@ -62,7 +55,7 @@ function createInputs(settings: Settings, event: RunContext, io: Io, { head, bas
   return planInputs(head, base, { preview });
 }
 
-function createIntent(settings: Settings, event: RunContext, fleets: Fleets, repository: Repository): Intent {
+function createIntent(settings: Settings, event: RunContext, io: Io, fleets: Fleets, repository: Repository): Intent {
   const skipGuards = settings.installGuards === 'never';
   // A run that may not install the guards rolls out nothing.
   const rollout = skipGuards ? 'none' : settings.rollout;
@@ -79,6 +72,8 @@ function createIntent(settings: Settings, event: RunContext, fleets: Fleets, rep
     allowRollback: settings.allowRollback,
     head: fleets.head.commit,
     repository: repository.name,
+    isDryRun: settings.dryRun || COMMANDS[event.mode].report === 'proposal',
+    workflow: io.workstation === undefined ? readWorkflowAccess(io.env, settings) : undefined,
     // `assess` fills in these two for each cluster.
     relation: 'none',
     runsOn: [],

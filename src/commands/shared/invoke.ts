@@ -14,14 +14,15 @@ import { connectWorkflow, type Workflow } from '../../github/workflow.js';
 import { messageOf, UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
 import { messagesUrl } from '../../messages/manual.js';
-import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
+import { changesHosts } from '../../operations/command-properties.js';
 import type { Block } from '../../report/block.js';
 import type { Failure, RunReport } from '../../report/run-report.js';
 import type { Verdict } from '../../report/verdict.js';
 import { deprecationNotices } from '../../settings/deprecated-inputs.js';
 import { listSecretInputs, readSettings } from '../../settings/settings.js';
 import { run } from './dispatch.js';
-import { INTERRUPTS, type Operator } from './io.js';
+import { followDrift } from './follow-drift.js';
+import { INTERRUPTS, type Io, type Operator } from './io.js';
 import { Progress, type ProgressView } from './progress.js';
 import { createStepLog } from './progress-log.js';
 
@@ -72,7 +73,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
     }
     const progress = new Progress(terminal?.progress ?? createStepLog(logger, process.stderr.columns), settings);
-    const report = await run(settings, event, {
+    const io: Io = {
       ...operator,
       env: process.env,
       logger,
@@ -88,12 +89,12 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
         progress.update(current);
         checkRun?.progress(() => checkRunOutput(current, messagesUrl()));
       },
-    });
+    };
+    const report = await run(settings, event, io);
     logger.group(null);
     const verdict = await publishReport(report, event.isOwnRepository, destinations());
     if (!signal.aborted) await workflow?.commentPlan(report);
-    if (settings.driftIssue && COMMANDS[event.mode].report === 'drift')
-      await workflow?.updateDriftIssue(report, verdict);
+    if (workflow !== null) await followDrift(workflow, report, settings, event, io);
     return finish?.(report, verdict) ?? verdict.exitCode;
   } catch (error) {
     logger.group(null);

@@ -4,7 +4,7 @@ import type { Assessment } from '../../reconcile/assess/assess.js';
 import type { Clients } from '../../reconcile/clients.js';
 import { measureFitness } from '../../reconcile/fitness.js';
 import type { RunReport } from '../../report/run-report.js';
-import { withFitnessWarnings } from '../../report/sections/fitness.js';
+import { selectRatings, withFitnessWarnings } from '../../report/sections/fitness.js';
 import type { FleetAccess } from './clients.js';
 import { type CommandContext, createReport } from './context.js';
 
@@ -24,7 +24,7 @@ export async function measureAndPlan(
     const ratings = await measureFitness(assessment, access.clients(), context.settings.measure);
     const plan = await planCluster(assessment, access.clients());
     plans.push(withFitnessWarnings(plan, ratings));
-    fitness.set(assessment.input.desired.cluster.name, ratings);
+    fitness.set(assessment.input.desired.cluster.name, selectRatings(plan, ratings, context.settings.measure));
   }
   return { ...createReport(context, plans), fitness, isFinished: true, cancelled: context.io.signal.aborted };
 }

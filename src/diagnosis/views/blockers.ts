@@ -107,6 +107,7 @@ export function createHostBlockerCheck(
 /**
  * What a blocker of the cluster puts in doubt.
  *
+ * - `login`: whether anything could be observed at all.
  * - `layout`: whether every server runs etcd, an API server and a kubelet.
  * - `kubectl`: whether kubectl works on the servers.
  * - `identity`: which cluster is the managed one.
@@ -114,7 +115,7 @@ export function createHostBlockerCheck(
  * - `commit`: whether this run's commit may be applied.
  * - `lists`: the lists of etcd members and of Nodes.
  */
-export type ClusterConcern = 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
+export type ClusterConcern = 'login' | 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
 
 interface ClusterBlocker extends ClusterRow {
   readonly code: RefusalCode;
@@ -136,6 +137,7 @@ function rejoinsForeignServer(facts: Facts): boolean {
 }
 
 const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
+  'no-login': { code: 'unreachable', concern: 'login' },
   'split-server': { code: 'unsupported-server', concern: 'layout' },
   'server-certificates-expired': { code: 'certificate-expired', concern: 'kubectl' },
   'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: 'after-steps' },

@@ -6,7 +6,8 @@ import { listTakenOutHosts } from '../../state/drain.js';
 import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
-import { listOf, namesOf } from '../../text/lists.js';
+import { formatList, listOf, namesOf } from '../../text/lists.js';
+import { listHostsWithoutLogin } from '../cluster/no-login.js';
 import { findVersionDifferences } from '../cluster/versions.js';
 import { describeTakenOut } from '../drain.js';
 import { finding, findingToNotice } from '../finding.js';
@@ -143,9 +144,11 @@ function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRatin
     const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
     return rating('outage', `The Kubernetes API is down${cause}.`, servers);
   }
+  const withoutLogin = namesOf(listHostsWithoutLogin(facts));
+  if (withoutLogin.length > 0)
+    return rating('unknown', `fleet-role could not check for drift: it cannot log in to ${formatList(withoutLogin)}.`);
   const unobserved = expected.filter((host) => !isObserved(host));
   if (unobserved.length === 0) return rating(has('kubectl-failed') ? 'unknown' : 'error');
-  // The fault may be in the runner's own network or key.
   return rating('unknown', `fleet-role could not check for drift: it cannot inspect ${listOf(unobserved)}.`);
 }
 

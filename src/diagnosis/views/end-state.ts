@@ -93,6 +93,7 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   // With these, the cluster works.
   'taken-out': null,
   'node-pressure': null,
+  'no-login': null,
   'wrong-clock': null,
   'certificates-expiring': null,
   'unstarted-member': null,

@@ -154,6 +154,7 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'wrong-clock': { stage: 'always', code: 'wrong-clock', severity: 'warning' },
   'certificates-expiring': { stage: 'always', code: 'certificate-expiring', severity: 'warning' },
   // A status reports these as the refusal that an apply would get.
+  'no-login': null,
   'split-server': null,
   'kubectl-failed': null,
   'second-cluster': null,

@@ -3,7 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import { bareOption } from '../../messages/option-names.js';
-import type { Unreachable } from '../../state/observed/host.js';
+import type { LoginFault, Unreachable } from '../../state/observed/host.js';
 import { sentence } from '../../text/sentences.js';
 import { redactSecrets } from '../remote/redact-secrets.js';
 
@@ -29,7 +29,7 @@ const THROTTLED = /banner line \d+: (?:Exceeded MaxStartups|Not allowed at this 
 /** pam_nologin prints this until systemd permits logins. */
 const BOOTING = /System is booting up/;
 
-type Causes = readonly (readonly [pattern: RegExp, cause: string, fix: string])[];
+type Causes = readonly (readonly [pattern: RegExp, cause: string, fix: string, kind?: LoginFault['kind']])[];
 
 // ssh has one exit status for all errors, so the cause is read from its output. The first match wins.
 const commonCauses = (): Causes => [
@@ -48,6 +48,7 @@ const commonCauses = (): Causes => [
     /Permission denied/,
     'SSH authentication failed.',
     `Check ansible_user, ${bareOption('ssh-private-key')} and authorized_keys on the host.`,
+    'key',
   ],
   [
     /Host key verification failed/,
@@ -58,6 +59,7 @@ const commonCauses = (): Causes => [
     /Could not resolve hostname/,
     'The host name could not be resolved.',
     'Check ansible_host, DNS on the runner, and that the host is awake.',
+    'unresolved',
   ],
   [/ssh: not found/, 'The ssh command was not found.', 'Install the OpenSSH client on the runner.'],
 ];
@@ -76,6 +78,7 @@ const WORKSTATION_CAUSES: Causes = [
     /Permission denied \((?!tailscale)/,
     'SSH authentication failed.',
     'Check the user and the key in the inventory, ansible.cfg and ~/.ssh/config. Load a key that has a passphrase with ssh-add.',
+    'key',
   ],
 ];
 
@@ -87,7 +90,7 @@ function lastLoginIn(log: string): string {
 /** Explains a failed login from the output of `ssh -v`, and quotes that output, including any banner. */
 export function loginFailure(log: string, usesUserSshConfig = false): Unreachable {
   const causes = usesUserSshConfig ? [...WORKSTATION_CAUSES, ...commonCauses()] : commonCauses();
-  const [, cause, fix = OTHER_FIX] = causes.find(([pattern]) => pattern.test(log)) ?? [];
+  const [, cause, fix = OTHER_FIX, knownKind] = causes.find(([pattern]) => pattern.test(log)) ?? [];
   const login = lastLoginIn(log);
   const tried = login.match(/^debug1: Offering public key/gm)?.length ?? 0;
   const keys = tried > 0 ? ` Keys tried: ${tried}.` : '';
@@ -96,6 +99,9 @@ export function loginFailure(log: string, usesUserSshConfig = false): Unreachabl
   if (cause === undefined) failure = { ...failure, sshOutput: output };
   if (BOOTING.test(login)) failure = { ...failure, isBooting: true };
   const hasAnswered = THROTTLED.test(login) || (REPLY.test(log) && !NO_GREETING.test(log));
+  const kind = knownKind ?? (cause === undefined && !hasAnswered ? 'silent' : 'other');
+  const parts = { cause: (cause ?? OTHER_CAUSE).replace(/\.$/, ''), evidence: output.replace(/\.$/, ''), fix };
+  failure = { ...failure, login: { kind, ...parts } };
   return hasAnswered ? answered(failure) : failure;
 }
 
@@ -110,15 +116,15 @@ export function hostKeyFailure(log: string, line: string, usesUserSshConfig: boo
   const file = usesUserSshConfig ? 'your known_hosts file' : bareOption('ssh-known-hosts');
   const key = Buffer.from(line.split(' ')[2] ?? '', 'base64');
   const fingerprint = createHash('sha256').update(key).digest('base64').replace(/=+$/, '');
-  const problem = log.includes('IDENTIFICATION HAS CHANGED')
-    ? `has changed: SHA256:${fingerprint} does not match`
-    : `SHA256:${fingerprint} is not in`;
-  return answered(
-    unreachable(
-      `The host key ${problem} ${file}.`,
-      `If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, put the line "${line}" into ${file}.`,
-    ),
-  );
+  const hasChanged = log.includes('IDENTIFICATION HAS CHANGED');
+  const problem = hasChanged ? `has changed: SHA256:${fingerprint} does not match` : `SHA256:${fingerprint} is not in`;
+  const cause = `The host key ${problem} ${file}`;
+  const fix = `If \`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\` on the host prints the same fingerprint, put the line "${line}" into ${file}.`;
+  const evidence = `${hasChanged ? 'has changed to ' : ''}SHA256:${fingerprint}`;
+  return {
+    ...answered(unreachable(cause, fix)),
+    login: { kind: 'host-key', cause, evidence, fix, knownHostsLine: line },
+  };
 }
 
 /** Collapses output to one line without control characters. Long output is truncated from the start. */

@@ -5,21 +5,23 @@ const KEY = /-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\n([\s\S]*?)\n-----END \1---
 
 /**
  * Splits `text` into private keys and normalises line endings and indentation for ssh. Throws a UserError if it
- * contains anything else, or a key with a passphrase. The error never includes the text.
+ * contains anything else, or a key with a passphrase. The error never includes the text. `secret` is the
+ * GitHub secret that holds it, if any.
  */
-export function readPrivateKeys(text: string): string[] {
+export function readPrivateKeys(text: string, secret?: string): string[] {
+  const place = secret === undefined ? '' : ` in the secret ${secret}`;
   const lines = text.split(/\r\n|\r|\n/).map((line) => line.trim());
   const clean = lines.join('\n');
   if (clean.replace(KEY, '').trim() !== '') {
     throw new UserError(
-      `The ${optionNamed('ssh-private-key')} contains text that is not a private key. Provide only complete key files, including their BEGIN and END lines.`,
+      `The ${optionNamed('ssh-private-key')} contains text that is not a private key. Provide only complete key files${place}, including their BEGIN and END lines.`,
     );
   }
   return [...clean.matchAll(KEY)].map(([key, kind = '', body = ''], index) => {
     // PEM formats are marked ENCRYPTED. The OpenSSH format names its key derivation function instead.
     if (kind.includes('ENCRYPTED') || body.includes('ENCRYPTED') || decoded(body).includes('bcrypt')) {
       throw new UserError(
-        `Private key ${index + 1} of the ${optionNamed('ssh-private-key')} has a passphrase, which fleet-role cannot prompt for. Use a key without one.`,
+        `Private key ${index + 1} of the ${optionNamed('ssh-private-key')} has a passphrase, which fleet-role cannot prompt for. Use a key without one${place}.`,
       );
     }
     return `${key}\n`;

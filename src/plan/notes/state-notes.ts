@@ -1,3 +1,5 @@
+import { findOwnPod } from '../../diagnosis/cluster/own-pod.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
 import { listHostsWithOrphanedGuards } from '../../diagnosis/outage/orphaned-guards.js';
 import { buildClusterConditionNotes, buildHostConditionNotes } from '../../diagnosis/views/notes.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
@@ -40,6 +42,7 @@ export function collectStateNotes(state: ClusterState): readonly Note[] {
     ...buildClusterConditionNotes(facts),
     ...keptJoinUrlFileNotes(state, hosts),
     ...keyRotationNotes(state, hosts),
+    ...ownPodNotes(facts),
   ];
   const run = runOf(state);
   if (run.kind !== 'drain' && run.kind !== 'uncordon') return notes;
@@ -49,6 +52,12 @@ export function collectStateNotes(state: ClusterState): readonly Note[] {
     const isOnOwnHost = hosts.includes(run.host ?? '');
     return code === 'taken-out' ? !isOnOwnHost : isOnOwnHost;
   });
+}
+
+/** A run that changes hosts is refused if it has to stop its own node, and otherwise needs no warning. */
+function ownPodNotes(facts: Facts): readonly Note[] {
+  const { isDryRun, runsOn } = facts.state.intent;
+  return isDryRun ? findOwnPod(facts, runsOn).map((found) => findingToNotice('runs-on-node', found)) : [];
 }
 
 /** One note, or none if there are no hosts. */

@@ -46,6 +46,7 @@ function checkIdentity(facts: Facts): readonly Refusal[] {
 
 /** Whether the servers can be queried, and which cluster they belong to. */
 const SERVER_CHECKS: readonly Check[] = [
+  diagnosed('login'),
   diagnosed('layout'),
   diagnosed('kubectl'),
   checkIdentity,

@@ -1,6 +1,7 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
+import { adviseLeavingCluster } from '../../diagnosis/cluster/own-pod.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
 import { createHostBlockerCheck } from '../../diagnosis/views/blockers.js';
@@ -56,7 +57,7 @@ const checkRunnerNode: HostCheck = ({ state }, host) => {
     return refuse('unknown-state', host, text);
   }
   if (nodeName === null || !state.intent.runsOn.includes(nodeName)) return null;
-  const message = `This job runs in a pod on ${name}, where k3s would be stopped. Use the CLI, or a runner that is not in a pod of this cluster. A rerun helps only if its pod starts on a node that does not change.`;
+  const message = `This job runs in a pod on ${name}, where k3s would be stopped. ${adviseLeavingCluster(state.intent)} A rerun helps only if its pod starts on a node that does not change.`;
   return refuse('runs-on-node', host, message);
 };
 

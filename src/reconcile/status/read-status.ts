@@ -56,7 +56,7 @@ export async function readHealth(
     readWorkloads(facts, shared),
   ]);
   const datastores = await detectCorruptDatabases(facts, probed, clients);
-  const evidence = { datastores, versions, keys, volumes, workloads, lock, now };
+  const evidence = { datastores, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);

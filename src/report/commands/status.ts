@@ -5,7 +5,7 @@ import { withoutNames } from '../../messages/problem.js';
 import type { Relation } from '../../state/cluster-state.js';
 import { MAX_CANDIDATES } from '../../status/candidates.js';
 import type { Candidate, ClusterStatus, FleetStatus, HostStatus, StatusProblem } from '../../status/status-json.js';
-import { formatList } from '../../text/lists.js';
+import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { formatAge } from '../../text/time.js';
 import { type Block, type Item, listBlocks, textBlocks } from '../block.js';
@@ -16,9 +16,18 @@ export function statusTitle({ clusters }: FleetStatus): string {
   const [first] = clusters;
   if (first === undefined) return 'No cluster was found.';
   if (clusters.length === 1) return describeCluster(first);
-  const unhealthy = clusters.filter(({ healthy }) => !healthy).map(({ name }) => name);
-  if (unhealthy.length === 0) return `All ${clusters.length} clusters are healthy.`;
-  return `${formatList(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`;
+  const unchecked = namesOf(clusters.filter(isUnobserved));
+  const unhealthy = namesOf(clusters.filter((cluster) => !cluster.healthy && !isUnobserved(cluster)));
+  const sentences: string[] = [];
+  if (unhealthy.length > 0)
+    sentences.push(`${formatList(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy.`);
+  if (unchecked.length > 0) sentences.push(`${formatList(unchecked)} could not be checked.`);
+  return sentences.join(' ') || `All ${clusters.length} clusters are healthy.`;
+}
+
+/** No host could be inspected, so the cluster may well be healthy. */
+function isUnobserved({ hosts }: ClusterStatus): boolean {
+  return hosts.length > 0 && hosts.every(({ service }) => service === 'unreachable');
 }
 
 /** The first error and its fix in one line; undefined if there is none. */
@@ -44,8 +53,10 @@ function describeCluster(cluster: ClusterStatus): string {
   return counts.length === 0 ? `${health}.` : `${health} (${counts.join(', ')}).`;
 }
 
-function describeHealth({ healthy, quorum, datastore, situation, problems }: ClusterStatus): string {
+function describeHealth(cluster: ClusterStatus): string {
+  const { healthy, quorum, datastore, situation, problems } = cluster;
   if (healthy) return 'is healthy';
+  if (isUnobserved(cluster)) return 'could not be checked';
   if (quorum === false && datastore === 'etcd') return 'has lost quorum';
   // A stale commit or a slow API says nothing about the cluster's health, unless there is an independent error too.
   const errors = problems.filter(({ severity }) => severity === 'error');
@@ -77,7 +88,7 @@ function toItem({ code, message, commands, remedy }: StatusProblem): Item {
 }
 
 function readingBlocks(cluster: ClusterStatus): readonly Block[] {
-  if (cluster.hosts.length === 0) return [];
+  if (cluster.hosts.length === 0 || isUnobserved(cluster)) return [];
   return [
     { kind: 'table', title: 'Hosts', isExpanded: true, head: HOST_COLUMNS, rows: cluster.hosts.map(formatHostRow) },
     { kind: 'text', lines: describeReadings(cluster) },

@@ -25,6 +25,19 @@ export function withFitnessWarnings(plan: ClusterPlan, all: readonly Fitness[]):
   return { ...plan, cluster: { ...cluster, warnings: [...cluster.warnings, ...warnings] } };
 }
 
+/**
+ * The ratings that a report lists. An unknown one tells the reader nothing, unless the run was asked to measure, or a
+ * replacement for an unfit server is sought.
+ */
+export function selectRatings(
+  { cluster }: ClusterPlan,
+  all: readonly Fitness[],
+  measures: boolean,
+): readonly Fitness[] {
+  if (measures || suggestSwap(cluster, all) !== null) return all;
+  return all.filter(({ verdict }) => verdict !== 'unknown');
+}
+
 /** Lists each host's verdict and measurements. */
 export function fitnessBlocks({ cluster }: ClusterPlan, all: readonly Fitness[]): readonly Block[] {
   if (all.length === 0) return [];

@@ -26,6 +26,8 @@ export interface Unreachable {
   readonly answersSsh?: true;
   /** What ssh printed, if the connection failed for no reason that fleet-role could name. Reports quote it. */
   readonly sshOutput?: string;
+  /** Set if the SSH login itself has failed, rather than something after it. */
+  readonly login?: LoginFault;
   /** sshd answers, but admits no user until the machine has booted. The wait for a reboot then continues. */
   readonly isBooting?: true;
   /**
@@ -33,6 +35,18 @@ export interface Unreachable {
    * whether it can still be fenced.
    */
   readonly inspected?: ReachedHost;
+}
+
+/** A failed SSH login in parts, from which one finding can describe many hosts. */
+export interface LoginFault {
+  /** `key` means that the host has rejected our keys, and `host-key` that we do not trust its key. */
+  readonly kind: 'silent' | 'unresolved' | 'key' | 'host-key' | 'other';
+  /** A sentence without its full stop. */
+  readonly cause: string;
+  /** What ssh printed, or the fingerprint of the host key. */
+  readonly evidence: string;
+  readonly fix: string;
+  readonly knownHostsLine?: string;
 }
 
 /** Why a host's Docker engine cannot be used, although the login works. */

@@ -49,6 +49,8 @@ export interface StatusEvidence {
   readonly lock: Known<{ readonly holder: string | null; readonly expiresAt: number }>;
   /** Null while the API is down. */
   readonly workloads: Workloads | null;
+  /** The nodes of this run's own pods. The status is evaluated as for a runner outside the cluster. */
+  readonly runsOn?: readonly string[];
   /** Milliseconds since 1970. */
   readonly now: number;
 }

@@ -48,6 +48,8 @@ export function planPurge(name: string, facts: Facts, status: ClusterStatus, evi
 
 function findRefusal(name: string, facts: Facts, { healthy, voters, problems }: ClusterStatus): Refusal | null {
   const host = facts.host(name);
+  const [noLogin] = findClusterBlockers(facts, 'login');
+  if (noLogin !== undefined) return noLogin;
   // In a stale clone, the inventory may call a server an agent.
   const [staleCommit] = healthy ? [] : findClusterBlockers(facts, 'commit');
   if (staleCommit !== undefined) return staleCommit;

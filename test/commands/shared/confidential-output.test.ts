@@ -62,6 +62,8 @@ async function outputsOf(commits, inputs = {}, hostSays = '', operator = {}) {
   vi.spyOn(hostsModule, 'createHosts').mockReturnValue({
     observe: async ({ connection, directory, dataDir, composeProject, composeFiles, containers, dockerContext }) => ({
       ...loginFailure('Permission denied (publickey).'),
+      // Without this, one problem would replace the messages of all hosts.
+      login: undefined,
       message: [connection.user, connection.keyFile, directory, dataDir, composeProject, dockerContext, hostSays]
         .concat(composeFiles, Object.values(containers))
         .join(' '),

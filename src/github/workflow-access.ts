@@ -1,0 +1,17 @@
+import type { Settings } from '../settings/settings.js';
+import type { WorkflowAccess } from '../state/cluster-state.js';
+import type { Environment } from './events.js';
+
+/**
+ * An action cannot see which secret an input came from, so messages use the names that `init` gives. For a second
+ * inventory, `init` writes a workflow such as `fleet-role-prod`, whose secret is `FLEET_SSH_KEY_PROD`.
+ */
+export function readWorkflowAccess(env: Environment, { sshPrivateKey }: Settings): WorkflowAccess {
+  const tail = /^fleet-role(-[a-z\d-]+)$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
+  const suffix = tail.replaceAll('-', '_').toUpperCase();
+  return {
+    hasKey: sshPrivateKey !== null,
+    keySecret: `FLEET_SSH_KEY${suffix}`,
+    knownHostsVariable: `FLEET_KNOWN_HOSTS${suffix}`,
+  };
+}

@@ -56,5 +56,5 @@ function omitFinishedClusters(assessments: readonly Assessment[]): readonly Asse
 function chooseAdvice({ inputs }: CommandContext): Pick<FleetOptions, 'advice' | 'needsOtherOptions'> {
   if (inputs.length === 1) return { advice: RESUME_MAINTENANCE };
   const advice = `Fix the cause and run the command again, with the ${optionNamed('cluster-groups')} set to the clusters that have not finished.`;
-  return { advice, needsOtherOptions: true };
+  return { advice: () => advice, needsOtherOptions: true };
 }

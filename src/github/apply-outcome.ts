@@ -6,7 +6,7 @@ import type { Settings } from '../settings/settings.js';
 import type { GitHub } from './client.js';
 import { digest } from './reviewed-plan.js';
 
-/** `unfinished`: the latest apply has failed, was refused or cancelled, or is still running. */
+/** `unfinished`: each apply has failed, was refused or cancelled, or is still running. */
 export type ApplyOutcome = 'applied' | 'unfinished' | 'none';
 
 type FleetInputs = Pick<Settings, 'inventory' | 'dryRun'>;
@@ -31,13 +31,15 @@ export async function findApplyOutcome(
 ): Promise<ApplyOutcome> {
   const runs = await github.paginate(github.rest.checks.listForRef, { ...target, filter: 'all', per_page: 100 });
   const inputs = { inventory, dryRun: false };
-  for (const { external_id: id, name, conclusion } of runs.toSorted((a, b) => b.id - a.id)) {
-    // Earlier releases set no ID.
-    const isOf = (mode: Mode): boolean =>
-      id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs);
-    if (isOf('apply')) return conclusion === 'success' ? 'applied' : 'unfinished';
-    // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
-    if (isOf('drift') && conclusion === 'success') return 'applied';
-  }
-  return 'none';
+  const conclusionsOf = (mode: Mode): readonly (string | null)[] =>
+    runs
+      // Earlier releases set no ID.
+      .filter(({ external_id: id, name }) =>
+        id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs),
+      )
+      .map(({ conclusion }) => conclusion);
+  const applies = conclusionsOf('apply');
+  // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
+  if ([...applies, ...conclusionsOf('drift')].includes('success')) return 'applied';
+  return applies.length > 0 ? 'unfinished' : 'none';
 }

@@ -2,6 +2,7 @@ import type { Logger } from '../messages/logger.js';
 import type { Annotation } from '../report/formats/annotations.js';
 import type { Verdict } from '../report/verdict.js';
 import { describeApiError, type GitHub, isDenied } from './client.js';
+import { listMarkedRuns, type MarkedRun } from './lost-runs.js';
 
 /** The content of a check run, already truncated to GitHub's limits. */
 export interface CheckRunOutput {
@@ -9,7 +10,7 @@ export interface CheckRunOutput {
   readonly title: string;
   /** Markdown. */
   readonly summary: string;
-  /** The record of a pull request's plan. */
+  /** The record of a pull request's plan, or the mark of a run that is taking steps. */
   readonly text?: string;
 }
 
@@ -64,6 +65,8 @@ export class CheckRun {
   readonly #logger: Logger;
   readonly #saveState: (open: OpenCheckRun | null) => void;
   #id: number | null = null;
+  /** The other runs that were taking steps when this one opened. */
+  #earlierRuns: readonly MarkedRun[] = [];
   /** Set if the token may not create a check run. No further request is sent then. */
   #creationDenied = false;
   /** The last progress report that GitHub accepted, as JSON. */
@@ -91,7 +94,28 @@ export class CheckRun {
   async open(output: CheckRunOutput): Promise<void> {
     await this.#send({ status: 'in_progress', output: toApiOutput(output) });
     const { owner, repo } = this.#target;
-    if (this.#id !== null) this.#saveState({ owner, repo, id: this.#id });
+    if (this.#id === null) return;
+    this.#saveState({ owner, repo, id: this.#id });
+    this.#earlierRuns = await this.#listMarkedRuns();
+  }
+
+  /** Closes the check runs that lost runners have left in progress. `marks` are those of the clusters just changed. */
+  async closeLostRuns(marks: readonly string[]): Promise<void> {
+    const suspects = this.#earlierRuns.filter(({ mark }) => marks.includes(mark));
+    if (suspects.length === 0) return;
+    const { owner, repo } = this.#target;
+    const output = {
+      title: 'The run was lost, and a later run has finished its work.',
+      summary: `The job ended without a report, as when its runner is lost. See [the later run](${this.url}).`,
+    };
+    for (const { id, summary } of await this.#listMarkedRuns()) {
+      const isSilent = suspects.some((earlier) => earlier.id === id && earlier.summary === summary);
+      if (isSilent) await completeCheckRun(this.#github, { owner, repo, id }, 'cancelled', output, this.#logger);
+    }
+  }
+
+  #listMarkedRuns(): Promise<readonly MarkedRun[]> {
+    return listMarkedRuns(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
   }
 
   /** Schedules a throttled update with the latest report, unless it is unchanged. Never blocks or throws. */
@@ -175,8 +199,18 @@ export async function closeAbandonedCheckRun(
     outcome === undefined
       ? 'The run ended without a report, and may have left a node cordoned or stopped. Check the job log, then run the workflow again. It observes every host and performs the remaining steps.'
       : 'The report could not be sent to this check run. See the job summary and log.';
+  await completeCheckRun(github, { owner, repo, id }, conclusion, { title, summary }, logger);
+}
+
+async function completeCheckRun(
+  github: GitHub,
+  { owner, repo, id }: OpenCheckRun,
+  conclusion: Verdict['conclusion'],
+  output: CheckRunOutput,
+  logger: Logger,
+): Promise<void> {
   try {
-    const body = { status: 'completed', conclusion, output: { title, summary } } as const;
+    const body = { status: 'completed', conclusion, output: toApiOutput(output) } as const;
     await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
   } catch (error) {
     logger.notice(`Cannot close check run ${id}. ${describeApiError(error, 'checks: write')}`);

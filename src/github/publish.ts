@@ -7,16 +7,20 @@ import type { Block } from '../report/block.js';
 import { describeFirstError } from '../report/commands/status.js';
 import { statusToTerminal } from '../report/commands/status-terminal.js';
 import { buildDocument, formatTitle } from '../report/document.js';
+import { fitTitle } from '../report/fit-title.js';
 import { buildAnnotations } from '../report/formats/annotations.js';
 import { withCodeReference } from '../report/formats/code-reference.js';
 import { escapeInvisible } from '../report/formats/escape.js';
-import { LIMITS, toMarkdown, truncate, type WebSource } from '../report/formats/markdown.js';
+import { LIMITS, toMarkdown, type WebSource } from '../report/formats/markdown.js';
 import { planToJson } from '../report/formats/plan-json.js';
 import { type TerminalOptions, toTerminal } from '../report/formats/terminal.js';
+import { buildLogEnding } from '../report/log-ending.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { computeVerdict, type Verdict } from '../report/verdict.js';
+import { firstSentence } from '../text/sentences.js';
 import type { CheckRun, CheckRunOutput } from './check-run.js';
 import { isOnRunner } from './logger.js';
+import { markChangedClusters, markProgress } from './lost-runs.js';
 import type { Outputs } from './outputs.js';
 import { annotateLines, checkOutputSize, SUMMARY_OUTPUT_BYTES, writeJobSummary, writeOutputs } from './outputs.js';
 import { recordPlan } from './reviewed-plan.js';
@@ -35,14 +39,22 @@ export interface Destinations {
   readonly loggedBlocks?: ((report: RunReport) => readonly Block[]) | undefined;
 }
 
-/** Keeps the title short enough for GitHub's list of checks. */
-const TITLE_BYTES = 200;
 /** Reserved for the heading of a summary. */
 const HEADING_BYTES = 100;
 
 export function checkRunOutput(report: RunReport, docs: string | null): CheckRunOutput {
-  const title = truncate(escapeInvisible(formatTitle(report)), TITLE_BYTES);
-  return { title, summary: toMarkdown(buildDocument(report), LIMITS.checkRun, docs, sourceOf(report)) };
+  const summary = toMarkdown(buildDocument(report), LIMITS.checkRun, docs, sourceOf(report));
+  const output = { title: titleOf(report), summary };
+  const text = markProgress(report);
+  return text === null ? output : { ...output, text };
+}
+
+function titleOf(report: RunReport): string {
+  const hosts = report.plan.clusters.flatMap(({ cluster, changes }) => [
+    ...cluster.hosts.map(({ name }) => name),
+    ...changes.map(({ host }) => host),
+  ]);
+  return fitTitle(formatTitle(report), hosts);
 }
 
 /** Where the report's file names link to; null if its inventory is not on GitHub. */
@@ -65,6 +77,8 @@ export async function publishReport(
   const { plan, status } = report;
   const verdict = computeVerdict(report);
   const hasFailed = verdict.exitCode === 1;
+  // GitHub shows the check run of a name that was completed last, so this run's own has to follow.
+  if (!hasFailed) await checkRun?.closeLostRuns(markChangedClusters(report));
   await publishCheckRun(report, verdict, annotate, destinations);
 
   const blocks = buildDocument(report);
@@ -78,8 +92,7 @@ export async function publishReport(
     failureReason: hasFailed ? escapeInvisible(findFailureReason(report) ?? formatTitle(report)) : '',
   });
 
-  logReport(report, destinations.loggedBlocks?.(report) ?? withCodeReference(blocks), destinations);
-  if (hasFailed && isOnRunner()) logger.error(formatTitle(report));
+  logReport(report, blocks, hasFailed, destinations);
   return verdict;
 }
 
@@ -109,7 +122,18 @@ function findFailureReason({ failures, status, plan }: RunReport): string | null
   return problem?.message;
 }
 
-function logReport({ status }: RunReport, blocks: readonly Block[], { terminal, logger }: Destinations): void {
+/** A job's log folds the whole report, and ends with the result. An explanation has no result besides its text. */
+function logReport(report: RunReport, blocks: readonly Block[], hasFailed: boolean, destinations: Destinations): void {
+  const { logger, loggedBlocks } = destinations;
+  const isFolded = isOnRunner() && loggedBlocks === undefined && report.explanation === null;
+  if (isFolded) logger.group('Full report');
+  logBlocks(report, loggedBlocks?.(report) ?? withCodeReference(blocks), destinations);
+  if (isFolded) logger.group(null);
+  if (hasFailed && isOnRunner()) logger.error(titleOf(report));
+  if (isFolded) logBlocks(report, buildLogEnding(report), destinations);
+}
+
+function logBlocks({ status }: RunReport, blocks: readonly Block[], { terminal, logger }: Destinations): void {
   const text = status === undefined ? toTerminal(blocks, terminal) : statusToTerminal(blocks, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);
@@ -127,7 +151,7 @@ export async function publishFailure({ cause, fix }: Failure, destinations: Dest
   const { checkRun, logger, docs } = destinations;
   const blocks: readonly Block[] = [{ kind: 'text', lines: [cause, ...(fix === null ? [] : [fix])] }];
   const output = {
-    title: truncate(escapeInvisible(cause), TITLE_BYTES),
+    title: fitTitle(firstSentence(cause)),
     summary: toMarkdown(blocks, LIMITS.checkRun, docs),
   };
   await checkRun?.close({ output, annotations: [], conclusion: 'failure' });

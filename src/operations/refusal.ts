@@ -160,9 +160,14 @@ export type NoteCode = (typeof NOTE_CODES)[number];
 export interface Note extends Notice, Pick<Diagnostic<NoteCode>, 'code'> {
   /** Set in a drift check on the note that explains the other findings. The report shows it before everything else. */
   readonly isSituation?: true;
-  /** For `node-state`: what a terminal shows instead of the message. Null if the note only says that all is well. */
+  /** For `node-state`: the short form, with which a report begins. Null if the note only says that all is well. */
   readonly brief?: string | null;
+  /** For `node-state`: what a title says of the host. Absent if it needs no repair. */
+  readonly condition?: NodeCondition;
 }
+
+/** Completes the sentence "The node is …". */
+export type NodeCondition = 'out of service' | 'fenced' | 'in an unknown state';
 
 /** The codes that only a status has. It also uses those of refusals, notes and inventory errors. */
 export const STATUS_CODES = [

@@ -3,8 +3,9 @@
 
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
-import { count, sentence } from '../text/sentences.js';
+import { count, firstSentence, sentence } from '../text/sentences.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems } from './block.js';
+import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
 import { describeHostRole, explanationBlocks } from './commands/explain.js';
 import { purgedPathBlocks } from './commands/purge-keys.js';
@@ -21,8 +22,10 @@ import { timelineBlocks } from './sections/timeline.js';
 import { isUnchanged, listReportedFailures, selectFindings } from './select-findings.js';
 import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
+import { listNodeDetails, nameNodesOutOfService } from './summary/node-states.js';
 import { describePurpose } from './summary/purpose.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
+import { describeStop, hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
 /** The whole report, with the summary first and the details last. */
@@ -30,17 +33,26 @@ export function buildDocument(report: RunReport): readonly Block[] {
   return withLegend(buildContent(report), report.legend);
 }
 
-/** A one-line summary for the check run's title and the end of the log. */
+/** A one-line summary, with the most important sentence first. `fitTitle` shortens it for GitHub. */
 export function formatTitle(report: RunReport): string {
-  const { plan, failures, explanation } = report;
+  const { plan, explanation } = report;
   if (report.status !== undefined) return statusTitle(report.status);
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
-  const [failure] = failures;
-  if (failure !== undefined) {
-    return failure.step === null ? `Failed: ${failure.cause}` : `Failed at ${failure.step}: ${failure.cause}`;
-  }
-  if (report.cancelled) return 'Cancelled';
+  const nodeStates = nameNodesOutOfService(plan.clusters);
+  if (isInterrupted(report)) return describeInterruption(report, nodeStates);
+  return [...nodeStates, describeMainCluster(report)].join(' ');
+}
 
+/** Such as `Failed: n4 is out of service. Start the k3s server on n4: the disk is full.` */
+function describeInterruption(report: RunReport, nodeStates: readonly string[]): string {
+  const [failure] = listReportedFailures(report);
+  const sentences = failure === undefined ? nodeStates : [...nodeStates, firstSentence(failure.cause)];
+  if (sentences.length === 0) return describeStop(report, report.plan.clusters);
+  return `${report.cancelled ? 'Cancelled' : 'Failed'}: ${sentences.join(' ')}`;
+}
+
+function describeMainCluster(report: RunReport): string {
+  const { plan } = report;
   // The title has room for one cluster, so it names the one that most needs attention.
   const changed = plan.clusters.filter((each) => !isUnchanged(each));
   const refused = changed.find(({ cluster, refusals }) => !cluster.valid || refusals.length > 0);
@@ -86,11 +98,14 @@ function buildContent(report: RunReport): readonly Block[] {
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
   const summary = listSummaryLines(report, plan);
+  // The diff and the chart show where the plan leads. After a run that has not got there, they would read as its result.
+  // An unreviewed plan is the exception, because the operator is asked to accept it.
+  const showsEndState = !hasStoppedShort(report, plan) || lacksReview(plan);
   return [
     ...summaryBlocks(report, plan, summary),
-    ...nodeDiffBlocks(plan, { withCounts: true }),
+    ...(showsEndState ? nodeDiffBlocks(plan, { withCounts: true }) : []),
     ...purgedPathBlocks(plan),
-    ...timelineBlocks(plan),
+    ...(showsEndState ? timelineBlocks(plan) : []),
     ...findingBlocks(plan, summary),
     ...preflightBlocks(plan.preflight, summary),
     ...fitnessBlocks(plan, report.fitness.get(plan.cluster.name) ?? []),
@@ -104,13 +119,13 @@ function summaryBlocks(report: RunReport, plan: ClusterPlan, summary: readonly L
   // After a failure, the purpose in bold would draw the eye away from the result.
   const showsPlan = !executesSteps(report) && report.failures.length === 0 && plan.steps.length > 0;
   const opensWithPurpose = summary[0] === describePurpose(plan);
-  return [{ kind: 'text', lines: summary, hasHeadline: showsPlan && opensWithPurpose }];
+  return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || lacksReview(plan) }];
 }
 
 /** Lists the findings under their titles, without repeating the one that the summary shows. */
 function findingBlocks(plan: ClusterPlan, summary: readonly Line[]): readonly Block[] {
   const findings = selectFindings(plan);
-  const nodeStates = groupFindings(findings.nodeStates, plan.cluster);
+  const nodeStates = groupFindings(listNodeDetails(plan), plan.cluster);
   const list = (title: string, items: readonly Item[]): readonly Block[] =>
     listBlocks(title, omitShownItems(items, summary));
   return [

@@ -20,6 +20,8 @@ export interface RunReport {
   readonly failures: readonly Failure[];
   /** The run was cancelled by a signal. */
   readonly cancelled: boolean;
+  /** What the operator runs to continue an interrupted run, such as `"fleet-role apply"`. */
+  readonly repeat?: string;
   /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;
   /** Set by `move` for an edit that it has not written yet. It says how to apply the edit, so the summary does not. */

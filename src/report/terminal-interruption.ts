@@ -4,20 +4,14 @@
 import { manualLink } from '../messages/manual.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { shellWords } from '../operations/remedy.js';
-import type { ClusterPlan } from '../plan/plan.js';
-import type { PlannedStep } from '../plan/planned-step.js';
 import { sentence } from '../text/sentences.js';
 import { type Block, type Retry, retryBlock, textBlocks } from './block.js';
 import { describeIncompleteDrain } from './commands/drain-and-uncordon.js';
 import { describeRestartedHosts } from './commands/restart-and-upgrade.js';
 import type { RunReport } from './run-report.js';
-import { listReportedFailures, selectFindings } from './select-findings.js';
-import {
-  countDoneSteps,
-  describeNothingToResume,
-  formatDoneSteps,
-  hasEndedMaintenance,
-} from './summary/unfinished-run.js';
+import { listReportedFailures } from './select-findings.js';
+import { describeNodesOutOfService } from './summary/node-states.js';
+import { describeNothingToResume, describeStop, hasEndedMaintenance } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
 /** `host` and `retry` are the HOST argument and the options of this run, which the command to continue repeats. */
@@ -28,7 +22,7 @@ export function interruptionBlocks(report: RunReport, host: string | null, retry
   const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
   const nodesOutOfService = clusters.flatMap(describeNodesOutOfService);
   const lines = [
-    describeStop(report, steps, hasFailed),
+    describeStop(report, clusters),
     ...failures.map(({ cause }) => sentence(cause)),
     ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? describeRestartedHosts(goal) : [])),
     ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? describeIncompleteDrain(goal) : [])),
@@ -49,22 +43,4 @@ export function interruptionBlocks(report: RunReport, host: string | null, retry
   }
   const command = shellWords(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);
   return [...textBlocks(lines), retryBlock(hasFailed ? 'Fix the cause, then' : 'To continue,', command, retry)];
-}
-
-/** Such as `Cancelled after 3 of 8 steps.` */
-function describeStop(report: RunReport, steps: readonly PlannedStep[], hasFailed: boolean): string {
-  const outcome = report.cancelled ? 'Cancelled' : 'Failed';
-  if (!executesSteps(report) || countDoneSteps(steps) === 0) return `${outcome}.`;
-  return `${outcome} after ${formatDoneSteps(steps, hasFailed)}.`;
-}
-
-/** One line for each node that an incomplete run has left in need of repair. */
-export function describeNodesOutOfService(plan: ClusterPlan): readonly string[] {
-  const lines: string[] = [];
-  for (const { brief, message } of selectFindings(plan).nodeStates) {
-    // `brief` is the note's short form for a terminal. It is null for a healthy node, and absent if there is none.
-    const needsRepair = brief !== null;
-    if (needsRepair) lines.push(brief ?? message);
-  }
-  return lines;
 }

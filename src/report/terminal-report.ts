@@ -29,10 +29,11 @@ import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
 import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
+import { describeNodesOutOfService } from './summary/node-states.js';
 import { joinSummary, type Summary } from './summary/parts.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary/summary.js';
 import { isInterrupted } from './summary/unfinished-run.js';
-import { describeNodesOutOfService, interruptionBlocks } from './terminal-interruption.js';
+import { interruptionBlocks } from './terminal-interruption.js';
 import { executesSteps } from './verdict.js';
 
 export interface TerminalReportOptions {

@@ -12,3 +12,16 @@ export function sentence(text: string): string {
 export function capitalize(text: string): string {
   return text.replace(/^./, (letter) => letter.toUpperCase());
 }
+
+/** A quotation, a parenthesis or an abbreviation, in which a full stop ends nothing; or else the end of a sentence. */
+const SENTENCE_END = /"[^"]*"|\([^()]*\)|\b(?:e\.g|i\.e)\.|([.?!])\s+/g;
+
+/** A sentence may begin with the name of a host, so a capital letter is no sign of one. */
+export function splitSentences(text: string): readonly string[] {
+  const ends = [...text.matchAll(SENTENCE_END)].filter(([, mark]) => mark !== undefined).map(({ index }) => index + 1);
+  return [0, ...ends].map((start, position) => text.slice(start, ends[position]).trim()).filter((each) => each !== '');
+}
+
+export function firstSentence(text: string): string {
+  return sentence(splitSentences(text)[0] ?? text);
+}

@@ -130,7 +130,7 @@ stage('turning the controller on adopts the running cluster', async () => {
   const run = await push({}, { rollout: 'true' });
   expectResult(run, 'applied');
   if (buildsImages) expect.soft(await instances(fleet, tool), 'guarded nodes are not restarted').toEqual(before);
-  expect.soft(run.log).toMatch(/\n::group::1\/\d+ +\S.*\n::endgroup::\n/s);
+  expect.soft(run.log).toMatch(/\n1\/\d+ +\S.*\n::group::Full report\n.*\n::endgroup::\n/s);
   expect(await fleet.voters()).toEqual(HOSTS.slice(0, 3));
   for (const { name, role } of fleet.cluster.nodes) expect(await roleFile(fleet.machine(name), tool), name).toBe(role);
   if (!isNative(tool)) for (const machine of fleet.machines.values()) await expectOverride(machine);

@@ -43,7 +43,7 @@ export async function killDuringCopy(managed: ManagedFleet, name: string, commit
   const run = await managed.run(plainEvent('workflow_dispatch', commit), {
     inputs: { mode: 'apply' },
     killWhen(log) {
-      if (/::group::.*Configure the k3s server/.test(log))
+      if (/^\d+\/\d+ .*Configure the k3s server/m.test(log))
         freezing ??= machine.try(`timeout 100 sh -c '${freeze}'`).finally(() => {
           isFrozen = true;
         });

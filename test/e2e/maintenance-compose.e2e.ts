@@ -31,7 +31,7 @@ test('an upgrade builds each image before the first drain, and recreates one con
 
   await pin('mini-4');
   await whileWriting(fleet, async () => {
-    const killed = await managed.dispatch({}, upgrade, /(?:^::group::.*Wait for the k3s server on[\s\S]*){2}/m);
+    const killed = await managed.dispatch({}, upgrade, /(?:^\d+\/\d+ .*Wait for the k3s server on[\s\S]*){2}/m);
     expect(killed.exitCode, killed.log).toBeNull();
     const halfWay = await instances(fleet, tool);
     expectResult(await managed.dispatch({}, upgrade), 'applied');

@@ -22,7 +22,7 @@ const real = process.env.FLEET_ROLE_K3S_NEXT_BINARY;
 const DNS_IMAGE = 'localhost/fleet-role-dns:2';
 const DNS_WORKLOAD = 'Deployment kube-system/coredns';
 /** A continued upgrade first checks the previous server again, so the wait alone does not show a restart. */
-const AFTER_SERVER_RESTART = /^::group::.*Restart the k3s server[\s\S]*^::group::.*Wait for the k3s server/m;
+const AFTER_SERVER_RESTART = /^\d+\/\d+ .*Restart the k3s server[\s\S]*^\d+\/\d+ .*Wait for the k3s server/m;
 
 /** Like k3s-ansible's site.yml, it always restarts k3s. The hosts have no Python, so the task is raw. */
 const PLAYBOOK = `- hosts: k3s_cluster
@@ -112,7 +112,7 @@ async function expectUpgradeToWaitForDns(): Promise<void> {
     return hasReachedJob(log) || (deadline !== undefined && Date.now() > deadline);
   };
   const run = await upgrade({ killWhen, signal: 'SIGINT' });
-  expect(run.log.split('::group::').at(-1), describeRun(run)).toContain(`Waiting for ${DNS_WORKLOAD}`);
+  expect(run.log.split(/^\d+\/\d+ /m).at(-1), describeRun(run)).toContain(`Waiting for ${DNS_WORKLOAD}`);
   expect(run.exitCode).not.toBe(0);
 }
 

@@ -144,7 +144,7 @@ stage('without a confirmation, the plan is only shown', async () => {
 });
 
 stage('the survivor gets every object back, although the first run is killed after the reset', async () => {
-  const killed = await recover({}, /^::group::.*Record the recovery/m);
+  const killed = await recover({}, /^\d+\/\d+ .*Record the recovery/m);
   expect(killed.exitCode, killed.log).toBeNull();
   expectRefusal(await managed.dispatch({}), 'recovery-pending', [fleet.calls(SURVIVOR)]);
   const resumed = Math.floor(Date.now() / 1000);
@@ -227,9 +227,7 @@ if (inject('isFullSuite') && ['k3s-ansible', 'collection-compose'].includes(tool
   stage('a snapshot is restored once, although a run is killed at each step', async () => {
     const seen = new Set<string>();
     const killWhen = (log: string): boolean => {
-      const step = [...log.matchAll(/^::group::\d+\/\d+ +(.*?)(?: on| from)? mini-\d/gm)].find(
-        ([, each]) => !seen.has(each),
-      );
+      const step = [...log.matchAll(/^\d+\/\d+ +(.*?)(?: on| from)? mini-\d/gm)].find(([, each]) => !seen.has(each));
       return step !== undefined && seen.add(step[1]).size > 0;
     };
     const restores = async (): Promise<number> =>

@@ -49,4 +49,4 @@ export function expectRefusal(run: ActionResult, code: string, hosts: readonly s
 }
 
 /** The log line that opens a `start-service` step for a server. */
-export const SERVER_START = /^::group::.*\bstarts? (the )?k3s\b.*\bserver/im;
+export const SERVER_START = /^(?:\d+\/\d+|Rollback:) .*\bstarts? (the )?k3s\b.*\bserver/im;

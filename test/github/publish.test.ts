@@ -1,13 +1,19 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { CheckRun } from '../../src/github/check-run.js';
 import { connectGitHub } from '../../src/github/client.js';
-import { type Destinations, publishFailure, publishReport, publishSkipped } from '../../src/github/publish.js';
+import {
+  checkRunOutput,
+  type Destinations,
+  publishFailure,
+  publishReport,
+  publishSkipped,
+} from '../../src/github/publish.js';
 import type { RunReport } from '../../src/report/run-report.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
-import { clusterOf, clusterPlanOf, planOf, reportOf } from '../report/builders.js';
+import { changeOf, clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from '../report/builders.js';
 
 let server: GitHubServer;
 let logger: RecordingLogger;
@@ -95,4 +101,50 @@ test('a skipped event is reported as unchanged', async () => {
   await publishSkipped('pull request 7 is closed', destinations(null));
   expect(files.outputs).toMatchObject({ result: 'unchanged', changed: 'false', plan: '' });
   expect(files.summary).toContain('Nothing to do: pull request 7 is closed.');
+});
+
+/** An apply that promotes node4 in one step. */
+function applyOf(state: 'to-come' | 'running' | 'done', more: Partial<RunReport> = {}, name = 'staging'): RunReport {
+  const steps = [stepOf(1, 'node4', { state })];
+  const clusters = [clusterPlanOf({ cluster: clusterOf({ name }), changes: [changeOf('node4')], steps })];
+  return reportOf(planOf({ mode: 'apply', observed: true, clusters }), more);
+}
+
+describe("the job's log", () => {
+  test.each([
+    { report: applyOf('done'), ending: /^info: Applied: Promote node4 to server\.[^\n]*$/ },
+    { report: applyOf('to-come', { cancelled: true }), ending: /^error: Cancelled\.\n.*To continue, run .*commit\.$/s },
+    { report: invalid(), ending: /^error: .*\[unknown-role\] inventory\.yml:7: boss is not a role$/s },
+  ])('folds the report, and ends with $ending', async ({ report, ending }) => {
+    vi.spyOn(logger, 'group').mockImplementation((name) => void logger.lines.push(`<${name}>`));
+    await publishReport(report, false, destinations());
+    const [, folded, rest] = logger.lines.join('\n').split(/^<(?:Full report|null)>\n/m);
+    expect(folded).toContain('inventory.yml was read at');
+    expect(rest).toMatch(ending);
+  });
+});
+
+test('the title of an error without a report is its first sentence', async () => {
+  const cause = `The repository cannot be fetched. ${'Check the token. '.repeat(20)}`;
+  await publishFailure({ step: null, cause, fix: null }, destinations());
+  expect(server.checkRuns).toMatchObject([{ title: 'The repository cannot be fetched.' }]);
+});
+
+describe("an earlier run's check run that is still in progress", () => {
+  const running = { isFinished: false };
+  test.each([
+    { when: 'it had taken steps', earlier: applyOf('running', running), status: 'completed' },
+    { when: 'it waits for the lock', earlier: applyOf('to-come', running), status: 'in_progress' },
+    { when: 'it changes another cluster', earlier: applyOf('running', running, 'other'), status: 'in_progress' },
+    { when: 'it has reported since', earlier: applyOf('running', running), reports: true, status: 'in_progress' },
+    { when: 'this run fails', earlier: applyOf('running', running), cancelled: true, status: 'in_progress' },
+  ])('is $status if $when', async ({ earlier, reports, cancelled = false, status }) => {
+    const [first, later] = [destinations(), destinations()];
+    await first.checkRun?.open(checkRunOutput(earlier, null));
+    await later.checkRun?.open({ title: 'Started', summary: 'Started' });
+    if (reports) await first.checkRun?.open(checkRunOutput(applyOf('done', running), null));
+    await publishReport(applyOf('done', { cancelled }), false, later);
+    expect(server.checkRuns.map((run) => run.status)).toEqual([status, 'completed']);
+    expect(server.violations).toEqual([]);
+  });
 });

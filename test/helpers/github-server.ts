@@ -210,11 +210,13 @@ export class GitHubServer {
     if (list === 'check-runs') {
       const runs = this.checkRuns
         .filter(({ headSha }) => headSha === commit)
-        .map(({ id, name, app, status, conclusion, detailsUrl, repository, history }) => ({
-          ...{ id, name, app, status, conclusion },
+        .map(({ id, name, app, status, conclusion, history }) => ({
+          id,
+          name,
+          app,
+          status,
+          conclusion,
           external_id: history[0]?.external_id ?? '',
-          details_url: detailsUrl ?? null,
-          html_url: `https://github.com/${repository}/runs/${id}`,
           output: { text: null, ...history.at(-1)?.output },
         }));
       return { status: 200, body: { total_count: runs.length, check_runs: runs } };

@@ -79,8 +79,8 @@ test('a tool that adds an agent with a full run gets a pull request that changes
 
 test('a title states the result or the error', async () => {
   expect((await check('a | b c', 'a | b', false)).title).toBe('Preview: Remove c from the cluster.');
-  const { title, report } = await check('a b c | d', 'a b | c d');
-  expect(title).toContain(report.plan.clusters[0]?.cluster.problems[0]?.message.slice(0, 60));
+  const { title } = await check('a b c | d', 'a b | c d');
+  expect(title).toBe('hosts.ini:5: This edit changes the number of servers from 3 to 2 (a, b).');
   const clusters = [clusterPlanOf({ steps: [stepOf(1, 'node1')] }), clusterPlanOf({ cluster: unreadableOf() })];
   expect(checkRunOutput(reportOf(planOf({ clusters })), null).title).toContain('is no YAML');
 });

@@ -44,7 +44,7 @@ test('a whole move takes at most 70 lines, and ends with its result', async () =
   const { lines } = await move();
   expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(70);
   expect(lines.filter((line) => /\bpass\b|Set the role file/.test(line))).toEqual([]);
-  expect(lines.at(-1)).toBe('Applied: Demote n3 to agent and promote n4 to server.');
+  expect(lines.at(-1)).toBe('Applied: Promote n4 to server and demote n3 to agent.');
 });
 
 test('a cancelled move names the node that it left stopped, and ends with the next command', async () => {
@@ -52,7 +52,9 @@ test('a cancelled move names the node that it left stopped, and ends with the ne
   const inject: Scenario['inject'] = ({ action, host }) =>
     void (action === 'stop-service' && host === 'n3' && controller.abort());
   const { ending } = await move({ inject }, controller.signal);
-  expect(ending).toMatch(/Cancelled after \d+ of \d+ steps\.\nOn n3, k3s is stopped\.\n\n.*\n {2}fleet-role apply$/);
+  expect(ending).toMatch(
+    /Cancelled after \d+ of \d+ steps\.\nOn n3, k3s is stopped and the node is cordoned\.\n\n.*\n {2}fleet-role apply$/,
+  );
   expect(ending).not.toContain('promote');
 });
 

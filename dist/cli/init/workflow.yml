@@ -37,7 +37,7 @@ on:
       mode:
         description: "mode: status and dry-run test access and change nothing"
         type: choice
-        options: [status, dry-run, apply, rejoin, restart, upgrade, drain, uncordon, purge-keys]
+        options: [status, drift, dry-run, apply, rejoin, restart, upgrade, drain, uncordon, purge-keys]
         default: status
       host:
         description: "host: the node for rejoin, drain, uncordon or purge-keys, or the only node to restart or upgrade"
@@ -82,6 +82,7 @@ jobs:
       contents: read
       checks: write
       issues: write
+      pull-requests: read
     steps:
       - uses: tailscale/github-action@780049a30b6ff5c378a9e7b389d15ece7a204888 # v4.1.3
         with:
@@ -101,5 +102,7 @@ jobs:
           force-unreachable: ${{ inputs.force || false }}
           abandon: ${{ inputs.abandon || false }}
           drift-issue: true
+          # Stops a merge whose role changes no pull request showed. A manual apply accepts them.
+          require-reviewed-plan: merges
           ssh-private-key: ${{ secrets.FLEET_SSH_KEY }}
           ssh-known-hosts: ${{ vars.FLEET_KNOWN_HOSTS }}

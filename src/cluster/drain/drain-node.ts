@@ -57,7 +57,7 @@ type DrainMode = Extract<ClusterStep, { readonly action: 'drain' }>;
 
 /**
  * Cordons the node, optionally waits for its runner jobs, and evicts its pods. After a failure or a cancellation the
- * node is uncordoned, unless the cordon was not set by fleet-role. With `takesCordon`, such a cordon becomes
+ * node is uncordoned, unless it was cordoned already. With `takesCordon`, another client's cordon becomes
  * fleet-role's once the node is empty.
  */
 export async function drain(
@@ -92,8 +92,9 @@ export async function drain(
     return mode.takesCordon && state.cordon === 'foreign' ? adoptCordon(servers, node, options.run) : drained;
   }
 
-  // The drain has failed, so what it changed is undone. Another client's cordon stays.
-  if (state.cordon === 'foreign') {
+  // The drain has failed, so what it changed is undone. A cordon that it found stays: an earlier run may have set it
+  // on a node that it then stopped, so only the executor's cleanup can tell whether to lift it.
+  if (state.cordon !== 'none') {
     await endHandover(servers, await runQuery(servers, DNS_PODS));
     return drained;
   }

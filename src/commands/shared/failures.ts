@@ -1,17 +1,52 @@
+import { byFrontEnd } from '../../messages/option-names.js';
+import { type FleetRoleCommand, quoteCommands, type Switches } from '../../operations/remedy.js';
 import type { RunFailure } from '../../reconcile/executor/ending.js';
 import type { Failure } from '../../report/run-report.js';
 import { describeStep } from '../../report/step-descriptions.js';
+import { SAME_COMMAND } from '../../report/summary/unfinished-run.js';
+import type { CommandContext } from './context.js';
 
 // What to do after a failure. Each command chooses the advice that fits how it resumes.
 
-/** For apply and rejoin. */
-export const RETRY_COMMIT =
-  'Fix the cause and run the same commit again. The next run observes the hosts and performs only the remaining steps.';
+/** `repeat` is what the operator has to run, as `describeRepeat` words it. */
+export type RetryAdvice = (repeat: string) => string;
+
 /** For drain, uncordon and purge-keys. */
-export const RETRY_COMMAND = 'Fix the cause and run the same command again.';
+export const RETRY_COMMAND: RetryAdvice = (repeat) => `Fix the cause, then run ${repeat}.`;
+/** For apply and rejoin. */
+export const RETRY_COMMIT: RetryAdvice = (repeat) => `${RETRY_COMMAND(repeat)} It takes only the remaining steps.`;
 /** For restart and upgrade. */
-export const RESUME_MAINTENANCE =
-  'Fix the cause and run the same command again. It continues without restarting the finished nodes.';
+export const RESUME_MAINTENANCE: RetryAdvice = (repeat) => `${RETRY_COMMAND(repeat)} It skips the finished nodes.`;
+
+/** What continues this run. A job may have been started by a push, so its operator is told the command. */
+export function describeRepeat(context: CommandContext): string {
+  const command = findOwnCommand(context);
+  return command === null ? SAME_COMMAND : byFrontEnd({ action: quoteCommands(command), cli: SAME_COMMAND });
+}
+
+/** Null if a remedy cannot express the command. */
+function findOwnCommand({ event: { mode }, settings }: CommandContext): FleetRoleCommand | null {
+  const { host, rollout, ignorePreflight, forceUnreachable, allowRollback, abandon } = settings;
+  if (settings.command !== null) return null;
+  const rolloutAgents = rollout === 'all';
+  let switches: Switches = { forceUnreachable, allowRollback, abandon };
+  if (rollout === 'servers' || rolloutAgents) switches = { ...switches, rollout: true, rolloutAgents };
+  if (ignorePreflight.length > 0) switches = { ...switches, ignorePreflight };
+  switch (mode) {
+    case 'apply':
+      return { kind: mode, ...switches };
+    case 'restart':
+    case 'upgrade':
+      return { kind: 'maintenance', mode, ...(host === null ? {} : { host }), ...switches };
+    case 'rejoin':
+    case 'drain':
+    case 'uncordon':
+    case 'purge-keys':
+      return host === null ? null : { kind: mode, host, ...switches };
+    default:
+      return null;
+  }
+}
 
 /** Words a failure of the executor for the report. */
 export function toFailure(failure: RunFailure, advice: string): Failure {

@@ -19,7 +19,11 @@ export function createStepLog(logger: Logger, columns?: number): ProgressView {
     tick,
     step(step, total) {
       const prefix = step.isRollback ? 'Rollback:' : `${step.number}/${total} `;
-      print(() => logger.group(`${prefix} ${describeStep(step)}`));
+      const line = `${prefix} ${describeStep(step)}`;
+      // Only the operator's command has enough output to be worth folding.
+      const isFolded = step.action === 'run-command';
+      logger.group(null);
+      print(() => (isFolded ? logger.group(line) : logger.info(line)));
     },
   };
 }

@@ -19,12 +19,12 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import type { FleetAccess } from './clients.js';
 import { confirmPlans, limitToConfirmed } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
-import { toFailure } from './failures.js';
+import { describeRepeat, type RetryAdvice, toFailure } from './failures.js';
 
 /** How the commands differ in going through the clusters. */
 export interface FleetOptions extends Pick<Clients, 'runCommand'> {
   /** What to do after a failure. */
-  readonly advice: string;
+  readonly advice: RetryAdvice;
   /** Set if the advice is to run the command with other options. The report then does not offer the same command. */
   readonly needsOtherOptions?: boolean;
   /**
@@ -161,9 +161,10 @@ function holdBackOthers({ context, plans }: FleetRun, cause: ClusterPlan, firstI
 }
 
 function buildReport({ context, options, plans, failures }: FleetRun): RunReport {
+  const repeat = describeRepeat(context);
   const reported = failures.map((each) => {
-    const failure = toFailure(each, options.advice);
+    const failure = toFailure(each, options.advice(repeat));
     return options.needsOtherOptions ? { ...failure, isFinal: true } : failure;
   });
-  return { ...createReport(context, plans), failures: reported };
+  return { ...createReport(context, plans), failures: reported, repeat };
 }

@@ -1,12 +1,10 @@
 import { describeTolerance } from '../../diagnosis/lost-hosts/failed-voters.js';
 import { withArticle } from '../../fleet/fleet.js';
-import type { Note } from '../../operations/refusal.js';
+import type { NodeCondition, Note } from '../../operations/refusal.js';
 import { quoteCommands, uncordon } from '../../operations/remedy.js';
-import type { ClusterState } from '../../state/cluster-state.js';
 import { type MemberState, quorumOf } from '../../state/etcd/members.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isNodeOperation } from '../../state/run-kind.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
   voter: 'It is an etcd voter.',
@@ -16,20 +14,27 @@ const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
   unknown: 'Its etcd membership is unknown.',
 };
 
-/** The state in which a failed run leaves a node, and the operator's next action. */
-export function nodeStateNote({ state }: Facts, host: HostFacts): Note {
-  const needsNoRepair = host.isInService && !host.hasFenceFile && !host.isCordonedByUs && !host.isTakenOut;
-  const sentences = [describeService(host), describeNode(host), MEMBERSHIP[host.member]];
+/**
+ * The state in which an incomplete run leaves a node.
+ * @param isUnverified the run has stopped or started its k3s, and has not seen it ready since.
+ */
+export function nodeStateNote(host: HostFacts, isUnverified: boolean): Note {
+  const works = host.isInService && !isUnverified;
+  const condition = findCondition(host, works);
+  const sentences = [describeService(host), describeNode(host, works), MEMBERSHIP[host.member]];
   if (host.hasFenceFile) sentences.push(describeFence(host));
-  sentences.push(
-    needsNoRepair ? 'The node needs no repair.' : `To return it to service, ${adviseRepair(state, host)}.`,
-  );
-  return {
-    code: 'node-state',
-    message: sentences.join(' '),
-    hosts: [host.name],
-    brief: needsNoRepair ? null : describeBriefly(host),
-  };
+  if (host.isTakenOut) sentences.push(`To return it to service, run ${quoteCommands(uncordon(host.name))}.`);
+  if (condition === null) sentences.push('The node needs no repair.');
+  const note: Note = { code: 'node-state', message: sentences.join(' '), hosts: [host.name] };
+  return condition === null ? { ...note, brief: null } : { ...note, brief: describeBriefly(host, works), condition };
+}
+
+/** Null if the node needs no repair. */
+function findCondition(host: HostFacts, works: boolean): NodeCondition | null {
+  if (host.isCordonedByUs || host.isTakenOut) return 'out of service';
+  if (host.service('server') === null) return 'in an unknown state';
+  if (!works) return 'out of service';
+  return host.hasFenceFile ? 'fenced' : null;
 }
 
 function describeService(host: HostFacts): string {
@@ -38,10 +43,10 @@ function describeService(host: HostFacts): string {
   return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${withArticle(runningRole)}.`;
 }
 
-function describeNode({ node, isInService }: HostFacts): string {
+function describeNode({ node }: HostFacts, works: boolean): string {
   if (node === null) return 'Its Node was not found.';
   // A Node stays Ready for some time after its kubelet stops, so its own condition is not enough.
-  const readiness = isInService ? 'Ready' : 'out of service';
+  const readiness = works ? 'Ready' : 'out of service';
   return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
 }
 
@@ -51,18 +56,13 @@ function describeFence(host: HostFacts): string {
     : 'It is fenced, but its guards are not active, so k3s can still start there.';
 }
 
-function adviseRepair({ intent }: ClusterState, host: HostFacts): string {
-  if (host.isTakenOut) return `run ${quoteCommands(uncordon(host.name))}`;
-  const again = isNodeOperation(intent) ? 'run this again' : 'run this commit again, or revert the commit';
-  return `fix the cause and ${again}`;
-}
-
 /** One sentence on a node that needs a repair. */
-function describeBriefly(host: HostFacts): string {
+function describeBriefly(host: HostFacts, works: boolean): string {
   if (host.service('server') === null) return describeService(host);
   const faults: string[] = [];
   if (host.runningRole === null) faults.push('k3s is stopped');
   else if (!host.isInService) faults.push('k3s is not ready');
+  else if (!works) faults.push('k3s may not be ready');
   if (host.node?.unschedulable) faults.push('the node is cordoned');
   // A node that works and is not cordoned needs a repair only because it is fenced.
   if (faults.length === 0) faults.push('k3s cannot start again');

@@ -1,5 +1,5 @@
-import type { Action } from '../../operations/step.js';
-import { isPreparatory, stopsService } from '../../operations/step-properties.js';
+import { type Action, stopsIdleService } from '../../operations/step.js';
+import { endsK3s, isPreparatory, startsService, stopsService } from '../../operations/step-properties.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import type { DesiredHost } from '../../state/desired.js';
 import { Facts } from '../../state/facts.js';
@@ -28,14 +28,15 @@ export function hostsToRollBack(
     .map(({ name }) => name);
 }
 
-/** The nodes that this run drained and should uncordon before it ends. */
+/** The nodes that this run drained and should uncordon before it ends. `facts` includes the effect of `executed`. */
 export function listNodesToUncordon(
   facts: Facts,
   executed: readonly PlannedStep[],
   isCancelled: boolean,
 ): readonly HostFacts[] {
-  // A drain that failed may have left its cordon behind. A cancelled one has lifted it.
-  const effective = executed.filter(({ state, action }) => state === 'done' || (action === 'drain' && !isCancelled));
+  // A drain that failed or was cancelled tries to lift its cordon, and may not have succeeded.
+  const effective = executed.filter(({ state, action }) => state === 'done' || action === 'drain');
+  const stopped = findStoppedHosts(executed, isCancelled);
   const restarting = findUnverifiedRestarts(facts, executed, isCancelled);
   return facts.hosts.filter((host) => {
     // A node whose restart has begun is uncordoned only once it has been verified.
@@ -44,10 +45,30 @@ export function listNodesToUncordon(
       (step) => step.host === host.name && CORDON_ACTIONS.includes(step.action),
     );
     if (lastCordonStep?.action !== 'drain') return false;
-    // A fenced or broken node stays cordoned after a failure, so that the next run resumes with it.
-    const isWorking = host.isSteady && host.node?.ready === true && !host.hasFenceFile;
-    return isCancelled || (isWorking && host.isCordonedByUs);
+    // A stopped, fenced or broken node stays cordoned, so that it gets no pods and the next run resumes with it.
+    if (stopped.has(host.name) || host.hasFenceFile) return false;
+    // A cancellation may have cut the last observation short, so a host that it lacks does not count as broken.
+    if (isCancelled) return host.isSteady || host.current === null;
+    return host.isSteady && host.node?.ready === true && host.isCordonedByUs;
   });
+}
+
+/**
+ * The hosts on which this run has stopped or started k3s, and which it has not seen ready since. Their Nodes prove
+ * nothing, because a Node stays Ready for some time after its kubelet has stopped.
+ */
+export function findStoppedHosts(executed: readonly PlannedStep[], isCancelled: boolean): ReadonlySet<string> {
+  const hosts = new Set<string>();
+  for (const step of executed) {
+    // A cancelled run does not observe what a failed step has done, so it assumes the worst.
+    const mayHaveActed = step.state === 'done' || isCancelled;
+    const interruptsK3s = (endsK3s(step) || startsService(step)) && !stopsIdleService(step);
+    if (interruptsK3s && mayHaveActed) hosts.add(step.host);
+    // The planner uncordons only a node that it has seen working.
+    const showsReadiness = step.action === 'await-ready' || step.action === 'uncordon';
+    if (showsReadiness && step.state === 'done') hosts.delete(step.host);
+  }
+  return hosts;
 }
 
 /** The steps that begin or end this run's responsibility for a cordon. */

@@ -45,7 +45,7 @@ export async function rollBackRoleChanges(
 export async function uncordonAbandonedNodes(run: ClusterRun): Promise<void> {
   const { view, steps, outcome, options } = run;
   const isCancelled = options.signal.aborted;
-  const abandoned = listNodesToUncordon(view.facts(), steps.started, isCancelled);
+  const abandoned = listNodesToUncordon(view.factsAfterSteps(), steps.started, isCancelled);
   await hostLimit(options).map(abandoned, async ({ name }) => {
     const step = { action: 'uncordon', host: name, why: 'The role change was abandoned.' } as const;
     const result = await executeStep(step, createStepContext(run, new Map()));

@@ -4,9 +4,8 @@ import type { Note } from '../../operations/refusal.js';
 import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
 import { demotionNotes } from '../../plan/notes/state-notes.js';
-import { predict } from '../../plan/prediction/predict-step.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
-import { Facts } from '../../state/facts.js';
+import { findStoppedHosts } from '../../plan/role-change/rollback.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
 
@@ -38,13 +37,19 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
     return;
   }
 
-  // A cancelled run has no time to observe what its last steps have done, so their effect is predicted.
-  const facts = new Facts(steps.doneSinceObservation.reduce((state, step) => predict(step, state), view.state));
+  const facts = view.factsAfterSteps();
   const { failedHosts } = outcome;
-  const touched = facts.hosts.filter(
-    (host) => failedHosts.includes(host.name) || host.isCordonedByUs || host.did('drain'),
-  );
-  notes.unshift(...touched.map((host) => nodeStateNote(facts, host)), ...memberCountNotes(facts));
+  const isCancelled = outcome.ending === 'cancelled';
+  const stopped = findStoppedHosts(steps.started, isCancelled);
+  const touched = facts.hosts.filter((host) => {
+    const hasLeftCluster = host.desiredRole === 'nobody' && host.node === null;
+    if (hasLeftCluster && !failedHosts.includes(host.name)) return false;
+    if (failedHosts.includes(host.name) || stopped.has(host.name)) return true;
+    return host.isCordonedByUs || host.did('drain') || (host.hasFenceFile && host.did('write-role'));
+  });
+  // Any other run has observed the hosts since their last step.
+  const nodeStates = touched.map((host) => nodeStateNote(host, isCancelled && stopped.has(host.name)));
+  notes.unshift(...nodeStates, ...memberCountNotes(facts));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.
   steps.replaceRemainingNotes(

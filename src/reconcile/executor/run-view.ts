@@ -1,6 +1,7 @@
 import { buildPlanOutline, makePlan } from '../../plan/make-plan.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
+import { predict } from '../../plan/prediction/predict-step.js';
 import { withRollback } from '../../plan/role-change/rollback.js';
 import type { ClusterState } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';
@@ -65,6 +66,11 @@ export class RunView {
 
   facts(): Facts {
     return new Facts(this.state);
+  }
+
+  /** A cancelled run has no time to observe what its last steps have done, so this predicts their effect. */
+  factsAfterSteps(): Facts {
+    return new Facts(this.#steps.doneSinceObservation.reduce((state, step) => predict(step, state), this.state));
   }
 
   /** Adopts a new observation, and plans the remaining steps from it. */

@@ -58,7 +58,8 @@ function hasBegunSteps({ steps }: ClusterPlan): boolean {
   return steps.some(({ state }) => state !== 'to-come');
 }
 
-function lacksReview(plan: ClusterPlan): boolean {
+/** The run was stopped by `require-reviewed-plan` before its first step. */
+export function lacksReview(plan: ClusterPlan): boolean {
   return plan.steps.length > 0 && !hasBegunSteps(plan) && plan.refusals.some(({ code }) => code === 'plan-differs');
 }
 

@@ -1,13 +1,14 @@
 // Words the goals of a plan as one line, such as "Promote n4 to server and demote n3 to agent."
 
 import { findRoleVariable } from '../../fleet/diff/causes.js';
+import { changesMemberList, isDisruptive, startsService } from '../../operations/step-properties.js';
 import { changesRoles, type Goal, type HostGoalKind, type MaintenanceGoal } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import { capitalize, sentence } from '../../text/sentences.js';
 
 /** The parts of a plan that its purpose is worded from. */
-type PlanOutline = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'>;
+type PlanOutline = Pick<ClusterPlan, 'cluster' | 'purpose' | 'changes'> & Partial<Pick<ClusterPlan, 'steps'>>;
 
 /** Builds an imperative clause from a formatted list of hosts. */
 type Clause = (hosts: string, goal: Goal) => string;
@@ -98,9 +99,25 @@ function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal
   return `${action}${request.usesCommand ? ' with your command' : ''}${order}.`;
 }
 
-function describeHostGoals({ cluster, purpose }: PlanOutline): string {
-  const addsServers = ({ kind }: Goal): boolean => kind === 'promote' || kind === 'add-server';
-  const clauses = purpose.flatMap((goal) => {
+function addsServers({ kind }: Goal): boolean {
+  return kind === 'promote' || kind === 'add-server';
+}
+
+/** The goals in the order in which the run begins them. Among those without steps, new servers come first, as usual. */
+function inOrderOfSteps({ purpose, steps = [] }: PlanOutline): readonly Goal[] {
+  // Files are written on many hosts before the first change, so those steps say nothing about the order.
+  const changing = steps.filter((step) => isDisruptive(step) || startsService(step) || changesMemberList(step));
+  const position = (goal: Goal): number => {
+    const index = changing.findIndex(({ host }) => goal.hosts.includes(host));
+    if (index >= 0) return index;
+    return addsServers(goal) ? changing.length : changing.length + 1;
+  };
+  return purpose.toSorted((one, other) => position(one) - position(other));
+}
+
+function describeHostGoals(plan: PlanOutline): string {
+  const { cluster, purpose } = plan;
+  const clauses = inOrderOfSteps(plan).flatMap((goal) => {
     // The list of new servers is never shortened.
     const hosts = formatList(goal.hosts, addsServers(goal) ? goal.hosts.length : undefined);
     return goal.kind in CLAUSES ? CLAUSES[goal.kind as HostGoalKind](hosts, goal) : [];

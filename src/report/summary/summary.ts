@@ -14,8 +14,8 @@
 // 2. A *situation*: one circumstance that explains what a drift check has found, such as an interrupted apply.
 
 import type { ClusterPlan } from '../../plan/plan.js';
-import { count } from '../../text/sentences.js';
-import { type Item, type Line, lineText } from '../block.js';
+import { count, firstSentence } from '../../text/sentences.js';
+import { type Item, type Line, prefixLabel } from '../block.js';
 import { summarizeApply } from '../commands/apply.js';
 import { summarizeDrainOrUncordon } from '../commands/drain-and-uncordon.js';
 import { summarizePurge } from '../commands/purge-keys.js';
@@ -25,11 +25,19 @@ import type { RunReport } from '../run-report.js';
 import { summarizePreflight } from '../sections/preflight.js';
 import { selectFindings } from '../select-findings.js';
 import { explainNoSteps } from './no-steps.js';
+import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
 
-/** The whole summary as lines, including the first refusal or warning. */
+/** The whole summary as lines, including the first refusal or warning. Nodes that need a repair come first. */
 export function listSummaryLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
-  return joinSummary(summarizeWithFindings(report, plan));
+  return [...describeNodesOutOfService(plan), ...joinSummary(summarizeWithFindings(report, plan))];
+}
+
+/** The summary for the end of a log. Nothing follows it there, so it does not refer to further findings. */
+export function listClosingLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
+  if (!plan.cluster.valid) return [describeInvalidInventory(plan), ...selectFindings(plan).errors.slice(0, 1)];
+  const findings = { firstFinding: describeFirstFinding(plan).slice(0, 1), preflight: [] };
+  return [...describeNodesOutOfService(plan), ...joinSummary(summarize(report, plan, findings))];
 }
 
 /** The summary for a caller that lists all refusals and warnings itself. */
@@ -46,13 +54,18 @@ export function describeResult(report: RunReport, plan: ClusterPlan): string {
   if (plan.drift?.headline) return plan.drift.headline;
   if (!plan.cluster.valid) {
     const [firstError] = selectFindings(plan).errors;
-    return lineText(firstError ?? describeInvalidInventory(plan));
+    return asTitle(firstError ?? describeInvalidInventory(plan));
   }
   // A stale commit without any drift does not lead the summary, so it does not become the title either.
   if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   const { previewNotice, body } = summarizeWithFindings(report, plan);
-  const firstLine = lineText(body[0] ?? '');
+  const firstLine = asTitle(body[0] ?? '');
   return previewNotice === undefined ? firstLine : `Preview: ${firstLine}`;
+}
+
+/** A finding begins with its cause. Its fix and its code are left to the summary. */
+function asTitle(line: Line): string {
+  return typeof line === 'string' ? line : prefixLabel(line, firstSentence(line.text));
 }
 
 /** The sentence that introduces the errors of an invalid cluster. */
@@ -123,7 +136,8 @@ function isStaleWithoutDrift({ situation, steps, refusals }: ClusterPlan): boole
 /** The first refusal or, if there is none, the first warning. */
 function describeFirstFinding(plan: ClusterPlan): readonly Line[] {
   const { refusals, refusalLabel, warnings } = selectFindings(plan);
-  if (refusals.length > 0) return showFirstAndCountOthers(refusals, refusalLabel, 'more refusal');
+  const noun = plan.drift === undefined ? 'more refusal' : 'more problem';
+  if (refusals.length > 0) return showFirstAndCountOthers(refusals, refusalLabel, noun);
   return showFirstAndCountOthers(warnings, 'Warning', 'more warning');
 }
 

@@ -1,17 +1,21 @@
 // What a report says about a run that is still in progress, has failed or was cancelled.
 
 import { commandFor } from '../../messages/option-names.js';
-import { COMMANDS } from '../../operations/command-properties.js';
+import { changesRoles } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
+import { formatList } from '../../text/lists.js';
 import { count, sentence } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
+import { listReportedFailures, selectFindings } from '../select-findings.js';
 import { describeStep } from '../step-descriptions.js';
+import { executesSteps } from '../verdict.js';
 import { describePurpose } from './purpose.js';
 
 export const describeNothingToResume = (): string =>
   `Nothing is left to resume. Check the result with ${commandFor('status')}.`;
+export const SAME_COMMAND = 'the same command again';
 
 /** Whether the run has failed or was cancelled. */
 export function isInterrupted({ failures, cancelled }: RunReport): boolean {
@@ -27,13 +31,23 @@ export function countDoneSteps(steps: readonly PlannedStep[]): number {
   return steps.filter(({ state }) => state === 'done').length;
 }
 
+/** Whether the run has ended without reaching the end of its plan, because it was interrupted or refused. */
+export function hasStoppedShort(report: RunReport, { steps, refusals }: ClusterPlan): boolean {
+  if (!executesSteps(report) || !report.isFinished) return false;
+  return isInterrupted(report) || refusals.length > 0 || countDoneSteps(steps) < steps.length;
+}
+
 /**
- * Formats the completed steps, as in `3 of 8 steps`. After a failure, the remaining steps are no longer those that were
- * planned, so the total is omitted.
+ * Such as `Cancelled after 3 of 8 steps.` After a failure, the remaining steps are no longer those that were planned,
+ * so the total is omitted.
  */
-export function formatDoneSteps(steps: readonly PlannedStep[], hasFailed: boolean): string {
+export function describeStop(report: RunReport, clusters: readonly ClusterPlan[]): string {
+  const outcome = report.cancelled ? 'Cancelled' : 'Failed';
+  const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
   const done = countDoneSteps(steps);
-  return hasFailed ? count(done, 'step') : `${done} of ${count(steps.length, 'step')}`;
+  if (!executesSteps(report) || done === 0) return `${outcome}.`;
+  const hasFailed = listReportedFailures(report).length > 0;
+  return `${outcome} after ${hasFailed ? count(done, 'step') : `${done} of ${count(steps.length, 'step')}`}.`;
 }
 
 /** Once a restart or an upgrade has deleted its record, the same command would begin anew instead of resuming. */
@@ -41,15 +55,17 @@ export function hasEndedMaintenance(steps: readonly PlannedStep[]): boolean {
   return steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
 }
 
-/** The purpose of the run, how far it has come, and either its current step or how to resume it. */
+/** How far the run has come, its purpose, and either its current step or why it stopped and how to resume it. */
 export function describeUnfinishedRun(report: RunReport, plan: ClusterPlan): readonly Line[] {
-  const purpose = describePurpose(plan);
-  const completed = `Completed ${formatDoneSteps(plan.steps, report.failures.length > 0)}.`;
-  if (!report.isFinished) return [purpose, ...describeProgress(report, plan, completed)];
-  return [purpose, describeInterruption(report), `${completed} ${describeHowToResume(report, plan)}`];
+  if (!report.isFinished) return [describePurpose(plan), ...describeProgress(report, plan)];
+  const lines: Line[] = [describeStop(report, [plan])];
+  const [failure] = listReportedFailures(report);
+  if (failure !== undefined) lines.push({ code: null, label: 'Cause', text: sentence(failure.cause) });
+  return [...lines, ...describeRollback(plan), ...describeRemainingWork(plan), describeHowToResume(report, plan)];
 }
 
-function describeProgress({ waitsFor }: RunReport, { steps }: ClusterPlan, completed: string): readonly string[] {
+function describeProgress({ waitsFor }: RunReport, { steps }: ClusterPlan): readonly string[] {
+  const completed = `Completed ${countDoneSteps(steps)} of ${count(steps.length, 'step')}.`;
   const running = steps.filter(({ state }) => state === 'running').map(describeStep);
   const lines = [running.length === 0 ? completed : `${completed} In progress: ${running.join('. ')}.`];
   if (waitsFor !== null) lines.push(sentence(waitsFor));
@@ -58,14 +74,22 @@ function describeProgress({ waitsFor }: RunReport, { steps }: ClusterPlan, compl
   return lines;
 }
 
-function describeInterruption({ cancelled, failures }: RunReport): Line {
-  if (cancelled) return 'The run was cancelled.';
-  return { code: null, label: 'Failed', text: sentence(failures[0]?.cause ?? '') };
+function describeRollback(plan: ClusterPlan): readonly string[] {
+  const needRepair = selectFindings(plan).nodeStates.flatMap(({ brief, hosts }) => (brief === null ? [] : hosts));
+  const rolledBack = plan.purpose.flatMap(({ kind, hosts }) => (kind === 'roll-back' ? hosts : []));
+  const returned = rolledBack.filter((name) => !needRepair.includes(name));
+  return returned.length === 0 ? [] : [`The rollback returned ${formatList(returned)} to service.`];
 }
 
-function describeHowToResume({ failures, plan: { mode } }: RunReport, { steps }: ClusterPlan): string {
+function describeRemainingWork(plan: ClusterPlan): readonly string[] {
+  if (countDoneSteps(plan.steps) === plan.steps.length) return [];
+  const purpose = plan.purpose.filter(({ kind }) => kind !== 'roll-back');
+  return purpose.length === 0 ? [] : [`Unfinished: ${describePurpose({ ...plan, purpose })}`];
+}
+
+function describeHowToResume(report: RunReport, { steps, purpose }: ClusterPlan): string {
   if (hasEndedMaintenance(steps)) return describeNothingToResume();
-  const isApply = COMMANDS[mode].run === 'apply' && !COMMANDS[mode].isDestructive;
-  const repeat = isApply ? 'Apply the same commit' : 'Run the same command';
-  return failures[0]?.fix ?? `${repeat} again to resume.`;
+  const resume = listReportedFailures(report)[0]?.fix ?? `To continue, run ${report.repeat ?? SAME_COMMAND}.`;
+  const canBeReverted = purpose.some((goal) => changesRoles(goal) && goal.kind !== 'rejoin');
+  return canBeReverted ? `${resume} To give the change up, revert its commit.` : resume;
 }

@@ -281,6 +281,13 @@ describe('a cordon', () => {
     expect(node()).toEqual({ isCordoned: true, cordonedBy: null });
   });
 
+  it('set by an earlier run survives a failed drain', async () => {
+    expect(await drain()).toEqual(OK);
+    cluster.abort.abort();
+    expect(await drain()).toEqual(failure(/cancelled/));
+    expect(node()).toEqual({ isCordoned: true, cordonedBy: RUN });
+  });
+
   it('set by an operator survives a drain, a failed drain and an uncordon', async () => {
     cluster.node('mini', {}, { unschedulable: true });
     expect(await drain()).toEqual(OK);

@@ -14,7 +14,7 @@ const PIPE = { isTTY: false } as NodeJS.WriteStream;
 function recorder() {
   const lines: string[] = [];
   const write = (line: string) => void lines.push(line);
-  return { lines, logger: { group: write, info: write } as unknown as Logger };
+  return { lines, logger: { group: (name) => name && write(`group: ${name}`), info: write } as unknown as Logger };
 }
 const reportOf = (plan: object, waitsFor: string | null = null) =>
   ({ plan: { clusters: [plan] }, waitsFor }) as unknown as RunReport;
@@ -26,6 +26,13 @@ async function failPromotion(view: ProgressView) {
     options: { progress: (plan: ClusterPlan) => progress.update(reportOf(plan)) },
   });
 }
+
+test("only the operator's command opens a group of the log", () => {
+  const { lines, logger } = recorder();
+  const log = createStepLog(logger);
+  for (const action of ['run-command', 'uncordon']) log.step({ action, host: 'n1', number: 1 }, 2);
+  expect(lines).toEqual(['group: 1/2  Run the command for n1', '1/2  Uncordon n1']);
+});
 
 test('a failed promotion keeps one total, marks its rollback and names the failed step', async () => {
   const { lines, logger } = recorder();

@@ -71,7 +71,7 @@ test('a failed promotion is undone, also with require-reviewed-plan, and the rep
 test('a rollback that fails says that the node is out of service', async () => {
   const { plan } = await applyToModel(MOVE, { failing: 'start-service' });
   const notes = plan.notes.map(({ message }) => message).join('\n');
-  expect(notes).toMatch(/k3s is not running on n4. Its Node is out of service and cordoned.*revert the commit/);
+  expect(notes).toMatch(/k3s is not running on n4. Its Node is out of service and cordoned/);
   expect(notes).toContain('The rollback did not finish.');
 });
 

@@ -225,7 +225,7 @@ describe('repairs', { timeout: 60_000 }, () => {
 });
 
 describe('headlines', () => {
-  const HEADLINE = 'Demote n2 to agent and promote n4 to server.';
+  const HEADLINE = 'Promote n4 to server and demote n2 to agent.';
 
   test('a finished apply describes the change that it observed at its start', async () => {
     expect(describePurpose((await apply({})).plan)).toBe(HEADLINE);

@@ -203,13 +203,15 @@ test('a job that starts late changes nothing if the inventory has changed since,
   const late = on.mergeWithoutJob('move', 'squash');
   const moved = on.sha('main');
   on.session.revert();
+  // The job reads the branch of its event, whichever one the repository's HEAD names.
+  on.session.switchTo('move');
   const before = on.session.state.machines;
   for (const event of [late, plainEvent('workflow_dispatch', moved)]) {
     const { check } = await on.start(event, { inputs: { mode: 'apply' } });
     expect(check.title).toContain(`Commit ${on.sha('main').slice(0, 12)} has superseded`);
   }
   // A force push supersedes it too.
-  on.session.shell(`git reset -q --hard ${moved}^`);
+  on.session.shell(`git switch -qC main ${moved}^`);
   expect((await on.start(late)).check.title).toContain('has superseded');
   expect(on.session.state.machines).toEqual(before);
 

@@ -4,7 +4,7 @@ import { repositoryUrl } from '../../github/urls.js';
 import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
 import { createSops } from '../../loading/secrets/sops.js';
-import { COMMANDS } from '../../operations/command-properties.js';
+import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
 import { type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan, Plan } from '../../plan/plan.js';
 import type { RunReport } from '../../report/run-report.js';
@@ -36,7 +36,18 @@ export async function createContext(
   repository: Repository,
 ): Promise<CommandContext> {
   const sops = createSops({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
-  const fleets = await readFleets(repository, event.head, event.base, settings, io.mask, sops, audienceOf(io));
+  // A workflow may change hosts only on the fleet branch, so the event of such a run names that branch.
+  const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && changesHosts(event.mode);
+  const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
+  const fleets = await readFleets(
+    repository,
+    event.head,
+    event.base,
+    { ...settings, branch },
+    io.mask,
+    sops,
+    audienceOf(io),
+  );
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(settings, event, io, fleets, repository);
   const commitRules = chooseCommitRules(settings, event, io, fleets);

@@ -3,7 +3,7 @@
 
 import type { Logger } from '../messages/logger.js';
 import { COMMANDS } from '../operations/command-properties.js';
-import type { Block } from '../report/block.js';
+import { type Block, textBlocks } from '../report/block.js';
 import { describeFirstError } from '../report/commands/status.js';
 import { statusToTerminal } from '../report/commands/status-terminal.js';
 import { buildDocument, formatTitle } from '../report/document.js';
@@ -129,8 +129,8 @@ function logReport(report: RunReport, blocks: readonly Block[], hasFailed: boole
   if (isFolded) logger.group('Full report');
   logBlocks(report, loggedBlocks?.(report) ?? withCodeReference(blocks), destinations);
   if (isFolded) logger.group(null);
-  if (hasFailed && isOnRunner()) logger.error(titleOf(report));
   if (isFolded) logBlocks(report, buildLogEnding(report), destinations);
+  if (hasFailed && isOnRunner()) logger.error(titleOf(report));
 }
 
 function logBlocks({ status }: RunReport, blocks: readonly Block[], { terminal, logger }: Destinations): void {
@@ -141,9 +141,14 @@ function logBlocks({ status }: RunReport, blocks: readonly Block[], { terminal, 
 }
 
 /** Renders a report within GitHub's size limit for issues and comments. */
-export function renderIssue(report: RunReport, docs: string | null): { readonly title: string; readonly body: string } {
+export function renderIssue(
+  report: RunReport,
+  docs: string | null,
+  closing: readonly string[] = [],
+): { readonly title: string; readonly body: string } {
   const { title } = checkRunOutput(report, docs);
-  return { title, body: toMarkdown(buildDocument(report), LIMITS.issue, docs, sourceOf(report)) };
+  const blocks = [...buildDocument(report), ...textBlocks(closing)];
+  return { title, body: toMarkdown(blocks, LIMITS.issue, docs, sourceOf(report)) };
 }
 
 /** Publishes an error that ended the run without a report. */

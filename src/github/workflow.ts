@@ -2,6 +2,7 @@ import { context } from '@actions/github';
 import { branchName } from '../git/refs.js';
 import type { Logger } from '../messages/logger.js';
 import { messagesUrl } from '../messages/manual.js';
+import { commandFor } from '../messages/option-names.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { findWorstCluster } from '../report/commands/drift.js';
 import { escapeProse } from '../report/formats/escape.js';
@@ -143,6 +144,7 @@ function describeDrift(report: RunReport): Drift | null {
   const severity = findWorstCluster(report.plan)?.drift?.severity;
   if (severity === undefined) return null;
   const servers = report.plan.clusters.flatMap((cluster) => cluster.drift?.servers ?? []);
+  const closing = `After a repair by hand, run ${commandFor('drift')} to check again and close this issue.`;
   // The ratings have no bearing on the drift. An unfit server still appears as a warning.
-  return { ...renderIssue({ ...report, fitness: new Map() }, messagesUrl()), severity, servers };
+  return { ...renderIssue({ ...report, fitness: new Map() }, messagesUrl(), [closing]), severity, servers };
 }

@@ -4,7 +4,7 @@ import { OnGitHub } from '../docs/on-github.js';
 import { adopted, MACS } from '../docs/samples/samples.js';
 import { FORM_URL } from '../helpers/front-end.js';
 import { followEdit, readForm } from '../helpers/read-advice.js';
-import { loseDatastore, powerOff } from '../model/events.js';
+import { loseDatastore, powerOff, reconnect } from '../model/events.js';
 
 // An operator who has only GitHub does what the Markdown says.
 
@@ -29,6 +29,12 @@ test('the drift issue leads through the rejoin of a Mac, and the replacement of 
   expect(log).toContain(FORM_URL);
   expect(readIssue() + log).not.toContain('fleet-role rejoin');
   expect((await on.manual(readForm(readIssue()))).check.title).toMatch(/^Applied: Rejoin mini3/);
+
+  on.session.state = powerOff(on.session.state, 'mini1');
+  await on.nightly();
+  on.session.state = reconnect(on.session.state, 'mini1');
+  await on.manual(readForm(readIssue()));
+  expect(on.github.issues.map(({ state }) => state)).toEqual(['closed', 'closed']);
 
   on.session.state = powerOff(on.session.state, 'mini1');
   await on.nightly();

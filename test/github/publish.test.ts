@@ -113,8 +113,8 @@ function applyOf(state: 'to-come' | 'running' | 'done', more: Partial<RunReport>
 describe("the job's log", () => {
   test.each([
     { report: applyOf('done'), ending: /^info: Applied: Promote node4 to server\.[^\n]*$/ },
-    { report: applyOf('to-come', { cancelled: true }), ending: /^error: Cancelled\.\n.*To continue, run .*commit\.$/s },
-    { report: invalid(), ending: /^error: .*\[unknown-role\] inventory\.yml:7: boss is not a role$/s },
+    { report: applyOf('to-come', { cancelled: true }), ending: /To continue, run .*commit\.\nerror: Cancelled\.$/ },
+    { report: invalid(), ending: /\[unknown-role\] .*\nerror: inventory\.yml:7: boss is not a role\.$/ },
   ])('folds the report, and ends with $ending', async ({ report, ending }) => {
     vi.spyOn(logger, 'group').mockImplementation((name) => void logger.lines.push(`<${name}>`));
     await publishReport(report, false, destinations());

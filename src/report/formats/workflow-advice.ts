@@ -53,7 +53,7 @@ function listDirections(workflow: CurrentWorkflow, text: string): readonly Item[
     const how = `The workflow file is ${fileUrl}. After an edit, start a new run, because a re-run uses the old file.`;
     lines.push({ code: null, text: how, url: fileUrl });
   }
-  if (/\brevert (?:it|that|the)\b/.test(text))
+  if (/\brevert (?:its?|that|the)\b/.test(text))
     lines.push({ code: null, text: 'To revert an edit, press "Revert" on its merged pull request, and merge that.' });
   return lines;
 }

@@ -38,7 +38,7 @@ export interface RunReport {
   readonly testMerge?: TestMerge | null;
   /** Set if the inventory has changed on a pull request's base branch after the plan's base. */
   readonly movedBase: MovedBase | null;
-  /** Set if the merge of this pull request would also apply an earlier change of its base branch. */
+  /** Set if the merge of this pull request would retry or revert an unapplied change of its base branch. */
   readonly unapplied?: UnappliedChange | null;
   /** By cluster name, for the clusters that were assessed. */
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
@@ -53,8 +53,8 @@ export interface RunReport {
 export interface UnappliedChange {
   /** The newest commit of the base branch whose apply has not succeeded. Null if no apply has run. */
   readonly failedCommit: string | null;
-  /** The clusters that it affects, each planned from the last applied commit to the pull request's merge. */
-  readonly plans: readonly ClusterPlan[];
+  /** The clusters in which the merge retries it, each planned from the last applied commit. Empty for a revert. */
+  readonly retried: readonly ClusterPlan[];
 }
 
 /** A failed step or run. Its `cause` is one line. */

@@ -184,7 +184,11 @@ function checkCommandInputs(settings: Settings): void {
     const modes = modesWhere(({ inputs }) => inputs.includes(misplaced))
       .join(', ')
       .replace(/, (?=\w+$)/, ' or ');
-    throw new UserError(`Only ${modes} accepts the ${optionNamed(misplaced)}. Remove it, or use the ${modes} command.`);
+    const fix = byFrontEnd({
+      action: 'Leave it out, or choose such a mode.',
+      cli: `Remove it, or use the ${modes} command.`,
+    });
+    throw new UserError(`Only ${modes} accepts the ${optionNamed(misplaced)}. ${fix}`);
   }
   if (settings.command !== null && !settings.command.includes('FLEET_ROLE_HOST')) {
     throw new UserError(

@@ -162,7 +162,7 @@ describe('after the apply of a reviewed move was refused', () => {
 
     const titleOf = async (branch: string, edit: () => unknown) => (await on.propose(branch, edit)).check.title;
     expect(await titleOf('readme', shell(on, 'echo text >README.md'))).toMatch(/^Nothing to do/);
-    expect(await titleOf('revert', shell(on, 'git revert -n -m1 main'))).not.toContain('retries');
+    expect(await titleOf('revert', shell(on, 'git revert -n -m1 main'))).toMatch(/^Merging takes back a change/);
     on.mergeWithoutJob('readme');
 
     const { check } = await on.propose('update', updateWorkflow(on));

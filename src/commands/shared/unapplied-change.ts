@@ -1,6 +1,6 @@
 // The merge of a pull request applies all that the fleet branch declares, and not only its own edit. For example, a move
 // is merged while its Mac is asleep, and the apply is refused. The next merge, which may only update the workflow, then
-// drains two nodes. The plan of that pull request has to say so.
+// drains two nodes. The plan of that pull request has to say so. The revert of that move, in turn, has nothing to undo.
 
 import { startsOnPush } from '../../github/push-filter.js';
 import { changedFiles } from '../../loading/fleet-reader.js';
@@ -26,11 +26,13 @@ export async function findUnappliedChange(context: CommandContext, report: RunRe
   const last = await findLastApplies(context, base);
   if (last === null || last.applied === base) return null;
 
-  const planned = new Set(report.plan.clusters.flatMap(listWork));
-  const plans = planInputs(fleets.head, await fleets.at(last.applied))
-    .map((input) => makePlan(input, intent, null))
-    .filter((plan) => plan.base !== null && listWork(plan).some((work) => !planned.has(work)));
-  return plans.length === 0 ? null : { failedCommit: last.failedCommit, plans };
+  const sinceApplied = planInputs(fleets.head, await fleets.at(last.applied)).map((input) =>
+    makePlan(input, intent, null),
+  );
+  if (sinceApplied.some((plan) => plan.base === null)) return null;
+  const retried = findOtherWork(sinceApplied, report.plan.clusters);
+  const isReverted = findOtherWork(report.plan.clusters, sinceApplied).length > 0;
+  return retried.length > 0 || isReverted ? { failedCommit: last.failedCommit, retried } : null;
 }
 
 async function startsApply({ repository, fleets, io }: CommandContext, base: string): Promise<boolean> {
@@ -52,6 +54,12 @@ async function findLastApplies({ repository, io }: CommandContext, tip: string):
   const oldest = unfinished.at(-1);
   const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
   return parent === undefined ? null : { applied: parent, failedCommit: unfinished[0] ?? null };
+}
+
+/** Those of `plans` that do something which none of `others` does. */
+function findOtherWork(plans: readonly ClusterPlan[], others: readonly ClusterPlan[]): readonly ClusterPlan[] {
+  const known = new Set(others.flatMap(listWork));
+  return plans.filter((plan) => listWork(plan).some((work) => !known.has(work)));
 }
 
 /** Keys for what a plan does, by which two plans can be compared. */

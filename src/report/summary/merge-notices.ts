@@ -21,13 +21,19 @@ function describeMovedBase({ movedBase }: RunReport): readonly [string, string] 
 
 function describeUnapplied({ unapplied }: RunReport): readonly [string, string] | null {
   if (!unapplied) return null;
-  const { plans, failedCommit } = unapplied;
+  const { retried, failedCommit } = unapplied;
   const cause =
     failedCommit === null
       ? 'No run on GitHub has applied the latest inventory of the base branch.'
       : `The apply of commit ${failedCommit.slice(0, 12)} has not succeeded.`;
+  if (retried.length === 0) {
+    return [
+      'Merging takes back a change that has not been applied completely.',
+      `${cause} The merge undoes only what has been done on the hosts, which may be less than the plan below.`,
+    ];
+  }
   return [
-    `Merging retries an unapplied change: ${plans.map(describePurpose).join(' ')}`,
+    `Merging retries an unapplied change: ${retried.map(describePurpose).join(' ')}`,
     `${cause} If that change is no longer wanted, revert it before you merge this pull request.`,
   ];
 }

@@ -156,7 +156,8 @@ test('inventory text cannot inject content into the check run, summary, outputs,
     expect(planOf(result).clusters[0]?.problems.length).toBeGreaterThan(5);
     expect(forgedIn(withoutOwnLinks(result.summary))).toEqual([]);
     expect(hiddenIn(result.outputs['failure-reason'] ?? '')).toEqual([]);
-    for (const [, command] of result.log.matchAll(/^\s*::([^\s:]*)|##\[/gm)) {
+    const withoutOwnGroup = result.log.replace('::group::Full report\n', '').replace('::endgroup::\n', '');
+    for (const [, command] of withoutOwnGroup.matchAll(/^\s*::([^\s:]*)|##\[/gm)) {
       expect(['add-mask', 'debug', 'notice', 'warning', 'error']).toContain(command);
     }
     expect(result.annotations.map(({ message }) => message)).not.toContain('forged');

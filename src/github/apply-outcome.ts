@@ -16,7 +16,7 @@ type FleetInputs = Pick<Settings, 'inventory' | 'dryRun'>;
  * format is fixed.
  */
 export function checkRunId(mode: Mode, { inventory, dryRun }: FleetInputs): string {
-  return `fleet-role ${mode}${dryRun ? ' dry-run' : ''} ${digest(inventory)}`;
+  return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${digest(inventory)}`;
 }
 
 /** A repository with several inventories has one job for each, and their check runs need distinct names. */

@@ -199,7 +199,7 @@ describe('a command that may leave a node unchanged', () => {
     expect(refusals).toMatchObject([{ message: saying('add allow-unchanged: true') }]);
     expect(await advice()).not.toContain('allow-unchanged');
     await fleet.run('restart', { ...RECIPE, command: fails });
-    expect(await advice()).toContain('your --command and --allow-unchanged');
+    expect(await advice()).toContain('your command and allow-unchanged');
     expect(await fleet.run('restart', RECIPE)).toMatchObject(DONE);
   });
 

@@ -52,7 +52,7 @@ on:
         description: "rollout: drain and restart the nodes that need it, one at a time"
         type: boolean
       force:
-        description: "force (force-unreachable): remove unreachable servers from etcd. Power them off first."
+        description: "force (force-unreachable): remove unreachable servers from etcd, and forget deleted hosts. Power them off first."
         type: boolean
       abandon:
         description: "abandon: give up an unfinished restart or upgrade"

@@ -105,8 +105,10 @@ function addsServers({ kind }: Goal): boolean {
 
 /** The goals in the order in which the run begins them. Among those without steps, new servers come first, as usual. */
 function inOrderOfSteps({ purpose, steps = [] }: PlanOutline): readonly Goal[] {
-  // Files are written on many hosts before the first change, so those steps say nothing about the order.
-  const changing = steps.filter((step) => isDisruptive(step) || startsService(step) || changesMemberList(step));
+  // Before the first change, files may be written and servers started on many hosts, which says nothing about the order.
+  const changing = steps
+    .filter((step) => !('restoresApi' in step))
+    .filter((step) => isDisruptive(step) || startsService(step) || changesMemberList(step));
   const position = (goal: Goal): number => {
     const index = changing.findIndex(({ host }) => goal.hosts.includes(host));
     if (index >= 0) return index;

@@ -46,10 +46,10 @@ test('init pins the tag that it once wrote, and advises on a workflow that the u
   const pinned = workflow();
   const earlier = pinned
     .replace(/github-action@.*/, 'github-action@v4')
-    .replace(/ {4}permissions:\n(?: {6}.*\n)+| +drift-issue.*\n/g, '');
+    .replace(/ {4}permissions:\n(?: {6}.*\n)+| +drift-issue.*\n|.*\n.*require-reviewed-plan.*\n/g, '');
   expect(pinned).toMatch(/issues: write.*drift-issue: true/s);
   await user.write(WORKFLOW_PATH, earlier);
-  expect(await init()).toContain('pin octo/fleet-role@v1 to a full commit SHA');
+  expect(await init('--action', 'octo/fleet-role@v1')).toContain('pin octo/fleet-role@v1 to a full commit SHA');
   expect(workflow()).toBe(pinned);
 
   await user.write(WORKFLOW_PATH, earlier.replace('  plan:\n', `$&    env:\n      KEY: \${{ secrets.AGE_KEY }}\n`));

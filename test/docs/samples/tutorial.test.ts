@@ -22,9 +22,9 @@ async function underSystemd() {
 
 async function onMacs() {
   const session = await adopted(MACS);
-  const move = omit(await session.run('move mini3 mini4'), 'Demote');
+  const move = omit(await session.run('move mini3 mini4'), 'Promote');
   session.commit();
-  expect(await session.run('apply')).toMatch(/Applied: Demote mini3 .* mini4 to server/);
+  expect(await session.run('apply')).toMatch(/Applied: Promote mini4 .* mini3 to agent/);
   return { 'mac-move': move };
 }
 

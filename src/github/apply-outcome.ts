@@ -6,8 +6,11 @@ import type { Settings } from '../settings/settings.js';
 import type { GitHub } from './client.js';
 import { digest } from './reviewed-plan.js';
 
-/** `unfinished`: each apply has failed, was refused or cancelled, or is still running. */
-export type ApplyOutcome = 'applied' | 'unfinished' | 'none';
+/**
+ * - `unfinished`: each apply has failed, was refused or cancelled, or is still running.
+ * - `drifted`: there was no apply, and a drift check has found something, which may be an unapplied commit.
+ */
+export type ApplyOutcome = 'applied' | 'unfinished' | 'drifted' | 'none';
 
 type FleetInputs = Pick<Settings, 'inventory' | 'dryRun'>;
 
@@ -38,8 +41,9 @@ export async function findApplyOutcome(
         id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs),
       )
       .map(({ conclusion }) => conclusion);
-  const applies = conclusionsOf('apply');
+  const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
   // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
-  if ([...applies, ...conclusionsOf('drift')].includes('success')) return 'applied';
-  return applies.length > 0 ? 'unfinished' : 'none';
+  if ([...applies, ...driftChecks].includes('success')) return 'applied';
+  if (applies.length > 0) return 'unfinished';
+  return driftChecks.length > 0 ? 'drifted' : 'none';
 }

@@ -170,6 +170,8 @@ function describeComparison(report: RunReport): string {
   const source = report.isWorkTree ? 'from the working tree' : `at ${shortenCommit(head)}${merge}`;
   const comparison = `${inventory ?? 'The inventory'} was read ${source}${describeBase(report)}.`;
   if (observed) return comparison;
+  if (report.unapplied === 'unknown')
+    return `${comparison} GitHub did not say whether that commit has been applied. If it has not, the merge applies it too.`;
   return (
     `${comparison} This plan is offline: hosts were not contacted, ` +
     'and are assumed to be healthy and to match the base commit.'

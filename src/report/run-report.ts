@@ -38,8 +38,8 @@ export interface RunReport {
   readonly testMerge?: TestMerge | null;
   /** Set if the inventory has changed on a pull request's base branch after the plan's base. */
   readonly movedBase: MovedBase | null;
-  /** Set if the merge of this pull request would retry or revert an unapplied change of its base branch. */
-  readonly unapplied?: UnappliedChange | null;
+  /** An unapplied change that this pull request's merge would retry or revert; `unknown` if GitHub did not answer. */
+  readonly unapplied?: UnappliedChange | 'unknown' | null;
   /** By cluster name, for the clusters that were assessed. */
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */

@@ -100,8 +100,10 @@ describe('a merge whose role changes no pull request showed', () => {
 
     await on.propose('update', updateWorkflow(on));
     expect((await on.merge('update')).check.title).toBe(check.title);
-    updateWorkflow(on)();
-    on.session.commit();
+    // A typo and its correction are pushed directly, and then the merge that an outdated clone has made by pulling.
+    on.session.shell('echo "}" >>inventory.yml; git commit -qam Typo; git revert --no-edit HEAD');
+    on.session.shell(`git switch -qc old first; git commit -q --allow-empty -m Old; git merge -q --no-edit main`);
+    on.session.shell('git switch -qC main');
     expect((await on.push()).check.title).toBe(check.title);
     expect(on.session.state.machines).toEqual(before);
 
@@ -178,7 +180,7 @@ describe('after the apply of a reviewed move was refused', () => {
     const on = await macs();
     const inputs = { 'require-reviewed-plan': 'true' };
     await refuseMove(on);
-    on.session.shell('echo text >README.md');
+    on.session.shell('git mv inventory.yml hosts.yml');
     on.session.commit();
     expect((await on.manual({ mode: 'apply' }, { inputs })).check.conclusion).toBe('success');
 
@@ -188,9 +190,17 @@ describe('after the apply of a reviewed move was refused', () => {
     expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
   });
 
-  test('a drift check shows that a terminal has applied it', SLOW, async () => {
+  test('drift checks lead past many commits, and show that a terminal has applied it', SLOW, async () => {
     const on = await macs();
     await refuseMove(on);
+    const addCommits = shell(on, 'for day in $(seq 30); do git commit -q --allow-empty -m "$day"; done');
+    addCommits();
+    await on.nightly();
+    addCommits();
+    expect((await on.propose('early', updateWorkflow(on))).check.title).toMatch(/^Merging retries/);
+    on.github.fail('GET', 403, 'Forbidden');
+    expect((await on.pullRequest('early')).check.summary).toContain('did not say whether that commit has been applied');
+
     await on.session.run('apply');
     expect((await on.nightly()).check.conclusion).toBe('success');
     expect((await on.propose('update', updateWorkflow(on))).check.title).toMatch(/^Nothing to do/);

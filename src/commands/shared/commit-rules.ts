@@ -21,7 +21,6 @@ export function chooseCommitRules(settings: Settings, event: RunContext, io: Io,
   const isOnlyForMerges = settings.requireReviewedPlan === 'merges';
   const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
   if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded };
-  const findPullRequest = async (commits: readonly string[]) =>
-    (await io.findReview?.(commits, head.inventory)) ?? OUTSIDE_WORKFLOW;
+  const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
   return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest } };
 }

@@ -10,21 +10,27 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
 import type { CommandContext } from './context.js';
 
-/** Each commit costs a request. The nightly drift check usually ends the search within a day's commits. */
-const MAX_COMMITS = 50;
+/** Each commit costs a request, and a job's token may make 1,000 in an hour. */
+const MAX_COMMITS = 300;
+/** The nightly drift check leaves a check run on each day's last commit, so a longer gap means that there is none. */
+const MAX_COMMITS_WITHOUT_CHECK = 50;
 
 interface LastApplies {
   readonly applied: string;
   readonly failedCommit: string | null;
 }
 
-/** Null if the base branch is known to be applied, if that is unknown, or if the merge starts no apply. */
-export async function findUnappliedChange(context: CommandContext, report: RunReport): Promise<UnappliedChange | null> {
+/** Null if the base branch is known to be applied, if no run tells, or if the merge starts no apply. */
+export async function findUnappliedChange(
+  context: CommandContext,
+  report: RunReport,
+): Promise<UnappliedChange | 'unknown' | null> {
   const { fleets, intent } = context;
   const base = fleets.base.commit;
   if (!report.isPullRequest || base === null || !(await startsApply(context, base))) return null;
   const last = await findLastApplies(context, base);
-  if (last === null || last.applied === base) return null;
+  if (last === null || last === 'unknown') return last;
+  if (last.applied === base) return null;
 
   const sinceApplied = planInputs(fleets.head, await fleets.at(last.applied)).map((input) =>
     makePlan(input, intent, null),
@@ -40,15 +46,21 @@ async function startsApply({ repository, fleets, io }: CommandContext, base: str
   return startsOnPush(io.env, after, changedFiles([...before.entries.keys(), ...after.entries.keys()], before, after));
 }
 
-async function findLastApplies({ repository, io }: CommandContext, tip: string): Promise<LastApplies | null> {
+async function findLastApplies(
+  { repository, io }: CommandContext,
+  tip: string,
+): Promise<LastApplies | 'unknown' | null> {
   if (io.findApplyOutcome === undefined) return null;
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
   const unfinished: string[] = [];
+  let withoutCheck = 0;
   for (const commit of commits.slice(0, MAX_COMMITS)) {
     const outcome = await io.findApplyOutcome(commit);
-    if (outcome === null) return null;
+    if (outcome === null) return 'unknown';
     if (outcome === 'applied') return { applied: commit, failedCommit: unfinished[0] ?? null };
     if (outcome === 'unfinished') unfinished.push(commit);
+    withoutCheck = outcome === 'none' ? withoutCheck + 1 : 0;
+    if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK) break;
   }
   // No run on GitHub has succeeded, so the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);

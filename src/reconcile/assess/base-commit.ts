@@ -13,7 +13,7 @@ import type { Intent } from '../../state/cluster-state.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 
 export interface HistoryOptions {
-  readonly repository: Pick<Repository, 'isAncestor' | 'placeOf' | 'firstParents'>;
+  readonly repository: Pick<Repository, 'isAncestor' | 'placeOf' | 'firstParents' | 'parents'>;
   readonly fleets: Fleets;
   /** Use the last applied commit as the base, instead of the commit from the event. */
   readonly usesLastAppliedBase: boolean;

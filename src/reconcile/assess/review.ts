@@ -1,37 +1,35 @@
 // Decides which of an apply's role changes count as reviewed, for the input `require-reviewed-plan`. An apply carries out
-// everything since the last applied commit, so each change is traced to its origin: the commit of the fleet branch that
-// declared it. The pull request that brought in that commit must have shown the change.
+// everything since the last applied commit, so each change is traced to its origin, the commit that declared it. The
+// pull request that brought in that commit must have shown the change.
 //
 // For example, the merge of pull request 7 promotes n4, and its apply is refused because n4 is asleep. The merge of pull
 // request 8 changes no role, but its apply promotes n4. That is reviewed, because the plan of 7 showed it.
 
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
-import type { Cluster, Role } from '../../fleet/fleet.js';
-import type { Repository } from '../../git/repository.js';
+import type { Cluster, Host, Role } from '../../fleet/fleet.js';
 import type { PullRequestReview } from '../../github/reviewed-plan.js';
-import type { Fleets } from '../../loading/read-fleets.js';
 import { UserError } from '../../messages/errors.js';
-import { findClusterAtBase, type PlanInput } from '../../plan/inputs/plan-inputs.js';
+import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import type { Review } from '../../state/cluster-state.js';
 import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
+import { compareWithHead, findOrigin, type History, type MatchesHead } from './origin.js';
 
 export interface ReviewRequirement {
   /** `require-reviewed-plan: merges`: whoever pushes directly or starts a manual run has chosen the change. */
   readonly isOnlyForMerges: boolean;
   /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
-  readonly findPullRequest: (commits: readonly string[]) => Promise<PullRequestReview>;
+  readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
 }
 
-export interface History {
-  readonly fleets: Fleets;
-  readonly repository: Pick<Repository, 'firstParents'>;
+interface Search extends History, Pick<ReviewRequirement, 'findPullRequest'> {
+  /** The commits that the hosts may still be at, newest first. */
+  readonly earlier: readonly string[];
 }
 
-type ReviewedChange = Role | 'nobody' | 'lost';
 /** Reads one thing that a cluster declares about a host. */
 type Declaration = (cluster: Cluster, host: string) => unknown;
 
-const hostIn = (cluster: Cluster, name: string) => cluster.hosts.find((host) => host.name === name);
+const hostIn = (cluster: Cluster, name: string): Host | undefined => cluster.hosts.find((host) => host.name === name);
 const declaredRole = (cluster: Cluster, host: string): Role | 'nobody' => hostIn(cluster, host)?.role ?? 'nobody';
 const declaredAddress: Declaration = (cluster, host) => hostIn(cluster, host)?.connection.host;
 
@@ -39,30 +37,32 @@ export async function findReviewedChanges(
   input: PlanInput,
   record: LastAppliedRecord | null,
   { isOnlyForMerges, findPullRequest }: ReviewRequirement,
-  history: History,
+  { fleets, repository }: History,
 ): Promise<Review> {
   const { cluster, hosts } = input.desired;
-  const head = history.fleets.head.commit;
+  const { commit: head, inventory } = fleets.head;
   const { removed = [], commits: unfinished = [], deferred = [] } = record?.pending ?? {};
-  const earlier = [...unfinished.toReversed(), input.baseCommit ?? head, ...removed.map(({ commit }) => commit)];
-  const ofHead = await findPullRequest([head]);
+  const recorded = [...unfinished.toReversed(), input.baseCommit ?? head, ...removed.map(({ commit }) => commit)];
+  const search = { fleets, repository, findPullRequest, earlier: recorded.filter((commit) => commit !== head) };
+  const ofHead = await findPullRequest([head], inventory);
   const accepted = new Set<string>();
   const reasons = new Set<string>();
 
-  const check = async (host: string, change: ReviewedChange, declarations: readonly Declaration[]): Promise<void> => {
-    const origin = await findOrigin(cluster, host, declarations, earlier, history);
+  const check = async (host: string, change: Role | 'nobody' | 'lost', declarations: readonly Declaration[]) => {
+    const comparisons = declarations.map((read) => compareWithHead(cluster, (each) => read(each, host), fleets));
+    const ofOrigin = await findReviewOfEdit(comparisons, search);
     // Without an origin, the apply repairs a host whose declaration has not changed. The head is then its only cause.
-    const review = origin === null ? ofHead : await findPullRequest(origin);
+    const review = ofOrigin ?? ofHead;
     const isShown = [review, ofHead].some((each) => each.includes(cluster.name, host, change));
     // An earlier apply has demoted or added this host, and could not reach it.
-    const wasDeferred = origin === null && change === 'agent' && deferred.includes(host);
+    const wasDeferred = ofOrigin === null && change === 'agent' && deferred.includes(host);
     if (isShown || wasDeferred || (isOnlyForMerges && review.isDirectPush)) accepted.add(`${change} ${host}`);
-    else if (origin !== null) reasons.add(review.reason);
+    else if (ofOrigin !== null) reasons.add(ofOrigin.reason);
   };
 
   try {
     for (const { host } of hosts) {
-      // A host that keeps its role and gets another address is a new machine, which has to join.
+      // A host that keeps its role and gets another address may be a new machine, which has to join.
       await check(host.name, declaredRole(cluster, host.name), [declaredRole, declaredAddress]);
       if (countInLostHosts(cluster, host.name) > 0) await check(host.name, 'lost', [countInLostHosts]);
     }
@@ -78,41 +78,35 @@ export async function findReviewedChanges(
   };
 }
 
-/**
- * The origin and the commits after it, for the first of the declarations that differs between the head and one of the
- * `earlier` commits. Null if none does.
- */
-async function findOrigin(
-  cluster: Cluster,
-  host: string,
-  declarations: readonly Declaration[],
-  earlier: readonly string[],
-  { fleets, repository }: History,
-): Promise<readonly string[] | null> {
-  for (const read of declarations) {
-    const isAsAtHead = async (commit: string): Promise<boolean> => {
-      const before = findClusterAtBase((await fleets.at(commit)).fleet, cluster, fleets.head);
-      return before?.readable === true && read(before, host) === read(cluster, host);
-    };
-    for (const since of earlier) {
-      if (since === fleets.head.commit || (await isAsAtHead(since))) continue;
-      const commits = await repository.firstParents(fleets.head.commit, since);
-      if (commits.length > 0) return commits.slice(0, await countLeading(commits, isAsAtHead)).toReversed();
+/** Traces the first of the declarations that an earlier commit does not share with the head. Null if there is none. */
+async function findReviewOfEdit(
+  comparisons: readonly MatchesHead[],
+  search: Search,
+): Promise<PullRequestReview | null> {
+  for (const matchesHead of comparisons) {
+    for (const since of search.earlier) {
+      if (await matchesHead(since)) continue;
+      const review = await findReviewOfOrigin(search.fleets.head.commit, since, matchesHead, search);
+      if (review !== null) return review;
     }
   }
   return null;
 }
 
-/**
- * Counts the commits at the start of the list that pass the test, which the first is known to do. Each test fetches a
- * commit, and a repository may have hundreds between two applies. So the stride doubles, and the last one is bisected.
- */
-async function countLeading(commits: readonly string[], test: (commit: string) => Promise<boolean>): Promise<number> {
-  let [passing, failing] = [0, commits.length];
-  for (let stride = 1; failing - passing > 1; stride *= 2) {
-    const index = Math.min(passing + stride, Math.floor((passing + failing) / 2));
-    if (await test(commits[index] ?? '')) passing = index;
-    else failing = index;
-  }
-  return failing;
+async function findReviewOfOrigin(
+  tip: string,
+  since: string,
+  matchesHead: MatchesHead,
+  search: Search,
+): Promise<PullRequestReview | null> {
+  const commits = await findOrigin(tip, since, matchesHead, search);
+  const [origin] = commits;
+  if (origin === undefined) return null;
+  // A plan is recorded under the path that the inventory had then.
+  const review = await search.findPullRequest(commits, (await search.fleets.at(origin)).fleet?.inventory ?? null);
+  if (!review.isDirectPush) return review;
+  // After `git pull` and a push, the former commits of the fleet branch are behind the second parent of a merge.
+  const [, merged] = await search.repository.parents(origin);
+  if (merged === undefined || !(await matchesHead(merged))) return review;
+  return (await findReviewOfOrigin(merged, since, matchesHead, search)) ?? review;
 }

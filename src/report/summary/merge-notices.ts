@@ -1,6 +1,7 @@
 // What the merge of a pull request does besides the plan that its check shows. These notices precede the plan, and the
 // first of them becomes the title, because a reviewer may read nothing else.
 
+import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { formatList } from '../../text/lists.js';
 import type { RunReport } from '../run-report.js';
 import { describePurpose } from './purpose.js';
@@ -20,7 +21,7 @@ function describeMovedBase({ movedBase }: RunReport): readonly [string, string] 
 }
 
 function describeUnapplied({ unapplied }: RunReport): readonly [string, string] | null {
-  if (!unapplied) return null;
+  if (!unapplied || unapplied === 'unknown') return null;
   const { retried, failedCommit } = unapplied;
   const cause =
     failedCommit === null
@@ -34,6 +35,6 @@ function describeUnapplied({ unapplied }: RunReport): readonly [string, string] 
   }
   return [
     `Merging retries an unapplied change: ${retried.map(describePurpose).join(' ')}`,
-    `${cause} If that change is no longer wanted, revert it before you merge this pull request.`,
+    `${cause} To apply that change by itself, run ${quoteCommands(APPLY)}. If it is no longer wanted, revert it before you merge this pull request.`,
   ];
 }

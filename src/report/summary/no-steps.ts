@@ -131,7 +131,7 @@ function describeSameInventory({ plan: { inventory, head } }: RunReport, { base 
 /** `why` is a clause without a full stop. */
 function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string): string {
   // A notice above says what the merge does.
-  if (report.unapplied) return `This pull request adds no change of its own: ${why}.`;
+  if (report.unapplied && report.unapplied !== 'unknown') return `This pull request adds no change of its own: ${why}.`;
   const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : 'Nothing to do:';
   return `${lead} ${why}. ${describeTopology(plan.cluster)}`;
 }

@@ -14,7 +14,9 @@ const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w
 
 /** The record of the role and membership changes that a pull request's plan shows. */
 export function recordPlan({ inventory, clusters }: Plan, pullRequest: number): string {
-  const digests = clusters.flatMap(({ cluster, changes, steps }) => {
+  const digests = clusters.flatMap(({ cluster, base, changes, steps }) => {
+    // Without a readable base, every host counts as added, and the report says that the changes are unknown.
+    if (base === null && steps.length === 0) return [];
     // An observed plan also shows repairs, in which the declared role stays the same.
     const repaired = new Set(steps.filter(showsRoleChange).map(({ host }) => host));
     return changes

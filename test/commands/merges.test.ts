@@ -100,8 +100,10 @@ describe('a merge whose role changes no pull request showed', () => {
 
     await on.propose('update', updateWorkflow(on));
     expect((await on.merge('update')).check.title).toBe(check.title);
-    // A typo and its correction are pushed directly, and then the merge that an outdated clone has made by pulling.
-    on.session.shell('echo "}" >>inventory.yml; git commit -qam Typo; git revert --no-edit HEAD');
+    on.session.shell('echo "}" >>inventory.yml; git commit -qam Typo');
+    await on.propose('correct', shell(on, 'git revert -n main'));
+    on.mergeWithoutJob('correct');
+    // An outdated clone pulls, and pushes that merge.
     on.session.shell(`git switch -qc old first; git commit -q --allow-empty -m Old; git merge -q --no-edit main`);
     on.session.shell('git switch -qC main');
     expect((await on.push()).check.title).toBe(check.title);

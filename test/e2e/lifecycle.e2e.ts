@@ -153,7 +153,7 @@ if (coversEveryOperation) {
   });
 }
 
-if (tool === 'k3s-ansible' || buildsImages) {
+if (tool === 'k3s-ansible' || (buildsImages && isFullSuite)) {
   stage('a server with disable-etcd is refused by name', async () => {
     const path = '/etc/rancher/k3s/config.yaml.d/split.yaml';
     const machine = fleet.machine('mini-2');

@@ -102,7 +102,7 @@ describe('a merge whose role changes no pull request showed', () => {
     expect((await on.merge('update')).check.title).toBe(check.title);
     on.session.shell('echo "}" >>inventory.yml; git commit -qam Typo');
     await on.propose('correct', shell(on, 'git revert -n main'));
-    on.mergeWithoutJob('correct');
+    expect((await on.merge('correct')).check.title).toBe(check.title);
     // An outdated clone pulls, and pushes that merge.
     on.session.shell(`git switch -qc old first; git commit -q --allow-empty -m Old; git merge -q --no-edit main`);
     on.session.shell('git switch -qC main');

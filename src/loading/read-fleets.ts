@@ -83,7 +83,8 @@ export async function readFleets(
   let movedBase: MovedBase | null = null;
   if (pullRequest !== undefined) {
     const { branch, tip } = pullRequest;
-    if (files !== requested) testMerge = { branch, files: await findLinesAtHead(atHead, requested) };
+    if (files !== requested)
+      testMerge = { branch, pullRequestHead: requested.commit, files: await findLinesAtHead(atHead, requested) };
     const moved = atBase === null ? [] : await listFilesChangedOnBranch(reader, atBase, tip);
     if (moved.length > 0) movedBase = { branch, files: moved };
   }

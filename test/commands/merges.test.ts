@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { OnGitHub } from '../docs/on-github.js';
-import { adopted, MACS } from '../docs/samples/samples.js';
+import { adopted, MACS, unadopted } from '../docs/samples/samples.js';
 import { type ActionEvent, plainEvent, pullRequestEvent } from '../helpers/events.js';
 import { MERGE_METHODS } from '../helpers/merges.js';
 import { powerOff, reconnect } from '../model/events.js';
@@ -77,6 +77,17 @@ describe('a pull request that is behind its base branch', () => {
       expect((await on.pullRequest('second')).check.title).not.toMatch(/out of date|mini3/);
     },
   );
+
+  test('has its own head and plan if only other files have changed, in a disabled cluster too', SLOW, async () => {
+    const on = await OnGitHub.of(await unadopted());
+    await on.nightly();
+    await on.propose('move', move(on, 'node3 node4'));
+    on.session.shell('echo text >README.md');
+    on.session.commit();
+    const { check } = await on.pullRequest('move');
+    expect(check.title).toMatch(/^Preview: Promote node4/);
+    expect(check.summary).toContain(`read at \`${on.sha('move').slice(0, 12)}\` and compared`);
+  });
 
   test('keeps its plan if it is merged before its job starts', SLOW, async () => {
     const on = await macs();

@@ -96,7 +96,10 @@ export function createReport(
   { event, fleets, settings, io, repository }: CommandContext,
   clusters: readonly ClusterPlan[],
 ): RunReport {
-  const { commit: head, inventory, clusters: declared } = fleets.head;
+  const { commit, inventory, clusters: declared } = fleets.head;
+  // Most pull requests are behind only in other files. Scripts that read the plan then get the commit that they know.
+  const sameAsMerge = fleets.testMerge?.files.length === 0 ? fleets.testMerge.pullRequestHead : null;
+  const head = sameAsMerge ?? commit;
   const clusterHosts = new Set(declared.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const base = findCommonBase(clusters);
   const plan: Plan = { mode: event.mode, base, head, inventory, observed: event.contactsHosts, clusters };
@@ -112,7 +115,7 @@ export function createReport(
     isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
-    testMerge: fleets.testMerge,
+    testMerge: sameAsMerge === null ? fleets.testMerge : null,
     movedBase: fleets.movedBase,
     explanation: null,
     fitness: new Map(),

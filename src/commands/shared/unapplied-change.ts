@@ -32,9 +32,9 @@ export async function findUnappliedChange(
   if (last === null || last === 'unknown') return last;
   if (last.applied === base) return null;
 
-  const sinceApplied = planInputs(fleets.head, await fleets.at(last.applied)).map((input) =>
-    makePlan(input, intent, null),
-  );
+  // The pull request's own plan previews a disabled cluster, so this one must too, or they could not be compared.
+  const inputs = planInputs(fleets.head, await fleets.at(last.applied), { preview: true });
+  const sinceApplied = inputs.map((input) => makePlan(input, intent, null));
   if (sinceApplied.some((plan) => plan.base === null)) return null;
   const retried = findOtherWork(sinceApplied, report.plan.clusters);
   const isReverted = findOtherWork(report.plan.clusters, sinceApplied).length > 0;

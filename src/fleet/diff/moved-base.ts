@@ -3,6 +3,7 @@
 /** The plan is that of GitHub's test merge, a commit that has the pull request merged into its base branch. */
 export interface TestMerge {
   readonly branch: string;
+  readonly pullRequestHead: string;
   /** The files of the inventory that differ between the test merge and the pull request's head. */
   readonly files: readonly LinesAtHead[];
 }

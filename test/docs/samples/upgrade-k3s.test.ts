@@ -8,6 +8,7 @@ import * as clusterModule from '../../../src/cluster/cluster.js';
 import * as clientModule from '../../../src/github/client.js';
 import * as hostsModule from '../../../src/hosts/hosts.js';
 import { setManualRoot } from '../../../src/messages/manual.js';
+import { setWorkflow } from '../../../src/messages/workflow-form.js';
 import * as waitModule from '../../../src/system/wait.js';
 import { parseCommandFile } from '../../helpers/action.js';
 import { USER_PATH } from '../../helpers/command.js';
@@ -179,7 +180,7 @@ describe('the scheduled workflow', { timeout: 60_000 }, () => {
         GITHUB_OUTPUT: outputs,
         GITHUB_SERVER_URL: git.url,
       };
-      const exitCode = await runAction();
+      const exitCode = await runAction().finally(() => setWorkflow(null));
       return { exitCode, result: parseCommandFile(readFileSync(outputs, 'utf8')).result };
     }
     return { simulation, github, commit, run };

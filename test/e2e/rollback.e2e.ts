@@ -93,7 +93,7 @@ if (isNative(tool)) {
       exitCode: 1,
       failedStep: 'start-service mini-3',
     });
-    expect(log).toMatch(/mini-3 runs as an agent. Its Node is Ready and schedulable.*on mini-3 logged: /s);
+    expect(log).toMatch(/The rollback returned mini-3 to service\..*on mini-3 logged: /s);
     await expectAgentRestored();
   });
 }

@@ -20,9 +20,12 @@ export function runUrl(env: Environment): string | null {
 /** The pages of the workflow that is running; null outside a workflow. */
 export function workflowUrls(env: Environment): { readonly formUrl: string; readonly fileUrl: string } | null {
   // Such as `octo/fleet/.github/workflows/fleet-role.yml@refs/heads/main`.
-  const [, name = '', file] = /^(.+?)\/\.github\/workflows\/([^/]+?\.ya?ml)@/.exec(env.GITHUB_WORKFLOW_REF ?? '') ?? [];
-  const repository = repositoryUrl(env, name);
-  if (repository === null || file === undefined) return null;
+  const [, name, file] = /^(.+?)\/\.github\/workflows\/([^/]+?\.ya?ml)@/.exec(env.GITHUB_WORKFLOW_REF ?? '') ?? [];
+  const repository = repositoryUrl(env, name ?? env.GITHUB_REPOSITORY ?? '');
+  if (repository === null) return null;
+  // A runner that does not name the file still has a reader with the form, who finds it among all workflows.
+  if (file === undefined)
+    return { formUrl: `${repository}/actions`, fileUrl: `${repository}/tree/HEAD/.github/workflows` };
   const path = encodePath(file);
   return {
     formUrl: `${repository}/actions/workflows/${path}`,

@@ -81,3 +81,8 @@ test.each([
 ])('the form of the workflow %s is at %s', (ref, url) => {
   expect(workflowUrls({ GITHUB_SERVER_URL: 'https://github.com', GITHUB_WORKFLOW_REF: ref })?.formUrl).toBe(url);
 });
+
+test("without the workflow's file name, the link leads to all workflows of the repository", () => {
+  const env = { GITHUB_SERVER_URL: 'https://github.com', GITHUB_REPOSITORY: 'octo/fleet' };
+  expect(workflowUrls(env)?.formUrl).toBe('https://github.com/octo/fleet/actions');
+});

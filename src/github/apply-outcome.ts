@@ -4,7 +4,7 @@
 import type { Mode } from '../operations/command-properties.js';
 import type { Settings } from '../settings/settings.js';
 import type { GitHub } from './client.js';
-import { digest } from './reviewed-plan.js';
+import { digest } from './hashes.js';
 
 /**
  * - `unfinished`: each apply has failed, was refused or cancelled, or is still running.

@@ -5,13 +5,13 @@
 // The state line also says what was checked. The marker includes the name of the check run, which may differ between
 // the job that checks for drift and the job that repairs it, so the latter finds the issue by that line.
 
-import { createHash } from 'node:crypto';
 import type { Severity } from '../diagnosis/views/drift.js';
 import { isWorse } from '../diagnosis/views/drift.js';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { optionValue } from '../messages/option-names.js';
 import { describeApiError, type GitHub } from './client.js';
+import { shortHash } from './hashes.js';
 
 export interface DriftIssueOptions {
   readonly github: GitHub;
@@ -174,10 +174,6 @@ function listOpenIssues({ github, owner, repo }: IssueAccess): Promise<readonly 
 function hasMarker({ fleet, legacyKey }: IssueAccess, { body }: Issue): boolean {
   const markers = [markerOf(fleet), `<!-- fleet-role drift ${shortHash(legacyKey ?? fleet)} -->`];
   return markers.some((marker) => body?.startsWith(marker));
-}
-
-export function shortHash(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }
 
 async function createIssue(options: IssueAccess, drift: Drift): Promise<void> {

@@ -5,11 +5,11 @@
 // notes the marked check runs when it starts. If it then changes the same cluster, it has had the lock after them, and
 // one that has reported nothing in all that time is lost.
 
-import { createHash } from 'node:crypto';
 import type { Logger } from '../messages/logger.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { RunReport } from '../report/run-report.js';
 import { describeApiError, type GitHub } from './client.js';
+import { shortHash } from './hashes.js';
 
 /** The check runs of one name, commit and GitHub App. */
 export interface CheckRunSeries {
@@ -41,7 +41,7 @@ export function markChangedClusters({ plan }: RunReport): readonly string[] {
 
 /** The name is hashed, because it could end the comment. */
 function markOf({ cluster }: ClusterPlan): string {
-  return `${MARK_START}${createHash('sha256').update(cluster.name).digest('hex').slice(0, 16)} -->`;
+  return `${MARK_START}${shortHash(cluster.name)} -->`;
 }
 
 /** Empty if GitHub does not answer. */

@@ -146,9 +146,8 @@ export function renderIssue(
   docs: string | null,
   closing: readonly string[] = [],
 ): { readonly title: string; readonly body: string } {
-  const { title } = checkRunOutput(report, docs);
   const blocks = [...buildDocument(report), ...textBlocks(closing)];
-  return { title, body: toMarkdown(blocks, LIMITS.issue, docs, sourceOf(report)) };
+  return { title: titleOf(report), body: toMarkdown(blocks, LIMITS.issue, docs, sourceOf(report)) };
 }
 
 /** Publishes an error that ended the run without a report. */

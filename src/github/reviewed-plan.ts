@@ -2,11 +2,11 @@
 // digest of each role change in its check run. After the merge, an apply finds the pull request of a commit, and looks
 // up its own changes among those digests.
 
-import { createHash } from 'node:crypto';
 import { showsRoleChange } from '../operations/step-properties.js';
 import type { Plan } from '../plan/plan.js';
 import type { Review } from '../state/cluster-state.js';
 import { describeApiError, type GitHub } from './client.js';
+import { digest } from './hashes.js';
 
 // A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read
 // this record, so its format is fixed.
@@ -110,9 +110,4 @@ async function readMergeCommit(github: GitHub, { owner, repo }: ReviewQuery, num
 /** A review that includes no change. */
 export function unreviewed(reason: string): Review {
   return { includes: () => false, reason };
-}
-
-/** 128 bits, so that the changes of a cluster with 1,000 hosts fit into a check run. */
-export function digest(...parts: readonly (string | null)[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32);
 }

@@ -15,7 +15,7 @@ import type { LastAppliedRecord } from '../../state/observed/last-applied-record
 import { compareWithHead, findOrigin, type History, type MatchesHead } from './origin.js';
 
 export interface ReviewRequirement {
-  /** `require-reviewed-plan: merges`: whoever pushes directly or starts a manual run has chosen the change. */
+  /** `require-reviewed-plan: merges`: a direct push and a manual run need no review. */
   readonly isOnlyForMerges: boolean;
   /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
   readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;

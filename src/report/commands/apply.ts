@@ -84,7 +84,7 @@ function summarizeUnfinished(report: RunReport, plan: ClusterPlan, { firstFindin
   return { body: [...describeUnfinishedRun(report, plan), ...firstFinding] };
 }
 
-/** The operator has to decide on a plan that nobody has seen yet, so it is described as a pull request would. */
+/** The operator has to decide on a plan that no pull request showed, so it is described in the same detail. */
 function summarizeUnreviewed(_report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
   const headline = `Stopped before any change, because this plan was not reviewed: ${describePurpose(plan)}`;
   return { body: [headline, describeDisruption(plan), ...describeAvailability(plan), ...firstFinding] };

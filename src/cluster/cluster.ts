@@ -52,8 +52,12 @@ export interface ClusterApi {
   record(through: readonly Host[], isManaged: boolean, pending?: PendingWork): Promise<StepResult>;
   /** Replaces the record's pending work, and keeps its commit. */
   recordPending(through: readonly Host[], pending: PendingWork): Promise<StepResult>;
-  /** Stores the progress of a restart or an upgrade. Null ends it. */
-  recordMaintenance(through: readonly Host[], maintenance: MaintenanceRecord | null): Promise<StepResult>;
+  /** Stores the progress of a restart or an upgrade. Null ends it. `haltedUpgrade` stays as it is unless it is given. */
+  recordMaintenance(
+    through: readonly Host[],
+    maintenance: MaintenanceRecord | null,
+    haltedUpgrade?: string | null,
+  ): Promise<StepResult>;
   /** Stores how ready a node's workloads are, for a restart without a drain. A drain does that itself. */
   recordBaseline(through: readonly Host[], node: string): Promise<StepResult>;
   /** Whether the API can connect to a node's kubelet. */
@@ -100,7 +104,8 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
     beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
     record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
     recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
-    recordMaintenance: (through, maintenance) => recordMaintenance(serversOf(through), maintenance, options),
+    recordMaintenance: (through, maintenance, haltedUpgrade) =>
+      recordMaintenance(serversOf(through), maintenance, options, haltedUpgrade),
     recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,

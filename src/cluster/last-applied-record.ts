@@ -1,5 +1,6 @@
-// The ConfigMap kube-system/fleet-role, in which runs leave three things for later runs: the last applied commit, the
-// work that is still pending, and the progress of a restart or an upgrade. See docs/development/stored-formats.md.
+// The ConfigMap kube-system/fleet-role, in which runs leave four things for later runs: the last applied commit, the
+// work that is still pending, the progress of a restart or an upgrade, and the versions of a halted upgrade. See
+// docs/development/stored-formats.md.
 
 import { MAINTENANCE_MODES, type MaintenanceRecord } from '../operations/restart-record.js';
 import type { StepResult } from '../operations/step-result.js';
@@ -41,13 +42,16 @@ export function recordPending(servers: Servers, pending: PendingWork, options: C
   return despiteOutage(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
 }
 
-/** Stores the progress of a restart or an upgrade. Null deletes it. */
+/** Stores the progress of a restart or an upgrade, and `haltedUpgrade` if it is given. Null deletes either. */
 export function recordMaintenance(
   servers: Servers,
   maintenance: MaintenanceRecord | null,
   options: ClusterOptions,
+  haltedUpgrade?: string | null,
 ): Promise<StepResult> {
-  return despiteOutage(options, () => patch(servers, { maintenance: maintenance && JSON.stringify(maintenance) }));
+  const progress = { maintenance: maintenance && JSON.stringify(maintenance) };
+  const data = haltedUpgrade === undefined ? progress : { ...progress, haltedUpgrade };
+  return despiteOutage(options, () => patch(servers, data));
 }
 
 async function patchOrCreate(servers: Servers, data: Readonly<Record<string, string | null>>): Promise<StepResult> {
@@ -73,6 +77,7 @@ export function parseRecord(
   repository = '',
   pendingText = '',
   maintenanceText = '',
+  haltedUpgrade = '',
 ): Known<LastAppliedRecord | null> {
   if (commit === '') return known(null);
   const pending = pendingText === '' ? undefined : parsePending(pendingText);
@@ -85,6 +90,7 @@ export function parseRecord(
   let parsed: LastAppliedRecord = { commit, repository };
   if (pending !== undefined) parsed = { ...parsed, pending };
   if (maintenance !== undefined) parsed = { ...parsed, maintenance };
+  if (haltedUpgrade !== '') parsed = { ...parsed, haltedUpgrade };
   return known(parsed);
 }
 

@@ -10,7 +10,7 @@ import { parseRecord } from './last-applied-record.js';
 import { NODE_FIELDS, parseNodeRow } from './nodes/node-table.js';
 
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
-const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance'];
+const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance', '.data.haltedUpgrade'];
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', ...RECORD_FIELDS];
 
 /**

@@ -3,7 +3,8 @@
 // 1. checks that the commit is the one that the operator means;
 // 2. observes every cluster;
 // 3. plans, asks for confirmation, and executes one cluster after the other;
-// 4. records the commit in each cluster that matches it.
+// 4. records the commit in each cluster that matches it;
+// 5. with `fleet_role_upgrade`, upgrades the nodes to the declared k3s version.
 //
 // `planApply` decides the steps, or `planStopManaging` if the commit disables fleet-role.
 
@@ -13,11 +14,13 @@ import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
 import { RETRY_COMMIT } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
+import { applyAndUpgrade, upgradesAnyCluster } from './shared/upgrade-after-apply.js';
 
 export async function apply(context: CommandContext): Promise<RunReport> {
   await checkSource(context);
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
+    if (upgradesAnyCluster(context)) return applyAndUpgrade(context, access, assessments);
     return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
   });
 }

@@ -7,8 +7,11 @@
 //
 // `planApply` decides the steps, as for an apply. `makePlan` simulates them to get the whole plan.
 
-import { makePlan } from '../plan/make-plan.js';
-import { planWithPreflight } from '../reconcile/preflight/run-checks.js';
+import { joinPlans, planApplyAndUpgrade } from '../plan/apply-and-upgrade.js';
+import type { ClusterPlan } from '../plan/plan.js';
+import type { Assessment } from '../reconcile/assess/assess.js';
+import type { Clients } from '../reconcile/clients.js';
+import { planUpgradeWithPreflight, planWithPreflight } from '../reconcile/preflight/run-checks.js';
 import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { type CommandContext, createReport } from './shared/context.js';
@@ -23,13 +26,18 @@ export async function plan(context: CommandContext): Promise<RunReport> {
   return context.io.during('Checking the hosts', () =>
     withClients(context, async (access) => {
       const assessments = await access.assessAll();
-      return measureAndPlan(context, access, assessments, planWithPreflight);
+      return measureAndPlan(context, access, assessments, planObserved);
     }),
   );
 }
 
+async function planObserved(assessment: Assessment, clients: Clients): Promise<ClusterPlan> {
+  const apply = await planWithPreflight(assessment, clients);
+  return joinPlans(apply, await planUpgradeWithPreflight(assessment, apply, clients));
+}
+
 /** Plans from the inventory alone. */
 export function planOffline(context: CommandContext): RunReport {
-  const plans = context.inputs.map((input) => makePlan(input, context.intent, null));
+  const plans = context.inputs.map((input) => planApplyAndUpgrade(input, context.intent, null));
   return { ...createReport(context, plans), isFinished: true };
 }

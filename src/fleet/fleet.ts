@@ -109,6 +109,8 @@ export interface ClusterSettings {
   readonly isEnabled: boolean;
   /** `fleet_role_rollout`. */
   readonly rollsOut: boolean;
+  /** `fleet_role_upgrade`. */
+  readonly upgradesOnApply: boolean;
   readonly maxServers: number;
   readonly apiPort: number;
   readonly datastore: Datastore;

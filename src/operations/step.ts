@@ -255,7 +255,11 @@ export type RunnerAction =
   /** Stores the progress in the cluster, so that a later run can resume. */
   | { readonly action: 'record-maintenance'; readonly record: MaintenanceRecord }
   /** Deletes that record. */
-  | { readonly action: 'end-maintenance' };
+  | {
+      readonly action: 'end-maintenance';
+      /** Set if an upgrade is abandoned: its versions, which no apply may install afterwards. */
+      readonly halts?: string | undefined;
+    };
 
 /** Runs the operator's command, which restarts k3s on the host. */
 interface RunCommand {

@@ -43,7 +43,7 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
 
   const isOffline = observed === null;
   const rollout = rolloutScope({ desired, intent });
-  const state = { desired, intent, observed: observed ?? assumeBase(desired, rollout !== 'none') };
+  const state = startingState(input, intent, observed);
   const { steps, refused, end } = isOffline ? planOffline(state) : planObserved(state);
   const scope = new Scope(state, { steps, refusals: refused });
   const { facts } = scope;
@@ -70,6 +70,11 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
     // One preflight check needs only the inventory. The caller runs the others, for a plan that has observed the hosts.
     preflight: isOffline ? { ran: false, results: decideOutcomes(scope, checkClientEndpoints(scope)) } : NOT_RUN,
   };
+}
+
+/** What the first round is planned from. */
+export function startingState({ desired }: PlanInput, intent: Intent, observed: Observation | null): ClusterState {
+  return { desired, intent, observed: observed ?? assumeBase(desired, rolloutScope({ desired, intent }) !== 'none') };
 }
 
 /** An apply that is stopped for lack of a review still lists its steps, which the operator is asked to accept. */

@@ -54,6 +54,13 @@ export interface ClusterPlan {
   readonly drift?: DriftRating;
   /** Set only by `fleet-role drift`, if one circumstance explains or qualifies its findings, such as a slow API. */
   readonly situation?: Situation;
+  /** Set if this plan joins an apply and the upgrade that ends it. */
+  readonly parts?: PlanParts;
+}
+
+export interface PlanParts {
+  readonly apply: ClusterPlan;
+  readonly upgrade: ClusterPlan;
 }
 
 export interface Plan {

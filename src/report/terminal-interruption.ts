@@ -9,7 +9,12 @@ import { describeRestartedHosts } from './commands/restart-and-upgrade.js';
 import type { RunReport } from './run-report.js';
 import { listReportedFailures } from './select-findings.js';
 import { describeNodesOutOfService } from './summary/node-states.js';
-import { describeNothingToResume, describeStop, hasEndedMaintenance } from './summary/unfinished-run.js';
+import {
+  describeNothingToResume,
+  describeStop,
+  hasBegunUpgrade,
+  hasEndedMaintenance,
+} from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
 /** `host` and `retry` are the HOST argument and the options of this run, which the command to continue repeats. */
@@ -28,6 +33,9 @@ export function interruptionBlocks(report: RunReport, host: string | null, retry
   if (!executesSteps(report)) return textBlocks(lines);
   // Once a restart or an upgrade has deleted its record of progress, the same command would begin anew.
   if (hasEndedMaintenance(steps)) return textBlocks([...lines, describeNothingToResume()]);
+
+  if (clusters.some(hasBegunUpgrade))
+    return textBlocks([...lines, failures[0]?.fix ?? `To continue, run ${report.repeat}.`]);
 
   // Repeating the command does not fix a final failure, so that failure's advice takes the place of the command.
   const finalFailure = failures.find(({ isFinal }) => isFinal);

@@ -150,6 +150,8 @@ export interface MaintenanceRequest {
   readonly allowsUnchanged: boolean;
   /** Give up the unfinished restart or upgrade instead of continuing it. */
   readonly abandons: boolean;
+  /** The upgrade ends an apply, because of `fleet_role_upgrade`. Its commit may have nothing to do with the version. */
+  readonly followsApply?: boolean;
   /** The command's time limit for one host. */
   readonly timeoutSeconds: number;
   /** What the command runs; null without a command. */

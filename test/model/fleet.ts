@@ -125,6 +125,8 @@ export interface State {
   readonly isOnMesh?: boolean;
   /** k3s keeps running after its member's removal, as v1.34.1 does. Otherwise it exits. */
   readonly outlivesRemoval?: boolean;
+  /** This k3s release exits at every start, before its kubelet has reported its version. */
+  readonly brokenRelease?: string | undefined;
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
@@ -302,7 +304,12 @@ export function start(state: State, name: string, role: Role): State {
   const after = launch(state, name, role);
   const { k3s, [role]: before } = machineOf(state, name);
   if (k3s === undefined || before === 'runs' || !isActive(machineOf(after, name)[role])) return after;
-  return withMachine(after, name, { k3s: { ...k3s, running: k3s.installed, starts: k3s.starts + 1 } });
+  const running = hasBrokenRelease(state, name) ? k3s.running : k3s.installed;
+  return withMachine(after, name, { k3s: { ...k3s, running, starts: k3s.starts + 1 } });
+}
+
+function hasBrokenRelease(state: State, name: string): boolean {
+  return state.brokenRelease !== undefined && machineOf(state, name).k3s?.installed === state.brokenRelease;
 }
 
 /** `docker compose up --no-start`. A new container has the guards that are installed. */
@@ -317,7 +324,8 @@ function launch(state: State, name: string, role: Role): State {
   if (machine.systemd && machine[role] === 'runs') return state;
   if (isHeld(machine, role)) return withMachine(state, name, { [role]: 'held' });
   const isPortTaken = machine.systemd && machine[role === 'agent' ? 'server' : 'agent'] === 'runs';
-  if (machine.crashes === role || isPortTaken || (role === 'agent' && machine.serverConfig))
+  const crashes = machine.crashes === role || hasBrokenRelease(state, name);
+  if (crashes || isPortTaken || (role === 'agent' && machine.serverConfig))
     return withMachine(state, name, { [role]: 'loops' });
   if (role === 'agent') return connectAgent(state, name, machine.join);
   if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);

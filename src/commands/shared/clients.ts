@@ -27,6 +27,8 @@ export interface FleetAccess {
   assess(input: PlanInput, clients: Clients): Promise<Assessment>;
   /** Observes every cluster of the command, and finds replacements for its dead servers. */
   assessAll(): Promise<readonly Assessment[]>;
+  /** The same connections, for a later part of the run that has another intent. */
+  forContext(context: CommandContext): FleetAccess;
 }
 
 type OnWait = (text: string, limitSeconds?: number) => void;
@@ -89,6 +91,7 @@ function createAccess(context: CommandContext, hosts: Hosts, waiting: WaitOption
     }),
     assess: (input, clients) => assess(input, { ...clients, ...history }),
     assessAll: () => assessAll(context, access),
+    forContext: (other) => createAccess(other, hosts, waiting),
   };
   return access;
 }

@@ -12,6 +12,7 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { restoresApi } from '../../plan/plan-steps.js';
 import { type Assessment, factsOf } from '../../reconcile/assess/assess.js';
 import type { StepCheck } from '../../reconcile/executor/apply-options.js';
+import { isFullyBlocked } from '../../reconcile/preflight/run-checks.js';
 import { describeStep } from '../../report/step-descriptions.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork } from '../../state/observed/last-applied-record.js';
@@ -21,20 +22,23 @@ import { describeRiskOfRecording, describeSource, recordsCommit } from './commit
 import { type CommandContext, createPreview } from './context.js';
 
 /**
- * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing.
+ * Asks for confirmation if there is an operator to ask. Returns false if the plans would write nothing. `shown` are the
+ * plans of the whole command, which may go on with an upgrade.
  * @throws UserError if the operator declines.
  */
 export async function confirmPlans(
   context: CommandContext,
   assessments: readonly Assessment[],
   plans: readonly ClusterPlan[],
+  shown = plans,
 ): Promise<boolean> {
   if (COMMANDS[context.event.mode].isDestructive)
     throw new Error(`${context.event.mode} is destructive, so its handler must ask for the cluster's name`);
   const { confirm, signal } = context.io;
   if (confirm === undefined) return true;
 
-  const hasSteps = plans.some(({ steps }) => steps.length > 0);
+  const upgrades = shown.flatMap(({ parts }) => parts?.upgrade ?? []).filter((plan) => !isFullyBlocked(plan));
+  const hasSteps = [...plans, ...upgrades].some(({ steps }) => steps.length > 0);
   const changesRecord = plans.some(({ cluster, refusals }, index) => {
     const assessment = assessments[index];
     return cluster.valid && refusals.length === 0 && assessment !== undefined && !hasNothingToRecord(assessment);
@@ -48,7 +52,7 @@ export async function confirmPlans(
   const forget = forgotten.length === 0 ? '' : `, and forget ${formatList(forgotten, forgotten.length)}`;
   const action = hasSteps ? `Apply this plan for ${source}${forget}?` : `Record ${source} as applied${forget}?`;
   const question = warning === null ? action : `Warning: ${warning} ${action}`;
-  if (await confirm(createPreview(context, plans), question, signal)) return true;
+  if (await confirm(createPreview(context, shown), question, signal)) return true;
   throw new UserError('The plan was not confirmed. Nothing was changed.');
 }
 
@@ -74,14 +78,15 @@ function rateImpact(step: Step): number {
  * Holds an apply, which replans after every batch, to the confirmed steps. It starts only if all of its steps were
  * confirmed. From then on, a host may need an unforeseen step to finish its change, so a step is rejected only if its
  * impact exceeds what was confirmed for that host. For example, a confirmed restart covers a drain, but no demotion.
+ * The upgrade that ends an apply `hasStarted` with that apply.
  */
-export function limitToConfirmed(confirmed: readonly Step[]): StepCheck {
+export function limitToConfirmed(confirmed: readonly Step[], options = { hasStarted: false }): StepCheck {
   const confirmedKeys = new Set(confirmed.map(confirmationKey));
   const impactByHost = new Map<string, number>();
   const confirmedImpact = (host: string): number => impactByHost.get(host) ?? IMPACT.harmless;
   for (const step of confirmed) impactByHost.set(step.host, Math.max(confirmedImpact(step.host), rateImpact(step)));
 
-  let hasStarted = false;
+  let { hasStarted } = options;
   return (batch, remaining) => {
     const hostsOfBatch = new Set(batch.map(({ host }) => host));
     const wasNotShown = (step: Step): boolean => !confirmedKeys.has(confirmationKey(step));

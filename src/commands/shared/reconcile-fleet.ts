@@ -5,8 +5,9 @@
 // For example, a commit changes the clusters "staging" and "production". If a step fails in staging, production is held
 // back: it is not changed, and its plan gets a refusal that says why.
 
-import { COMMANDS } from '../../operations/command-properties.js';
+import { COMMANDS, type Mode } from '../../operations/command-properties.js';
 import { APPLY, MANUAL, remedyOf } from '../../operations/remedy.js';
+import type { Step } from '../../operations/step.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { type Assessment, factsOf, planAssessed } from '../../reconcile/assess/assess.js';
 import type { Clients } from '../../reconcile/clients.js';
@@ -34,6 +35,12 @@ export interface FleetOptions extends Pick<Clients, 'runCommand'> {
   readonly isAllOrNothing?: boolean;
   /** Set by upgrade: a cluster whose refusals only defer some hosts does not hold back the next one. */
   readonly continuesAfterDeferral?: boolean;
+  /** Set if the command makes two passes. It returns the plans of the whole command, given those of this pass. */
+  readonly present?: (plans: readonly ClusterPlan[]) => readonly ClusterPlan[];
+  /** Set for a second pass: what continues it, instead of the same command. */
+  readonly repeat?: string;
+  /** Set for a second pass that the operator has confirmed with the first: the steps that were shown for each cluster. */
+  readonly confirmedSteps?: readonly (readonly Step[])[] | undefined;
 }
 
 /** One command's pass through the fleet. */
@@ -63,9 +70,18 @@ export async function reconcileFleet(
   if (refusedPlan !== undefined) holdBackOthers(run, refusedPlan);
 
   const mayExecute = !context.settings.dryRun && refusedPlan === undefined && !plans.every(isFullyBlocked);
-  if (mayExecute && (await confirmPlans(context, assessments, plans))) await executeInSequence(run);
+  if (mayExecute && (await confirm(run))) await executeInSequence(run);
 
   return { ...buildReport(run), isFinished: true, cancelled: context.io.signal.aborted };
+}
+
+async function confirm(run: FleetRun): Promise<boolean> {
+  const { context, options, assessments, plans } = run;
+  return options.confirmedSteps !== undefined || confirmPlans(context, assessments, plans, presentPlans(run));
+}
+
+function presentPlans({ options, plans }: FleetRun): readonly ClusterPlan[] {
+  return options.present?.(plans) ?? plans;
 }
 
 /** There are several clusters, and they must all be changed or none. */
@@ -76,7 +92,8 @@ function isAllOrNothing({ options, plans }: FleetRun): boolean {
 /** The executor runs the checks under the lock. They are needed earlier if the plans are shown or compared first. */
 function needsEarlyPreflight(run: FleetRun): boolean {
   const { settings, io } = run.context;
-  return isAllOrNothing(run) || settings.dryRun || io.confirm !== undefined;
+  const asks = io.confirm !== undefined && run.options.confirmedSteps === undefined;
+  return isAllOrNothing(run) || settings.dryRun || asks;
 }
 
 async function addPreflightResults({ context, access, assessments, plans }: FleetRun): Promise<void> {
@@ -114,11 +131,13 @@ function executeCluster(run: FleetRun, assessment: Assessment, index: number): P
   const { settings, io } = run.context;
   const clients = access.clients((waitsFor, waitLimit) => io.progress({ ...buildReport(run), waitsFor, waitLimit }));
   const wasConfirmed = io.confirm !== undefined;
+  const shownEarlier = run.options.confirmedSteps?.[index];
+  const limit = limitToConfirmed(shownEarlier ?? plans[index]?.steps ?? [], { hasStarted: shownEarlier !== undefined });
   return io.during('Checking the cluster', () =>
     applyCluster(assessment, {
       ...clients,
       runCommand: run.options.runCommand,
-      checkSteps: wasConfirmed ? limitToConfirmed(plans[index]?.steps ?? []) : undefined,
+      checkSteps: wasConfirmed ? limit : undefined,
       signal: io.signal,
       retryTimeoutSeconds: settings.stepTimeout,
       assess: (input) => access.assess(input, clients),
@@ -147,24 +166,29 @@ function hasBegunChanges(assessment: Assessment, { steps }: ClusterPlan): boolea
 
 /** Refuses the other plans that have steps, from `firstIndex` on, because the plan `cause` cannot finish. */
 function holdBackOthers({ context, plans }: FleetRun, cause: ClusterPlan, firstIndex = 0): void {
-  const { mode } = context.intent;
-  const isApply = COMMANDS[mode].run === 'apply';
-  const { name } = cause.cluster;
-  const reason = isApply ? `the apply to ${name} did not finish` : `the ${mode} of ${name} could not finish`;
   for (const [index, plan] of plans.entries()) {
-    if (index < firstIndex || plan === cause || plan.steps.length === 0) continue;
-    const message = `${plan.cluster.name} was not changed, because ${reason}. Resolve that, then run this again.`;
-    const hosts = [...new Set([...plan.steps, ...plan.changes].map(({ host }) => host))];
-    const remedy = isApply ? remedyOf(APPLY) : MANUAL;
-    plans[index] = { ...plan, refusals: [{ code: 'earlier-cluster', message, hosts, remedy }, ...plan.refusals] };
+    if (index >= firstIndex && plan !== cause) plans[index] = holdBack(plan, cause, context.intent.mode);
   }
 }
 
-function buildReport({ context, options, plans, failures }: FleetRun): RunReport {
-  const repeat = describeRepeat(context);
+/** Refuses a plan that has steps, because the command `mode` cannot finish the plan `cause`. */
+export function holdBack(plan: ClusterPlan, cause: ClusterPlan, mode: Mode): ClusterPlan {
+  if (plan.steps.length === 0) return plan;
+  const isApply = COMMANDS[mode].run === 'apply';
+  const { name } = cause.cluster;
+  const reason = isApply ? `the apply to ${name} did not finish` : `the ${mode} of ${name} could not finish`;
+  const message = `${plan.cluster.name} was not changed, because ${reason}. Resolve that, then run this again.`;
+  const hosts = [...new Set([...plan.steps, ...plan.changes].map(({ host }) => host))];
+  const remedy = isApply ? remedyOf(APPLY) : MANUAL;
+  return { ...plan, refusals: [{ code: 'earlier-cluster', message, hosts, remedy }, ...plan.refusals] };
+}
+
+function buildReport(run: FleetRun): RunReport {
+  const { context, options, failures } = run;
+  const repeat = options.repeat ?? describeRepeat(context);
   const reported = failures.map((each) => {
     const failure = toFailure(each, options.advice(repeat));
     return options.needsOtherOptions ? { ...failure, isFinal: true } : failure;
   });
-  return { ...createReport(context, plans), failures: reported, repeat };
+  return { ...createReport(context, presentPlans(run)), failures: reported, repeat };
 }

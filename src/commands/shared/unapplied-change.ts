@@ -4,8 +4,8 @@
 
 import { startsOnPush } from '../../github/push-filter.js';
 import { changedFiles } from '../../loading/fleet-reader.js';
+import { planApplyAndUpgrade } from '../../plan/apply-and-upgrade.js';
 import { planInputs } from '../../plan/inputs/plan-inputs.js';
-import { makePlan } from '../../plan/make-plan.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
 import type { CommandContext } from './context.js';
@@ -34,7 +34,7 @@ export async function findUnappliedChange(
 
   // The pull request's own plan previews a disabled cluster, so this one must too, or they could not be compared.
   const inputs = planInputs(fleets.head, await fleets.at(last.applied), { preview: true });
-  const sinceApplied = inputs.map((input) => makePlan(input, intent, null));
+  const sinceApplied = inputs.map((input) => planApplyAndUpgrade(input, intent, null));
   if (sinceApplied.some((plan) => plan.base === null)) return null;
   const retried = findOtherWork(sinceApplied, report.plan.clusters);
   const isReverted = findOtherWork(report.plan.clusters, sinceApplied).length > 0;

@@ -5,7 +5,8 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade.js';
+import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade/faults.js';
+import { listHaltedHosts, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
 
@@ -43,6 +44,8 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
     .flatMap((host) => findUpgradeIssues(facts, host))
     .find(({ isInferred }) => !isInferred);
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
-  const afterPlaybook = hosts.every((host) => host.runsUnderSystemd) ? '' : ' and your playbook has updated .env';
-  return `An apply does not upgrade k3s. Once the cluster is healthy${afterPlaybook}, run ${commandFor('upgrade')}.`;
+  if (listHaltedHosts(facts).some((host) => hosts.includes(host)))
+    return `That upgrade was given up. Declare the version that runs, or try again with ${commandFor('upgrade')}.`;
+  if (upgradesOnApply(facts)) return `Once the cluster is healthy, run ${commandFor('apply')}, which upgrades k3s.`;
+  return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
 }

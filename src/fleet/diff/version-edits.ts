@@ -1,12 +1,14 @@
 import { manualLink } from '../../messages/manual.js';
 import { commandFor } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
-import { capitalize } from '../../text/sentences.js';
+import { namesOf } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
+import { declareVersion } from '../tools/advice.js';
 import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
-import { checkUpgradePath, exposuresByRole } from '../upgrade/upgrade-path.js';
+import { adviseDowngrade, checkUpgradePath, exposuresByRole } from '../upgrade/upgrade-path.js';
+import { UPGRADE } from '../variables.js';
 import type { Edit } from './edit.js';
 
 export interface VersionEdits {
@@ -25,43 +27,73 @@ export function versionEdits(edit: Edit): VersionEdits {
     if (!isChanged(from, to)) continue;
     const change: VersionChange = { from, to, hosts: pairs.map(({ host }) => host.name) };
     changes.push(change);
-    warnings.push(...upgradePathWarnings(edit, pairs, change), versionChangeWarning(pairs, change));
+    const faults = upgradePathWarnings(edit, pairs, change);
+    warnings.push(...faults, versionChangeWarning(edit, pairs, change, faults.length > 0));
   }
-  return { changes, warnings };
+  return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
 
 function upgradePathWarnings({ before, kept }: Edit, pairs: Edit['kept'], change: VersionChange): readonly Warning[] {
   const { from, to, hosts } = change;
+  if (from === null || to === null) return [];
   const { file, line } = pairs[0]?.host.k3sVersion ?? NO_LOCATION;
   const exposures = exposuresByRole(kept.map(({ host }) => host));
-  const hasEtcd = before.datastore === 'etcd' && pairs.some(({ old }) => old.role === 'server');
+  const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
-  const downgrade = `${from} to ${to} is a downgrade, which k3s does not support. That does not matter if no node runs ${from} yet. ${capitalize(commandFor('status'))} shows the running versions.`;
-  return checkUpgradePath(from ?? '', to ?? '', hasEtcd, exposures).map((fault) => {
+  const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}`;
+  return checkUpgradePath(from, to, datastore === 'etcd', exposures).map((fault) => {
     const message = fault.kind === 'downgrade' ? downgrade : fault.message;
     return { code: 'upgrade-path', message, file, line, hosts };
   });
 }
 
-function versionChangeWarning(pairs: Edit['kept'], { from, to, hosts }: VersionChange): Warning {
+function versionChangeWarning(
+  edit: Edit,
+  pairs: Edit['kept'],
+  { from, to, hosts }: VersionChange,
+  hasFault: boolean,
+): Warning {
   const declared = pairs[0]?.host.k3sVersion;
   const variable = (declared ?? pairs[0]?.old.k3sVersion)?.variable;
-  const hasKnownIssue = pairs.some(({ host }) => issuesIn(to ?? '', listExposures(host, undefined)).length > 0);
-  const advice = hasKnownIssue
-    ? `${to} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} before you upgrade or run your playbook.`
-    : `After the apply, ${describeUpgradeOrder(pairs)} See ${manualLink('docs/upgrade-k3s.md')}.`;
   const where = hosts.length === 1 ? hosts[0] : `${hosts.length} hosts`;
-  const message = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}. fleet-role apply does not upgrade k3s. ${advice}`;
+  const change = `${variable} changes from ${from ?? 'an unspecified version'} to ${to ?? 'an unspecified version'} on ${where}.`;
   const { file, line } = declared ?? NO_LOCATION;
-  return { code: 'version-change', message, file, line, hosts };
+  return {
+    code: 'version-change',
+    message: `${change} ${adviseOnVersion(edit, pairs, to ?? '', hasFault)}`,
+    file,
+    line,
+    hosts,
+  };
 }
 
-function describeUpgradeOrder(pairs: Edit['kept']): string {
-  const onCompose = pairs.filter(({ host }) => host.runtime === 'compose').length;
-  if (onCompose === pairs.length) return `run your playbook, and then ${commandFor('upgrade')}.`;
-  const exception = onCompose > 0 ? ' On Compose hosts, run the playbook first.' : '';
-  return `run ${commandFor('upgrade')} before your playbook.${exception}`;
+/** `hasFault` says that another warning explains why the nodes cannot simply be upgraded to this version. */
+function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, hasFault: boolean): string {
+  if (parseK3sVersion(version) === null)
+    return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
+  if (hasFault)
+    return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
+  const order = after.settings?.upgradesOnApply
+    ? 'An apply ends by upgrading the nodes that run an older release. Do not run your playbook until then.'
+    : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
+  const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);
+  if (!hasKnownIssue) return `${order} See ${manualLink('docs/upgrade-k3s.md')}.`;
+  return `${order} ${version} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
+}
+
+/** The edit that sets `fleet_role_upgrade` changes no version, but the nodes may be behind the one that is declared. */
+function newSettingWarnings({ before, after }: Edit): readonly Warning[] {
+  const [first] = after.hosts;
+  if (first === undefined || before.settings?.upgradesOnApply || !after.settings?.upgradesOnApply) return [];
+  const { file, line } = first.sources.get(UPGRADE) ?? NO_LOCATION;
+  const unpinned = after.hosts.find(({ k3sVersion }) => parseK3sVersion(k3sVersion?.text ?? '') === null);
+  if (unpinned !== undefined) {
+    const message = `${UPGRADE} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${declareVersion(unpinned, 'v1.34.1+k3s1')}`;
+    return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
+  }
+  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}. To see the running versions, run ${commandFor('status')}.`;
+  return [{ code: 'version-change', message, file, line, hosts: namesOf(after.hosts), isOfflineOnly: true }];
 }
 
 /** Exact releases are compared as versions. A channel such as `stable` is compared as text. */
@@ -86,8 +118,8 @@ export function oldVersionWarnings(hosts: readonly Host[]): readonly Warning[] {
 }
 
 /**
- * Warns if a host changes role on a k3s version that is too old in either commit. An apply installs no release, so
- * declaring a newer one in the same edit does not help.
+ * Warns if a host changes role on a k3s version that is too old in either commit. Role changes come before any
+ * upgrade, so declaring a newer version in the same edit does not help.
  */
 export function movesOnOldVersion({ kept }: Edit): readonly Warning[] {
   const moved = kept.filter(({ old, host }) => old.role !== host.role);

@@ -26,6 +26,7 @@ import {
   K3S_SHA256,
   PREFIX,
   ROLLOUT,
+  UPGRADE,
   VERSION_VARIABLES,
 } from '../variables.js';
 import { withoutBrackets } from './connection.js';
@@ -48,6 +49,7 @@ export function readClusterSettings(reader: VariableReader, datastore: Datastore
   return {
     isEnabled: readRenamed(reader, ENABLED, readSwitch),
     rollsOut: reader.boolean(ROLLOUT, false),
+    upgradesOnApply: reader.boolean(UPGRADE, false),
     maxServers: reader.integer(prefixed('max_servers'), DEFAULT_MAX_SERVERS, 1, 99),
     apiPort: reader.integer(reader.nameOf(prefixed('api_port'), 'api_port'), DEFAULT_API_PORT, 1, 65_535),
     datastore,

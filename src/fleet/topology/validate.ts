@@ -4,7 +4,7 @@ import { isPinActive } from '../deprecated.js';
 import type { DiscoveredCluster } from '../discovery/discovered-cluster.js';
 import type { ClusterSettings, Role } from '../fleet.js';
 import { isLoopback, parseJoinUrl } from '../join-urls.js';
-import { ENABLED, PREFIX, ROLLOUT } from '../variables.js';
+import { ENABLED, PREFIX, ROLLOUT, UPGRADE } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
 
 /** The result of role assignment, as input for cluster-wide validation. */
@@ -40,6 +40,7 @@ export function mergeByLocation(problems: readonly Problem[]): readonly Problem[
 const SETTINGS: { readonly [K in keyof ClusterSettings]: readonly string[] } = {
   isEnabled: [ENABLED, `${PREFIX}role_controller`, `${PREFIX}controller`],
   rollsOut: [ROLLOUT],
+  upgradesOnApply: [UPGRADE],
   maxServers: [`${PREFIX}max_servers`],
   apiPort: [`${PREFIX}api_port`, 'api_port'],
   datastore: [`${PREFIX}datastore`],

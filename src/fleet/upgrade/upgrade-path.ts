@@ -5,10 +5,12 @@
 // v1.33.4 must run v1.33.7+k3s3 before v1.33.11, which brings etcd 3.6.
 
 import { manualLink } from '../../messages/manual.js';
-import { commandFor } from '../../messages/option-names.js';
-import type { Host, Role } from '../fleet.js';
+import { commandFor, flagOf } from '../../messages/option-names.js';
+import type { Datastore, Host, Role } from '../fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from '../k3s-version.js';
 import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from './known-issues.js';
+
+export const BY_SNAPSHOT = 'docs/upgrade-k3s.md#go-back-by-snapshot';
 
 export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
@@ -70,16 +72,11 @@ export function checkUpgradePath(
   const [fromMinor, toMinor] = [minorReleaseOf(from), minorReleaseOf(to)];
   if (fromMinor === null || toMinor === null) return [];
   if (toMinor < fromMinor || isOlderThan(to, from)) {
-    const fix =
-      toMinor < fromMinor
-        ? `Keep ${from}, or restore a datastore backup from v1.${toMinor} together with the old release`
-        : `Keep ${from}, or back up the datastore first`;
-    return [
-      {
-        kind: 'downgrade',
-        message: `${from} to ${to} is a downgrade, and the older release may not read the datastore. ${fix}.`,
-      },
-    ];
+    const way = mayGoBackInPlace(from, to, hasEtcd)
+      ? 'back up the datastore first'
+      : `go back by snapshot: see ${manualLink(BY_SNAPSHOT)}`;
+    const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}, or ${way}.`;
+    return [{ kind: 'downgrade', message }];
   }
   const faults: UpgradeFault[] = [];
   if (toMinor > fromMinor + 1) {
@@ -97,6 +94,19 @@ export function checkUpgradePath(
     faults.push({ kind: 'etcd-stepping-stone', message });
   }
   return faults;
+}
+
+/** A datastore that a newer minor release of Kubernetes or etcd has used may be unreadable for the older one. */
+export function mayGoBackInPlace(from: string, to: string, hasEtcd: boolean): boolean {
+  const crossesEtcd = ETCD_BOUNDARIES.some(({ since }) => isOlderThan(to, since) && !isOlderThan(from, since));
+  return minorReleaseOf(from) === minorReleaseOf(to) && !(hasEtcd && crossesEtcd);
+}
+
+/** How nodes that run `from` get the older release `to`. `datastore` is null if they are all agents. */
+export function adviseDowngrade(from: string, to: string, datastore: Datastore | null): string {
+  if (datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd'))
+    return `run ${commandFor('upgrade', flagOf('ignore-preflight'), 'upgrade-path')}.`;
+  return `restore the snapshot from before the upgrade: see ${manualLink(BY_SNAPSHOT)}.`;
 }
 
 /** Only the servers need a stepping stone. Its later patch releases have the same known issues. */

@@ -6,6 +6,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { isDriftCheck } from '../../state/run-kind.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, step } from '../host-plan.js';
+import { checkFailedUpgrade } from '../restart/maintenance/unfinished.js';
 import { awaitsWorkloads, finishRestart } from '../restart/node-restart-finish.js';
 import { checkActivated, isRolloutDue, planRepair, planRollout, verifyRollout } from '../restart/rollout.js';
 import { labelsAfterStart } from '../role-change/node-metadata.js';
@@ -24,6 +25,9 @@ export function planCompletion(facts: Facts, host: HostFacts): HostPlan {
 
   const corrections = planCorrections(facts, host, current, desiredRole);
   if (corrections.length > 0) return proceed(corrections);
+
+  const failedUpgrade = checkFailedUpgrade(facts, host);
+  if (failedUpgrade !== null) return refuseHost(failedUpgrade);
 
   const repairReason = findAgentRepairReason(facts, host);
   if (repairReason !== null) return planRepair(facts, host, repairReason);

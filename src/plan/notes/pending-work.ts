@@ -10,6 +10,7 @@ import { findAbsence } from '../../state/lost-hosts/absence.js';
 import { hasDeferredWork, wasServer } from '../../state/lost-hosts/deferred-work.js';
 import type { Unreachable } from '../../state/observed/host.js';
 import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
+import { runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
@@ -67,9 +68,11 @@ function describeSkippedFormerServer(host: HostFacts, observation: Unreachable):
 }
 
 function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreachable): string {
-  const work = hasDeferredWork(facts, host)
-    ? `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`
-    : 'The inventory asks for no change there.';
+  let work = 'The inventory asks for no change there.';
+  if (hasDeferredWork(facts, host))
+    work = `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`;
+  else if (upgradesOnApply(facts) && runsOlderVersion(host))
+    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${quoteCommands(APPLY)} when it is back.`;
   const rollout = facts.state.intent.rollout ? ' Repeat the rollout when it is back.' : '';
   return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
 }

@@ -34,6 +34,8 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
   readonly request: MaintenanceRequest;
   /** The k3s releases of an upgrade. */
   readonly versions: readonly string[];
+  /** The releases that its hosts run beforehand. */
+  readonly previousVersions: readonly string[];
   readonly outcome: Outcome;
 }
 

@@ -77,6 +77,40 @@ export function computeImpact(facts: Facts, planned: readonly PlannedStep[]): Im
   };
 }
 
+/** The impact of two plans in a row. `offset` is the number of steps in the first. */
+export function joinImpacts(first: Impact, second: Impact, offset: number): Impact {
+  const union = (key: 'drained' | 'restarted' | 'stopped' | 'started' | 'interrupted'): readonly string[] => [
+    ...new Set([...first[key], ...second[key]]),
+  ];
+  return {
+    drained: union('drained'),
+    restarted: union('restarted'),
+    stopped: union('stopped'),
+    started: union('started'),
+    interrupted: union('interrupted'),
+    joinUrls: [...first.joinUrls, ...second.joinUrls],
+    availability: joinAvailability(first.availability, second.availability, offset),
+  };
+}
+
+function joinAvailability(
+  first: Availability | null,
+  second: Availability | null,
+  offset: number,
+): Availability | null {
+  if (second === null) return first;
+  const stepsWithoutTolerance = second.stepsWithoutTolerance.map((number) => offset + number);
+  if (first === null) return { ...second, stepsWithoutTolerance };
+  return {
+    sizes: [...first.sizes, ...second.sizes.slice(1)],
+    restartedVoters: [...new Set([...first.restartedVoters, ...second.restartedVoters])],
+    outages: [...new Set([...first.outages, ...second.outages])],
+    lowestTolerance: Math.min(first.lowestTolerance, second.lowestTolerance),
+    finalTolerance: second.finalTolerance,
+    stepsWithoutTolerance: [...first.stepsWithoutTolerance, ...stepsWithoutTolerance],
+  };
+}
+
 function groupByHost(
   facts: Facts,
   steps: readonly PlannedStep[],

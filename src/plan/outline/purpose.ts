@@ -59,12 +59,14 @@ export function computePurpose(
 
 function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: readonly PlannedStep[]): MaintenanceGoal {
   const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
+  const hosts = listHostsOfSelectedSteps(steps, [stopsService]);
   return {
     kind: request.abandons ? 'abandon-maintenance' : request.mode,
-    hosts: listHostsOfSelectedSteps(steps, [stopsService]),
+    hosts,
     isResumed: !request.abandons && facts.members.record?.maintenance !== undefined,
     request,
     versions: [...new Set(versions)],
+    previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
     outcome: computeOutcome(facts, steps),
   };
 }

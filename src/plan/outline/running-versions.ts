@@ -5,7 +5,10 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
-import { findUpgradeFaults } from '../../state/upgrade.js';
+import { listObjects } from '../../state/pods/workloads.js';
+import { adviseDowngradeOf, findUpgradeFaults } from '../../state/upgrade/faults.js';
+import { hasUnfinishedUpgrade, runsNewerVersion } from '../../state/upgrade/progress.js';
+import { namesOf } from '../../text/lists.js';
 
 /**
  * Corrects the cluster's `versionChanges` and version warnings. An edit compares two declared versions, of which the
@@ -14,7 +17,7 @@ import { findUpgradeFaults } from '../../state/upgrade.js';
  */
 export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
   const { observed, intent } = facts.state;
-  const otherWarnings = cluster.warnings.filter(({ code }) => code !== 'version-change' && code !== 'upgrade-path');
+  const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
   // An upgrade makes the version change, and has a preflight check for the path, so it needs neither warning.
   if (COMMANDS[intent.mode].upgrades) return { ...cluster, warnings: otherWarnings };
   if (!observed.isLive || facts.members.nodes === null) return cluster;
@@ -33,6 +36,11 @@ export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
   };
 }
 
+/** Whether the warning says how the nodes get to the declared version. */
+export function isAboutVersions({ code }: Warning): boolean {
+  return code === 'version-change' || code === 'upgrade-path';
+}
+
 /** Combines the changes between the same two versions. */
 function mergeChanges(changes: readonly VersionChange[]): readonly VersionChange[] {
   const groups = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
@@ -44,13 +52,25 @@ function mergeChanges(changes: readonly VersionChange[]): readonly VersionChange
 
 /** One warning for each distinct fault, located at the version of the first host that has it. */
 function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonly Warning[] {
+  // The note on an unfinished upgrade says how to go back from it.
+  const downgrade = hasUnfinishedUpgrade(facts) ? null : describeDowngrade(hosts.filter(runsNewerVersion));
   const faults = hosts.flatMap((host) =>
-    findUpgradeFaults(facts, host).map(({ message }) => ({ host: host.host, message })),
+    findUpgradeFaults(facts, host).flatMap((fault) => {
+      const message = fault.kind === 'downgrade' ? downgrade : fault.message;
+      return message === null ? [] : { host: host.host, message };
+    }),
   );
   return [...Map.groupBy(faults, ({ message }) => message)].map(([message, group]): Warning => {
     const { file = null, line = null } = group[0]?.host.k3sVersion ?? {};
     return { code: 'upgrade-path', message, file, line, hosts: group.map(({ host }) => host.name) };
   });
+}
+
+/** Null if no host runs a newer version than the declared one. */
+function describeDowngrade(hosts: readonly HostFacts[]): string | null {
+  const advice = adviseDowngradeOf(hosts);
+  if (advice === null) return null;
+  return `${listObjects(namesOf(hosts))} ${hosts.length === 1 ? 'runs' : 'run'} a newer release than the declared one. To downgrade, ${advice}`;
 }
 
 /** The version change that the host still needs. `edit` is the one that the edit declares for it, if any. */

@@ -3,7 +3,7 @@ import { checkUpgradePath } from '../../fleet/upgrade/upgrade-path.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listObjects } from '../../state/pods/workloads.js';
-import { findUpgradeFaults, observedExposures } from '../../state/upgrade.js';
+import { findUpgradeFaults, observedExposures } from '../../state/upgrade/faults.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
 import { checkKnownIssues } from '../upgrade/known-issues.js';

@@ -5,7 +5,7 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { HostProbes } from '../../state/observed/preflight-evidence.js';
 import { listObjects } from '../../state/pods/workloads.js';
-import { findUpgradeIssues } from '../../state/upgrade.js';
+import { findUpgradeIssues } from '../../state/upgrade/faults.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
 

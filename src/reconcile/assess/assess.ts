@@ -6,10 +6,12 @@
 // the last applied commit is older than its own base, finds n5 in that commit, and observes n5 in order to remove it.
 
 import type { Host } from '../../fleet/fleet.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import { withoutUnrelatedFormerHosts } from '../../plan/inputs/former-hosts.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import { makePlan } from '../../plan/make-plan.js';
 import type { ClusterPlan } from '../../plan/plan.js';
+import { isUpgradeDue } from '../../plan/restart/maintenance/after-apply.js';
 import type { Intent } from '../../state/cluster-state.js';
 import { type Desired, hostsToContact } from '../../state/desired.js';
 import { Facts } from '../../state/facts.js';
@@ -79,7 +81,8 @@ export async function assess(
   const observed = await updateObservation(second, extended, input, options);
 
   // 4. Look up where this run stands: in git history, and on the cluster's nodes.
-  const { apiServers } = factsOf({ input, intent, observed }).members;
+  const facts = factsOf({ input, intent, observed });
+  const { apiServers } = facts.members;
   const isRecordUnreadable =
     record === null && apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');
   const ancestry: Ancestry = isRecordUnreadable
@@ -88,7 +91,7 @@ export async function assess(
   const [ownNodes, leader] = await Promise.all([
     // Without the API, a run only restores it, and is assessed again afterwards.
     apiServers.length === 0 ? known([]) : options.cluster.ownNodes(apiServers),
-    needsLeader(intent, record, apiServers) ? findLeader(apiServers, options) : undefined,
+    needsLeader(facts, record) ? findLeader(apiServers, options) : undefined,
   ]);
   const runsOn = valueOr(ownNodes, []);
   const runnerUnknown = ownNodes.kind === 'unknown' ? ownNodes.why : undefined;
@@ -136,10 +139,12 @@ function describeFormerAddresses(desired: Desired): string {
 }
 
 /** A restart or an upgrade of the whole cluster orders the servers by the etcd leader, once, when it begins. */
-function needsLeader(intent: Intent, record: LastAppliedRecord | null, servers: readonly Host[]): boolean {
-  const coversAllHosts = intent.maintenance?.host === null;
+function needsLeader(facts: Facts, record: LastAppliedRecord | null): boolean {
+  const { intent } = facts.state;
+  const endsWithUpgrade = ['proposal', 'change'].includes(COMMANDS[intent.mode].report) && isUpgradeDue(facts);
+  const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
   const hasBegun = record?.maintenance !== undefined;
-  return coversAllHosts && !hasBegun && servers.length > 1;
+  return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 
 async function findLeader(servers: readonly Host[], { hosts }: Clients): Promise<string | undefined> {

@@ -35,7 +35,7 @@ import { executeBatch } from './execute-batch.js';
 import { listRunningAgents, rollBackRoleChanges, uncordonAbandonedNodes } from './run-cleanup.js';
 import { noteFailureLogs, noteNodeStates, noteRemainingWork } from './run-notes.js';
 import { buildFinalPlan, reportProgress } from './run-progress.js';
-import { recordOutcome, recordRestore } from './run-record.js';
+import { recordHaltedUpgrade, recordOutcome, recordRestore } from './run-record.js';
 
 const REFUSAL_POLL_MILLISECONDS = 5000;
 
@@ -199,6 +199,7 @@ async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise
     await rollBackRoleChanges(run, formerAgents, converge);
   if (outcome.allowed.uncordons) await uncordonAbandonedNodes(run);
   if (view.policy.recordsOutcome) await recordOutcome(run);
+  if (outcome.allowed.continues && outcome.ending !== 'finished') await recordHaltedUpgrade(run);
   if (view.policy.describesNodes && outcome.ending !== 'finished') noteNodeStates(run);
   if (outcome.ending === 'finished') await noteRemainingWork(run);
 }

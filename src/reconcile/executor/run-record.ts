@@ -9,6 +9,8 @@ import { isConverged } from '../../plan/next-steps.js';
 import { unguardedServers } from '../../plan/plan.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
+import { findFailedNode, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
 import { adviseOnDivergence, verifyReplication } from '../recovery/verify-replication.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';
@@ -42,6 +44,20 @@ export async function recordRestore({ view, outcome, options }: ClusterRun): Pro
   const result = await replaceRestoredRecord(facts, options.cluster);
   if (!result.ok)
     outcome.fail({ kind: 'not-recorded', reason: `Could not replace the restored apply record: ${result.reason}` });
+}
+
+/**
+ * A node can fail after its upgrade has been recorded as finished. It may work again by the next merge, whose apply
+ * would then see nothing wrong with the release, so the failure is stored.
+ */
+export async function recordHaltedUpgrade({ view, lock, outcome, options }: ClusterRun): Promise<void> {
+  const facts = view.facts();
+  const record = currentMaintenance(facts);
+  if (!lock.isHeld || !upgradesOnApply(facts) || record === null || record.active !== null) return;
+  if (findFailedNode(facts) === undefined || !(await lock.verifyOrAbort()).ok) return;
+  const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, record.target);
+  if (!result.ok)
+    outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
 }
 
 /** Stores the pending work if it has changed. Returns false after a failure, which ends the run. */

@@ -1,7 +1,9 @@
 // Runs the preflight checks of a plan. The checks themselves are pure functions. This file decides which of them apply,
 // has their evidence gathered from the hosts and the cluster, and lists the results in the order of the report.
 
+import { forecastUpgrade } from '../../plan/apply-and-upgrade.js';
 import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
+import { asUpgradeAfterApply } from '../../plan/restart/maintenance/after-apply.js';
 import { type CheckResult, isBlocked, NOT_RUN, type Preflight } from '../../preflight/check.js';
 import { checkClientEndpoints } from '../../preflight/client-endpoints.js';
 import { checkEtcdAlarms, checkMembership, checkUpgradeController } from '../../preflight/cluster.js';
@@ -32,6 +34,18 @@ export async function planWithPreflight(assessment: Assessment, clients: Clients
   const { input, intent, observed } = assessment;
   const scope = new Scope({ desired: input.desired, intent, observed }, plan);
   return withPreflight(plan, await runPreflight(scope, clients));
+}
+
+/** The upgrade that would end `apply`, if any. The hosts can be checked for it only if that apply leaves them as they are. */
+export async function planUpgradeWithPreflight(
+  assessment: Assessment,
+  apply: ClusterPlan,
+  clients: Clients,
+): Promise<ClusterPlan | null> {
+  const { input, intent, observed } = assessment;
+  const forecast = forecastUpgrade(input, intent, observed, apply);
+  if (forecast === null || apply.steps.length > 0) return forecast;
+  return planWithPreflight({ ...assessment, intent: asUpgradeAfterApply(intent, [apply.cluster.name]) }, clients);
 }
 
 /** Whether a check blocks the plan, and the plan has no repair that would run regardless. */

@@ -5,13 +5,18 @@
 import type { ClusterApi } from '../../cluster/cluster.js';
 import { OK, type StepResult } from '../../operations/step-result.js';
 import type { Facts } from '../../state/facts.js';
+import { formatTarget, runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 
 /** The caller holds the lock. */
-export async function replaceRestoredRecord({ members, state }: Facts, cluster: ClusterApi): Promise<StepResult> {
+export async function replaceRestoredRecord(facts: Facts, cluster: ClusterApi): Promise<StepResult> {
+  const { members, state } = facts;
   const { apiServers, record } = members;
+  // The restore may be the way back from an upgrade whose version is still declared. No merge may repeat that upgrade.
+  const outdated = record !== null && upgradesOnApply(facts) ? facts.hosts.filter(runsOlderVersion) : [];
+  const haltedUpgrade = outdated.length > 0 ? formatTarget(outdated) : undefined;
   // A restart or an upgrade that was in progress at the time of the snapshot no longer describes the hosts.
-  if (record?.maintenance !== undefined) {
-    const ended = await cluster.recordMaintenance(apiServers, null);
+  if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
+    const ended = await cluster.recordMaintenance(apiServers, null, haltedUpgrade);
     if (!ended.ok) return ended;
   }
   // In an outage, nothing keeps a stale clone from restoring a snapshot whose commit is newer than its own.

@@ -145,11 +145,12 @@ export async function storeMaintenance(
   record: MaintenanceRecord | null,
   host: HostFacts,
   { facts, clients }: StepContext,
+  haltedUpgrade?: string | null,
 ): Promise<StepResult> {
   // Any API server can write it. The step's host may be restarting, so it is tried last.
   const { apiServers } = facts.members;
   const others = apiServers.filter(({ name }) => name !== host.name);
   const own = apiServers.filter(({ name }) => name === host.name);
-  const result = await clients.cluster.recordMaintenance([...others, ...own], record);
+  const result = await clients.cluster.recordMaintenance([...others, ...own], record, haltedUpgrade);
   return result.ok ? OK : failed(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
 }

@@ -6,6 +6,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import { listObjects } from '../../state/pods/workloads.js';
+import { resumesHaltedUpgrade } from '../../state/upgrade/progress.js';
 import { waitFor } from '../../system/wait.js';
 import { hostLimit } from '../clients.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
@@ -26,10 +27,15 @@ export function executeRunnerStep(
     case 'record-maintenance': {
       // The planner cannot know the path of a snapshot that this run has saved, so it is filled in here.
       const snapshot = step.record.snapshot ?? context.snapshots[0] ?? null;
-      return storeMaintenance({ ...step.record, snapshot }, host, context);
+      return storeMaintenance(
+        { ...step.record, snapshot },
+        host,
+        context,
+        resumesHaltedUpgrade(context.facts) ? null : undefined,
+      );
     }
     case 'end-maintenance':
-      return storeMaintenance(null, host, context);
+      return storeMaintenance(null, host, context, step.halts);
   }
 }
 

@@ -136,8 +136,12 @@ function summarizeApplied(report: RunReport, plan: ClusterPlan, { firstFinding }
 }
 
 /** The summary of steps that this run only shows: in a plan, a dry run or a drift check. */
-function summarizePlanned(report: RunReport, plan: ClusterPlan, { firstFinding, preflight }: FindingLines): Summary {
-  const impact = [describeDisruption(plan), ...describeAvailability(plan)];
+export function summarizePlanned(
+  report: RunReport,
+  plan: ClusterPlan,
+  { firstFinding, preflight }: FindingLines,
+  impact: readonly Line[] = [describeDisruption(plan), ...describeAvailability(plan)],
+): Summary {
   const body: Line[] = [];
   if (plan.refusals.length > 0) {
     body.push(...firstFinding, describePurpose(withoutRefusedGoals(plan)), ...impact);

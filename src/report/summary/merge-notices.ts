@@ -33,8 +33,11 @@ function describeUnapplied({ unapplied }: RunReport): readonly [string, string] 
       `${cause} The merge undoes only what has been done on the hosts, which may be less than the plan below.`,
     ];
   }
+  const exception = retried.some(({ parts }) => parts !== undefined)
+    ? ' An upgrade that has failed on a node is not retried.'
+    : '';
   return [
     `Merging retries an unapplied change: ${retried.map(describePurpose).join(' ')}`,
-    `${cause} To apply that change by itself, run ${quoteCommands(APPLY)}. If it is no longer wanted, revert it before you merge this pull request.`,
+    `${cause}${exception} To apply that change by itself, run ${quoteCommands(APPLY)}. If it is no longer wanted, revert it before you merge this pull request.`,
   ];
 }

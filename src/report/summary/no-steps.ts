@@ -1,7 +1,8 @@
 // Explains why a plan has no steps. "Nothing to do" alone could mislead: an offline plan on a clean working tree has no
 // steps because it has no edit to plan, although the last commit may never have been applied.
 
-import type { Cluster } from '../../fleet/fleet.js';
+import type { Cluster, VersionChange } from '../../fleet/fleet.js';
+import { isOlderThan, parseK3sVersion } from '../../fleet/k3s-version.js';
 import { commandFor, flagOf, optionValue } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -79,11 +80,22 @@ function explainUnmanagedHosts(report: RunReport, plan: ClusterPlan): string | n
 }
 
 function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
-  const versions = (cluster.versionChanges ?? []).map(
+  const changes = cluster.versionChanges ?? [];
+  const versions = changes.map(
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
   );
   if (versions.length === 0) return null;
-  return `No role changes. The k3s version (${formatList(versions)}) is left to ${commandFor('upgrade')}.`;
+  return `No role changes. ${describeVersionChanges(cluster, changes, formatList(versions))}`;
+}
+
+function describeVersionChanges({ settings }: Cluster, changes: readonly VersionChange[], versions: string): string {
+  if (changes.every(({ to }) => parseK3sVersion(to ?? '') === null))
+    return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
+  if (changes.every(({ from, to }) => isOlderThan(to ?? '', from ?? '')))
+    return `The declared k3s version goes back (${versions}), but an apply downgrades no node.`;
+  if (settings?.upgradesOnApply)
+    return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
+  return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;
 }
 
 function explainPossibleAdoption(_report: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {

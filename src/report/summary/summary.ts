@@ -17,6 +17,7 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { count, firstSentence } from '../../text/sentences.js';
 import { type Item, type Line, prefixLabel } from '../block.js';
 import { summarizeApply } from '../commands/apply.js';
+import { summarizeApplyAndUpgrade } from '../commands/apply-and-upgrade.js';
 import { summarizeDrainOrUncordon } from '../commands/drain-and-uncordon.js';
 import { summarizePurge } from '../commands/purge-keys.js';
 import { summarizeRecovery } from '../commands/recover.js';
@@ -98,6 +99,7 @@ function summarizeSituation(report: RunReport, plan: ClusterPlan, situationLines
  * below have exactly one, so the first goal identifies them.
  */
 function summarizeByGoal(report: RunReport, plan: ClusterPlan, findings: FindingLines): Summary {
+  if (plan.parts !== undefined) return summarizeApplyAndUpgrade(report, plan, plan.parts, findings);
   const [goal] = plan.purpose;
   switch (goal?.kind) {
     case 'purge-keys':

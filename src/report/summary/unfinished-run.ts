@@ -55,6 +55,11 @@ export function hasEndedMaintenance(steps: readonly PlannedStep[]): boolean {
   return steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
 }
 
+/** Whether an apply has gone on to its upgrade. If that stops, the same command may not continue it. */
+export function hasBegunUpgrade({ parts }: ClusterPlan): boolean {
+  return parts?.upgrade.steps.some(({ state }) => state !== 'to-come') === true;
+}
+
 /** How far the run has come, its purpose, and either its current step or why it stopped and how to resume it. */
 export function describeUnfinishedRun(report: RunReport, plan: ClusterPlan): readonly Line[] {
   if (!report.isFinished) return [describePurpose(plan), ...describeProgress(report, plan)];

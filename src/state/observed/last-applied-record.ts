@@ -7,6 +7,8 @@ export interface LastAppliedRecord {
   readonly pending?: PendingWork | undefined;
   /** Set while a restart or an upgrade is unfinished. */
   readonly maintenance?: MaintenanceRecord | undefined;
+  /** The `target` of an upgrade that has failed or was abandoned. No apply installs those versions. */
+  readonly haltedUpgrade?: string | undefined;
 }
 
 /** What runs have left for a later one. Hosts are given by inventory name. */

@@ -10,7 +10,7 @@ export const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'] a
 export type RestartCheck = (typeof RESTART_CHECKS)[number];
 
 /** The restart checks, and the preflight checks that apply again at each node's restart. */
-type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement';
+type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement' | 'upgrade-path';
 
 /** Whether the operator has lifted the check with `ignore-preflight`. */
 export function ignoresCheck({ ignorePreflight }: Intent, check: Check): boolean {

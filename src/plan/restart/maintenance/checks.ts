@@ -11,6 +11,8 @@ import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
+import { formatIgnoreOption, ignoresCheck } from '../../../state/restart/overridable-checks.js';
+import { findUpgradeFaults } from '../../../state/upgrade/faults.js';
 import { planApply } from '../../apply/apply-and-rejoin.js';
 import { checkClusterExists, clusterBlockers } from '../../rules/blockers.js';
 import { requireNotTakenOut } from '../../rules/drain.js';
@@ -108,6 +110,17 @@ function checkUpgrade(
   if (older === undefined) return [];
   const message = `The agent ${name} cannot run ${target} while the server ${older.name} runs ${finalVersion(older)}. Upgrade the servers to that version first.`;
   return refuse('servers-first', host, message);
+}
+
+/**
+ * The preflight checks never hold back the repair of the node in progress. But if the declared version has changed,
+ * that repair installs another release, which may be unable to read the node's datastore.
+ */
+export function checkPathOfFailedNode(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const [fault] = ignoresCheck(facts.state.intent, 'upgrade-path') ? [] : findUpgradeFaults(facts, host);
+  if (fault === undefined) return [];
+  const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${formatIgnoreOption('upgrade-path')}.`;
+  return refuse('preflight', host, message);
 }
 
 /** k3s is known to be the same process as before. */

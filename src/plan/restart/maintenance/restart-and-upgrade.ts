@@ -6,14 +6,17 @@ import type { StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
+import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
+import { findFailedNode, upgradesOnApply } from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import { beginRestart, type NodeRestart, type RestartAction, verifyRestart } from '../node-restart.js';
-import { checkHealth, checkNoCordonLeft, refuseVersion } from '../node-restart-checks.js';
+import { checkHealth, checkNoCordonLeft, refuseVersion, runsVersion } from '../node-restart-checks.js';
 import { finishRestart } from '../node-restart-finish.js';
+import { checkUnattended } from './after-apply.js';
 import {
   checkConverged,
   checkOwnMachine,
+  checkPathOfFailedNode,
   checkPreserved,
   checkQueue,
   checkUnchanged,
@@ -27,6 +30,7 @@ import {
   listUnfinishedHosts,
   needsMaintenance,
   needsUpgrade,
+  retargetsRecord,
   selectHosts,
   stillListed,
   targetVersionOf,
@@ -38,6 +42,7 @@ import { describeDeferred, describeUnfinished } from './unfinished.js';
 // an interrupted run.
 //
 //   planBeginning      check the whole queue, save a snapshot, write the record
+//   planNewTarget      replace the record of an upgrade whose version is no longer declared
 //   planContinuation   for each node: begin its restart, verify it, uncordon it and record it as finished
 //   planEnd            check the whole cluster, delete the record
 //
@@ -54,10 +59,13 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return stop(blockers);
   if (request.abandons) return stop([]);
-  if (record !== null) return planContinuation(facts, request, record);
-  // There is no record either because this run has not begun, or because it has ended.
   const hasBegun = facts.state.observed.done.length > 0;
-  return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+  const needsOperator = request.followsApply && !hasBegun ? checkUnattended(facts) : [];
+  if (needsOperator.length > 0) return stop(needsOperator);
+  // There is no record either because this run has not begun, or because it has ended.
+  if (record === null) return hasBegun ? stop(checkFinished(facts, request)) : planBeginning(facts, contacted, request);
+  if (retargetsRecord(facts, request, record)) return planNewTarget(facts, contacted, request, record);
+  return planContinuation(facts, request, record);
 }
 
 /** The host of the steps that concern the whole cluster. */
@@ -66,7 +74,11 @@ function anyServerName({ members }: Facts): string {
 }
 
 function describeReason(host: HostFacts, { mode }: MaintenanceRequest): string {
-  return COMMANDS[mode].upgrades ? `The inventory declares k3s ${targetVersionOf(host)}.` : 'A restart was requested.';
+  if (!COMMANDS[mode].upgrades) return 'A restart was requested.';
+  const target = targetVersionOf(host);
+  const running = host.node?.version;
+  const isOther = running && !runsVersion(host, target);
+  return `The inventory declares k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
 }
 
 function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
@@ -83,7 +95,17 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
   const refused = checkQueue(facts, request, available);
   if (refused.length > 0) return stop(refused);
 
-  const record: MaintenanceRecord = {
+  const why = describeReason(first, request);
+  const writeRecord = { action: 'record-maintenance', record: buildRecord(facts, request, queue) } as const;
+  // Only five snapshots are kept. So that the one from before an upgrade is not displaced, a snapshot is saved neither
+  // when a run is continued nor when only agents restart.
+  const snapshotServer = first.isMember ? [first, ...facts.hosts].find((host) => host.isHealthyVoter) : undefined;
+  if (snapshotServer === undefined) return batch(first.name, why, writeRecord);
+  return batch(snapshotServer.name, why, { action: 'snapshot' }, writeRecord);
+}
+
+function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): MaintenanceRecord {
+  return {
     ...buildInvocation(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
     clusters: request.clusters,
@@ -92,13 +114,38 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
     pending: queue.map(({ name }) => name),
     active: null,
   };
-  const why = describeReason(first, request);
-  const writeRecord = { action: 'record-maintenance', record } as const;
-  // Only five snapshots are kept. So that the one from before an upgrade is not displaced, a snapshot is saved neither
-  // when a run is continued nor when only agents restart.
-  const snapshotServer = first.isMember ? [first, ...facts.hosts].find((host) => host.isHealthyVoter) : undefined;
-  if (snapshotServer === undefined) return batch(first.name, why, writeRecord);
-  return batch(snapshotServer.name, why, { action: 'snapshot' }, writeRecord);
+}
+
+/**
+ * The version of an unfinished upgrade changes if a release has failed and is reverted or followed by a fix, and if an
+ * agent sleeps until the next release is merged. The upgrade then starts over, beginning with the node that failed.
+ */
+function planNewTarget(
+  facts: Facts,
+  contacted: readonly HostFacts[],
+  request: MaintenanceRequest,
+  earlier: MaintenanceRecord,
+): NextSteps {
+  const failed = findFailedNode(facts);
+  const outdated = selectHosts(facts, request);
+  if (failed === undefined || failed.desiredRole === 'nobody') {
+    if (outdated.some((host) => !isLeftForLater(facts, host))) return planBeginning(facts, contacted, request);
+    const record = buildRecord(facts, request, outdated);
+    return batch(anyServerName(facts), 'The declared k3s version has changed.', {
+      action: 'record-maintenance',
+      record,
+    });
+  }
+
+  const queue = [failed, ...outdated.filter((host) => host !== failed)];
+  const refused = checkPathOfFailedNode(facts, failed);
+  if (refused.length > 0) return stop(refused);
+  // The Node of a host on which k3s does not start still shows the old version, which says nothing about its binary.
+  const needsRestart = !failed.isInService || needsUpgrade(failed, request);
+  const active = { ...(earlier.active ?? stateBeforeRestart(facts, failed)), failed: needsRestart, isLate: false };
+  // The cluster is degraded, so the snapshot from before the first attempt stays the one to go back to.
+  const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
+  return batch(failed.name, describeReason(failed, request), { action: 'record-maintenance', record });
 }
 
 function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
@@ -232,6 +279,7 @@ function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
     // This step waits for nothing, and only discards the baseline.
     actions.push({ action: 'await-workloads', ifUnready: 'skips' });
   }
-  actions.push({ action: 'end-maintenance' });
+  const halts = upgradesOnApply(facts) ? record.target : null;
+  actions.push(halts === null ? { action: 'end-maintenance' } : { action: 'end-maintenance', halts });
   return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

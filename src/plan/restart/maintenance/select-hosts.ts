@@ -9,6 +9,7 @@ import { isDeferred } from '../../../state/lost-hosts/absence.js';
 import { wasServer } from '../../../state/lost-hosts/deferred-work.js';
 import { memoize } from '../../../state/memoize.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { formatTarget } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { runsVersion } from '../node-restart-checks.js';
 
@@ -84,8 +85,8 @@ export function buildInvocation(
   facts: Facts,
   { mode, host, usesCommand }: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
 ): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
-  const versions = new Set(listCoveredHosts(facts.hosts, host).map((each) => each.host.k3sVersion?.text));
-  return { mode, host, usesCommand, target: COMMANDS[mode].upgrades ? [...versions].sort().join(', ') : null };
+  const target = COMMANDS[mode].upgrades ? formatTarget(listCoveredHosts(facts.hosts, host)) : null;
+  return { mode, host, usesCommand, target };
 }
 
 /**
@@ -96,4 +97,15 @@ export function continuesRecord(facts: Facts, request: MaintenanceRequest, recor
   const { mode, host, target, usesCommand } = buildInvocation(facts, request);
   const isSameWork = COMMANDS[mode].upgrades ? target === record.target : usesCommand === record.usesCommand;
   return mode === record.mode && host === record.host && isSameWork;
+}
+
+/** Whether the request is the upgrade that wrote the record, but the inventory now declares other exact releases. */
+export function retargetsRecord(
+  facts: Facts,
+  request: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
+  record: MaintenanceRecord,
+): boolean {
+  const { mode, host, target } = buildInvocation(facts, request);
+  const isExact = listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
+  return mode === record.mode && host === record.host && target !== record.target && isExact;
 }

@@ -1,4 +1,5 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
+import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
 import { manualLink } from '../../../messages/manual.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
@@ -17,9 +18,11 @@ import type { HostFacts } from '../../../state/host-facts.js';
 import { listObjects } from '../../../state/pods/workloads.js';
 import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
+import { findFailedNode } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
-import { buildInvocation } from './select-hosts.js';
+import { adviseGoingBack, findPreviousVersion, type RecordAdvice } from './go-back.js';
+import { buildInvocation, retargetsRecord, targetVersionOf } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
 
@@ -55,10 +58,6 @@ export function describeUnfinished(
   const activeHost = facts.host(active?.host ?? '');
   if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
   if (snapshot !== null) sentences.push(`The etcd snapshot from before it began is ${snapshot}.`);
-  const hasFailed = active?.failed || active?.isLate || activeHost?.keepsExiting;
-  if (target !== null && hasFailed) {
-    sentences.push(`If the new release is at fault, see ${manualLink('docs/upgrade-k3s.md#go-back')}.`);
-  }
   const { text, remedy } = adviseOnRecord(facts, record, request);
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
@@ -67,27 +66,50 @@ function adviseOnRecord(
   facts: Facts,
   record: MaintenanceRecord,
   request: MaintenanceRequest | undefined,
-): { readonly text: string; readonly remedy: Remedy } {
-  const giveUp = quoteCommands(abandon(record));
+): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
-  if (newTarget !== null) {
-    const cause = `It cannot continue, because the inventory now declares ${newTarget || 'no k3s version'}.`;
-    return { text: `${cause} To give it up, run ${giveUp}.`, remedy: remedyOf(abandon(record)) };
-  }
+  if (newTarget !== null) return adviseOnNewTarget(facts, record, newTarget);
 
   const sentences = request === undefined ? [] : [describeDifference(record, request)];
-  const activeHost = facts.host(record.active?.host ?? '');
-  const condition = activeHost?.keepsExiting
-    ? `Once you have fixed the error in the k3s log of ${activeHost.name}`
+  const failed = findFailedNode(facts);
+  const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
+  const condition = stoppedAt?.keepsExiting
+    ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
     : 'If its run has ended';
   let options = '';
   if (record.usesCommand) options = ` and ${ownOptions(record)}`;
   else if (request?.usesCommand && record.target === null) options = ` without ${bareOption('command')}`;
-  sentences.push(
-    `${condition}, continue with ${quoteCommands(resume(record))}${options}, or give it up with ${giveUp}.`,
-  );
+  const wayOn = `${condition}, continue with ${quoteCommands(resume(record))}${options}`;
+  // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
+  if (failed === undefined || request !== undefined)
+    sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
+  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record)}`);
   const remedy = { ...(record.usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { text: sentences.join(' '), remedy };
+}
+
+function describeWayBack(facts: Facts, record: MaintenanceRecord): string {
+  const previous = findPreviousVersion(facts, record);
+  // Only the operator knows whether their command can install an older release.
+  if (previous === null || record.usesCommand) return `see ${manualLink('docs/upgrade-k3s.md#go-back')}.`;
+  return adviseGoingBack(facts, resume(record), () => previous, `declare ${previous} again, and `).text;
+}
+
+/** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
+function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
+  const giveUp = quoteCommands(abandon(record));
+  if (!retargetsRecord(facts, record, record) || record.usesCommand) {
+    // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
+    const hasFailed = findFailedNode(facts) !== undefined;
+    const way = hasFailed ? `To go back, ${describeWayBack(facts, record)}` : `To give it up, run ${giveUp}.`;
+    const text = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}. ${way}`;
+    return { text, remedy: hasFailed ? { ...MANUAL, fallback: [abandon(record)] } : remedyOf(abandon(record)) };
+  }
+  const { text, remedy } = adviseGoingBack(facts, resume(record), (host) => targetVersionOf(host) ?? '');
+  return {
+    text: `The inventory now declares ${declared}. To install that, ${text}`,
+    remedy: { ...remedy, fallback: [abandon(record)] },
+  };
 }
 
 /** The versions that the inventory declares, if they are no longer those of the recorded upgrade; otherwise null. */
@@ -147,6 +169,18 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   const record = currentMaintenance(facts);
   return record === null ? [] : [describeUnfinished(facts, record)];
+}
+
+/**
+ * Refuses to repair a node on which k3s keeps exiting since its upgrade. A restart would load the same release, and a
+ * wait would only delay the advice.
+ */
+export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | null {
+  const record = currentMaintenance(facts);
+  if (record === null || host.wasStarted || !host.keepsExiting || findFailedNode(facts) !== host) return null;
+  // Once another version is declared, the log of the one that failed no longer matters.
+  if (findNewTarget(facts, record) !== null) return { ...describeUnfinished(facts, record), hosts: [host.name] };
+  return checkHostEndStates(facts, [host])[0] ?? null;
 }
 
 /**

@@ -1,18 +1,30 @@
-import { isMeshAddress } from '../fleet/addresses.js';
-import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from '../fleet/upgrade/known-issues.js';
-import { checkUpgradePath, type Exposures, exposuresByRole, type UpgradeFault } from '../fleet/upgrade/upgrade-path.js';
-import { manualLink } from '../messages/manual.js';
-import { commandFor } from '../messages/option-names.js';
-import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
-import { memoize } from './memoize.js';
+import { isMeshAddress } from '../../fleet/addresses.js';
+import {
+  issuesIn,
+  KNOWN_ISSUES_GUIDE,
+  listExposures,
+  nodeIpAdvice,
+  type Vpn,
+} from '../../fleet/upgrade/known-issues.js';
+import {
+  adviseDowngrade,
+  checkUpgradePath,
+  type Exposures,
+  exposuresByRole,
+  type UpgradeFault,
+} from '../../fleet/upgrade/upgrade-path.js';
+import { manualLink } from '../../messages/manual.js';
+import { commandFor } from '../../messages/option-names.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { memoize } from '../memoize.js';
 
 // Applies the rules for upgrade paths and the known issues of k3s releases to the observed cluster. An issue affects
 // only hosts with certain settings, its exposures. For example, some releases break a node that uses k3s's `vpn-auth`.
 
-/** How the node uses k3s's VPN integration: null if it does not, and undefined if the host has no Node to show that. */
-function vpnOf({ members }: Facts, host: HostFacts | undefined): Vpn {
-  if (!host?.node) return undefined;
+/** How the node uses k3s's VPN integration: null if it does not, and undefined if no observed Node shows that. */
+function vpnOf({ members, state }: Facts, host: HostFacts | undefined): Vpn {
+  if (!host?.node || !state.observed.isLive) return undefined;
   if (host.node.vpn === undefined) return null;
   const addresses = members.memberOf(host.host)?.addresses ?? [];
   return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(isMeshAddress) };
@@ -30,6 +42,15 @@ export const observedExposures = memoize(
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
 export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
   return checkUpgradePath(node?.version ?? '', host.k3sVersion?.text ?? '', isMember, observedExposures(facts));
+}
+
+/** How hosts that run a newer version get the declared one, as an imperative clause; null without a host. */
+export function adviseDowngradeOf(hosts: readonly HostFacts[]): string | null {
+  const server = hosts.find(({ isMember, isOnSqlite }) => isMember || isOnSqlite);
+  const example = server ?? hosts[0];
+  if (example === undefined) return null;
+  const datastore = server?.isMember ? 'etcd' : 'sqlite';
+  return adviseDowngrade(example.node?.version ?? '', example.host.k3sVersion?.text ?? '', server ? datastore : null);
 }
 
 interface UpgradeIssue {

@@ -1,0 +1,146 @@
+import { parseK3sVersion } from '../fleet/k3s-version.js';
+import { optionValue } from '../messages/option-names.js';
+import type { Note } from '../operations/refusal.js';
+import { MANUAL } from '../operations/remedy.js';
+import type { CheckResult } from '../preflight/check.js';
+import { decideOutcomes } from '../preflight/evaluate.js';
+import { checkNodeOperation } from '../preflight/restart/node-operations.js';
+import { Scope } from '../preflight/scope.js';
+import type { ClusterState, Intent } from '../state/cluster-state.js';
+import { desiredState } from '../state/desired.js';
+import { Facts } from '../state/facts.js';
+import { assumedNodeName } from '../state/node-names/host-to-node-mapping.js';
+import type { ServerObservation } from '../state/observed/cluster.js';
+import { known } from '../state/observed/known.js';
+import type { Observation } from '../state/observed/observation.js';
+import { workAfterSuccess } from './apply/pending-work.js';
+import type { PlanInput } from './inputs/plan-inputs.js';
+import { makePlan, startingState } from './make-plan.js';
+import { joinImpacts } from './outline/impact.js';
+import { isAboutVersions } from './outline/running-versions.js';
+import { type ClusterPlan, unguardedServers, withPreflight } from './plan.js';
+import { planSteps } from './plan-steps.js';
+import { changeApiResponses } from './prediction/api.js';
+import { asUpgradeAfterApply, isUpgradeDue } from './restart/maintenance/after-apply.js';
+
+// With `fleet_role_upgrade`, an apply is two runs: the apply itself, and then an upgrade. This file plans the second
+// from the state that the first is predicted to leave, and joins the two plans into the one that reports show.
+//
+// For example, a commit moves a server from n3 to n4 and raises the version. Its plan has the steps of the move, and
+// then those that upgrade the servers n1, n2 and n4, and the agents n3 and n5.
+
+/** `makePlan`, followed by the upgrade that would end the apply. */
+export function planApplyAndUpgrade(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {
+  const apply = makePlan(input, intent, observed);
+  return joinPlans(apply, forecastUpgrade(input, intent, observed, apply));
+}
+
+/** The upgrade after `apply`, with the results of the checks that need no host. Null if none would follow. */
+export function forecastUpgrade(
+  input: PlanInput,
+  intent: Intent,
+  observed: Observation | null,
+  apply: ClusterPlan,
+): ClusterPlan | null {
+  const { cluster, base } = input.desired;
+  const isOffline = observed === null;
+  if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview) return null;
+  if (apply.refusals.length > 0 || (isOffline && base === null)) return null;
+
+  const state = settle(planSteps(startingState(input, intent, observed)).end, input.baseCommit);
+  if (!isUpgradeDue(new Facts(state))) return null;
+  const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
+  const scope = new Scope(state, plan);
+  const results = checkNodeOperation(scope).map((result) => (isOffline ? leaveOutageToApply(result) : result));
+  return withPreflight(plan, { ran: false, results: decideOutcomes(scope, results) });
+}
+
+/** The state in which the upgrade finds the cluster: the apply has ended, and has recorded its commit. */
+function settle(end: ClusterState, baseCommit: string | null): ClusterState {
+  const facts = new Facts(end);
+  const { cluster } = end.desired;
+  const { record } = facts.members;
+  const { head: commit, repository } = end.intent;
+  const isRecorded = unguardedServers(end).length === 0;
+  const recorded = isRecorded
+    ? { ...record, commit, repository, pending: workAfterSuccess(facts, baseCommit) }
+    : record;
+  const servers = changeApiResponses(facts, { record: known(recorded), ...assumeVersions(facts) });
+  const pairs = new Map(cluster.hosts.map((host) => [host.name, host]));
+  return {
+    desired: desiredState(cluster, cluster, pairs, [], () => null),
+    observed: { ...end.observed, servers, done: [] },
+    intent: asUpgradeAfterApply(end.intent, [cluster.name]),
+  };
+}
+
+/**
+ * A Node that was not observed has no version. It is assumed to run the one of the base commit, and a host that is new
+ * to have been installed with the declared one.
+ */
+function assumeVersions({ hosts, members, state }: Facts): Partial<ServerObservation> {
+  if (members.nodes === null) return {};
+  const nodes = new Map(members.nodes);
+  for (const { host, node, entry } of hosts) {
+    if (node === null || node.version !== null) continue;
+    const before = state.observed.isLive ? null : parseK3sVersion(entry.before?.k3sVersion?.text ?? '');
+    nodes.set(assumedNodeName(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
+  }
+  return { nodes: known(nodes) };
+}
+
+/** No edit avoids the outage of a small cluster, and the job that applies the merge may be set to accept it. */
+function leaveOutageToApply(result: CheckResult): CheckResult {
+  if (result.code !== 'api-outage' || result.status !== 'failure') return result;
+  const fix = `${result.fix} The apply upgrades no node unless it has ${optionValue('ignore-preflight', 'api-outage')}.`;
+  return { ...result, status: 'warning', fix };
+}
+
+/**
+ * One plan for both runs. An apply succeeds without the agents that it cannot work with, so here they get notes, where
+ * `fleet-role upgrade` ends with a refusal.
+ */
+export function joinPlans(apply: ClusterPlan, planned: ClusterPlan | null): ClusterPlan {
+  if (planned === null) return apply;
+  const upgrade = { ...planned, refusals: planned.refusals.filter(({ defers }) => !defers) };
+  const notes = joinNotes(apply, planned);
+  const cluster = { ...apply.cluster, warnings: apply.cluster.warnings.filter((each) => !isAboutVersions(each)) };
+  if (upgrade.steps.length === 0 && upgrade.refusals.length === 0) return { ...apply, cluster, notes };
+  const offset = apply.steps.length;
+  return {
+    ...apply,
+    cluster,
+    parts: { apply, upgrade },
+    purpose: [...apply.purpose, ...upgrade.purpose],
+    impact: joinImpacts(apply.impact, upgrade.impact, offset),
+    steps: [...apply.steps, ...upgrade.steps.map((step) => ({ ...step, number: offset + step.number }))],
+    refusals: [...apply.refusals, ...upgrade.refusals],
+    notes,
+    preflight: {
+      ...upgrade.preflight,
+      ran: apply.preflight.ran || upgrade.preflight.ran,
+      results: [...apply.preflight.results, ...upgrade.preflight.results],
+    },
+  };
+}
+
+function joinNotes(apply: ClusterPlan, upgrade: ClusterPlan): readonly Note[] {
+  const isProgress = ({ code }: Note): boolean => code === 'maintenance-pending';
+  // The apply's note on an unfinished upgrade predates the second run, whose own is needed only if that run has failed.
+  const hasStopped =
+    upgrade.steps.some(({ state }) => state !== 'to-come') && !upgrade.refusals.some(({ defers }) => defers);
+  const all = [
+    ...apply.notes.filter((note) => !isProgress(note)),
+    ...upgrade.notes.filter((note) => hasStopped || !isProgress(note)),
+  ];
+  const distinct = [...new Map(all.map((note) => [`${note.code} ${note.message}`, note])).values()];
+  // The note on an agent that does not answer says when it is upgraded.
+  const skipped = new Set(distinct.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : [])));
+  const deferrals = upgrade.refusals.filter(({ defers, hosts }) => defers && !hosts.every((name) => skipped.has(name)));
+  return [
+    ...distinct,
+    ...deferrals.map(
+      ({ message, hosts, remedy = MANUAL }): Note => ({ code: 'maintenance-pending', message, hosts, remedy }),
+    ),
+  ];
+}

@@ -1,0 +1,67 @@
+import type { Refusal } from '../../../operations/refusal.js';
+import { type MaintenanceCommand, quoteCommands, remedyOf } from '../../../operations/remedy.js';
+import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js';
+import type { Facts } from '../../../state/facts.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import {
+  declaresTarget,
+  findFailedNode,
+  formatTarget,
+  hasUnfinishedUpgrade,
+  listHaltedHosts,
+  runsNewerVersion,
+  runsOlderVersion,
+  upgradesOnApply,
+} from '../../../state/upgrade/progress.js';
+import { namesOf } from '../../../text/lists.js';
+import { isLeftForLater } from './select-hosts.js';
+import { describeUnfinished } from './unfinished.js';
+
+// When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
+// merge can start it, so it never takes a decision that belongs to the operator. It does not try a release again that
+// has failed on a node, and it does not follow a revert by downgrading.
+//
+// For example, v1.34.2 crashes on n2, and the operator repairs n2 by hand. The next merge only adds an SSH option. Its
+// apply must not take v1.34.2 to n3.
+
+const UPGRADE: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade' };
+
+/** Whether `fleet_role_upgrade` is set, and an upgrade has a node to begin with or a record to finish. */
+export function isUpgradeDue(facts: Facts): boolean {
+  if (!upgradesOnApply(facts) || facts.state.desired.cluster.isEnabled !== true) return false;
+  if (hasUnfinishedUpgrade(facts)) return true;
+  return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
+}
+
+/** The intent of the upgrade of these clusters, from that of the apply which precedes it. */
+export function asUpgradeAfterApply(intent: Intent, clusters: readonly string[]): Intent {
+  const maintenance: MaintenanceRequest = {
+    mode: 'upgrade',
+    host: null,
+    clusters,
+    followsApply: true,
+    usesCommand: false,
+    allowsUnchanged: false,
+    abandons: false,
+    timeoutSeconds: 0,
+    ansibleRun: null,
+  };
+  return { ...intent, mode: 'upgrade', maintenance, skipsRollout: true, forceUnreachable: false };
+}
+
+/** Why only the operator may begin or continue this upgrade; empty if an apply may. */
+export function checkUnattended(facts: Facts): readonly Refusal[] {
+  const record = currentMaintenance(facts);
+  const halted = listHaltedHosts(facts);
+  if (record !== null) {
+    const failed = findFailedNode(facts);
+    const isStillFailed = failed !== undefined && (!failed.isInService || declaresTarget(failed, record.target));
+    const needsOperator =
+      isStillFailed || halted.length > 0 || record.usesCommand || facts.hosts.some(runsNewerVersion);
+    return needsOperator ? [describeUnfinished(facts, record)] : [];
+  }
+  if (halted.length === 0) return [];
+  const cause = `The upgrade to ${formatTarget(halted)} was given up, so an apply does not install that release.`;
+  const message = `${cause} Declare ${halted[0]?.node?.version} again or a later release. To try it again instead, run ${quoteCommands(UPGRADE)}.`;
+  return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
+}

@@ -1,0 +1,83 @@
+// The summary of an apply that ends with an upgrade, because of `fleet_role_upgrade`, and of its plan. For example:
+//
+//   Upgrade n1, n2, n3 and n4 to k3s v1.34.2+k3s1, in that order.
+//   k3s changes from v1.34.1+k3s1 to v1.34.2+k3s1. Release notes: https://github.com/k3s-io/k3s/releases/tag/…
+//   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. Running GitHub Actions jobs finish first.
+//   For about 2 minutes, any server failure makes the API unavailable.
+
+import { releaseOf } from '../../fleet/k3s-version.js';
+import type { MaintenanceGoal } from '../../plan/outline/goals.js';
+import type { ClusterPlan, PlanParts } from '../../plan/plan.js';
+import { formatList } from '../../text/lists.js';
+import { count } from '../../text/sentences.js';
+import type { Line } from '../block.js';
+import type { RunReport } from '../run-report.js';
+import { describeAvailability, describeDisruption } from '../summary/impact.js';
+import type { FindingLines, Summary } from '../summary/parts.js';
+import { describePurpose } from '../summary/purpose.js';
+import {
+  countDoneSteps,
+  describeUnfinishedRun,
+  hasBegunUpgrade,
+  isInterrupted,
+  isUnfinished,
+} from '../summary/unfinished-run.js';
+import { executesSteps } from '../verdict.js';
+import { summarizeApply, summarizePlanned } from './apply.js';
+
+const RELEASE_PAGES = 'https://github.com/k3s-io/k3s/releases/tag/';
+
+export function summarizeApplyAndUpgrade(
+  report: RunReport,
+  plan: ClusterPlan,
+  parts: PlanParts,
+  findings: FindingLines,
+): Summary {
+  const { apply, upgrade } = parts;
+  if (isInterrupted(report) && hasBegunUpgrade(plan)) {
+    // The apply has finished, so the report neither lists its changes as unfinished nor advises reverting them.
+    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: upgrade.purpose });
+    return { body: [...unfinished, ...describeOtherChanges(report, apply), ...findings.firstFinding] };
+  }
+  if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
+    return { body: [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)] };
+  }
+  if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
+  return summarizePlanned(report, plan, findings, describeImpact(report, parts));
+}
+
+function describeRefused(upgrade: ClusterPlan): string {
+  const done = countDoneSteps(upgrade.steps);
+  if (done > 0) return `The upgrade stopped after ${count(done, 'step')}.`;
+  return upgrade.steps.length === 0 ? 'The apply upgrades no node.' : `Blocked: ${describePurpose(upgrade)}`;
+}
+
+function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly string[] {
+  if (apply.steps.length === 0) return [];
+  return [
+    `${executesSteps(report) ? 'Applied' : 'The apply still makes its other changes'}: ${describePurpose(apply)}`,
+  ];
+}
+
+function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): readonly Line[] {
+  const hasOtherChanges = apply.steps.length > 0;
+  const lines: Line[] = hasOtherChanges ? [describeDisruption(apply), ...describeAvailability(apply)] : [];
+  const goal = upgrade.purpose.find((each) => each.kind === 'upgrade');
+  if (goal?.kind !== 'upgrade' || goal.hosts.length === 0) return lines;
+  lines.push(...describeReleases(goal, hasOtherChanges), describeDisruption(upgrade), ...describeAvailability(upgrade));
+  // The leader is unknown offline, and may change with the servers.
+  const isOrderOpen = !report.plan.observed || hasOtherChanges;
+  const servers = upgrade.impact.availability?.restartedVoters ?? [];
+  if (isOrderOpen && servers.length > 1) lines.push('The server that leads etcd by then is upgraded after the others.');
+  if (report.plan.observed && !upgrade.preflight.ran)
+    lines.push("The upgrade's checks of the hosts run after the other changes.");
+  return [...lines, 'Do not run your playbook with the new version until the upgrade has finished.'];
+}
+
+function describeReleases({ previousVersions, versions }: MaintenanceGoal, followsChanges: boolean): readonly Line[] {
+  return versions.map((version, index): Line => {
+    const url = `${RELEASE_PAGES}${releaseOf(version)}`;
+    const change = `${followsChanges ? 'Then k3s' : 'k3s'} changes from ${formatList(previousVersions)} to ${formatList(versions)}. `;
+    return { code: null, text: `${index === 0 ? change : ''}Release notes: ${url}`, url };
+  });
+}

@@ -58,8 +58,8 @@ function checkImage({ host: { name }, role, version }: Start, image: ImageEviden
   const done = image.source === 'build' ? 'built' : 'pulled';
   const run = `run "${image.command}" on ${name}`;
   if (image.error !== null) {
-    // An existing image may still be close enough, which the check `version-skew` decides.
-    const status = image.state === 'missing' ? 'failure' : 'warning';
+    // Outside an upgrade, an existing image may still be close enough, which the check `version-skew` decides.
+    const status = image.state === 'missing' || version !== undefined ? 'failure' : 'warning';
     return result(status, [name], `${label} could not be ${done}: ${image.error}.`, `Fix that and ${run}.`);
   }
   const mismatch = version ? `not ${version}` : 'unlike the servers';
@@ -78,12 +78,15 @@ function checkImageVersion(
 ): CheckResult | null {
   const result = createResultBuilder('version-skew');
   const label = `The ${role} image of ${host.name}`;
-  if (image.state === 'missing' || (image.state === 'stale' && image.error === null)) return null;
+  const startsStaleImage = image.state === 'stale' && image.error !== null && version === undefined;
+  if (image.state !== 'ready' && !startsStaleImage) return null;
   // An upgrade needs its target, and a restart in the same role the running version. Otherwise the servers decide.
   const keepsRole = host.runningRole === null || host.runningRole === role;
   const wanted = version ?? (keepsRole && scope.keepsVersion(host) ? host.node?.version : undefined);
   const pin = wanted ? `k3s ${wanted} in .env` : "the servers' k3s version";
-  const fix = `Pin ${pin} on ${host.name}, and run "${image.command}" there.`;
+  const fix = version
+    ? `Make the Compose project on ${host.name} take the image's k3s version from K3S_VERSION, then run this again.`
+    : `Pin ${pin} on ${host.name}, and run "${image.command}" there.`;
   if (image.version.kind === 'unknown')
     return result('unknown', [host.name], `${label} reports no k3s version: ${image.version.why}.`, fix);
   const installed = image.version.value;

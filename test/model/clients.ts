@@ -15,7 +15,7 @@ import { type Endpoint, formatEndpoint, type PortState } from '../../src/state/o
 import { NO_WORKLOADS, type Workloads } from '../../src/state/pods/workloads.js';
 import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
 import { UNAFFECTED_STORAGE } from '../../src/state/volumes.js';
-import { observeContainer, recreateContainer } from './containers.js';
+import { describeImage, observeContainer, recreateContainer } from './containers.js';
 import {
   hasQuorum,
   identityOf,
@@ -197,11 +197,11 @@ export class Simulation implements Backend {
       inspectStart: async (host, { step, builds }) => {
         const name = this.#at(host);
         const { systemd, k3s } = machineOf(this.state, name);
-        if (!systemd || k3s === undefined || step.action === 'prepare-service')
-          return known({ image: null, token: null });
+        if (k3s === undefined || step.action === 'prepare-service') return known({ image: null, token: null });
         const stages = builds && step.version !== undefined && ![k3s.installed, k3s.staged].includes(step.version);
         if (stages && this.#hooks.beforeStaging?.(name) === 'fail') return unknown('injected failure');
         if (stages) this.state = withMachine(this.state, name, { k3s: { ...k3s, staged: step.version } });
+        if (!systemd) return known({ image: describeImage(machineOf(this.state, name), step.version), token: null });
         const binary = { path: 'k3s', installed: known(k3s.installed), obstacle: null, staleArchives: [] };
         return known({ image: null, token: null, binary });
       },

@@ -1,6 +1,8 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import type { Step } from '../../src/operations/step.js';
 import type { HostObservation } from '../../src/state/observed/host.js';
+import { known } from '../../src/state/observed/known.js';
+import type { ImageEvidence } from '../../src/state/observed/preflight-evidence.js';
 import { isActive, type Machine, machineOf, type State, withMachine } from './fleet.js';
 
 // The variables with which the collection's containers were created. Only `withContainers` makes a fleet have them.
@@ -43,4 +45,11 @@ export function recreateContainer(state: State, name: string, host: Host, step: 
     return withMachine(state, name, { container: { sans: String(step.tlsSans), url: step.joinUrl } });
   const recreates = step.action === 'restart-service' || (step.action === 'start-service' && step.role === 'agent');
   return recreates ? withMachine(state, name, { container: wanted(host, step.role, machine) }) : state;
+}
+
+/** The image with which a container restarts. `target` is the version of an upgrade, which is ready once it is staged. */
+export function describeImage({ k3s }: Machine, target: string | undefined): ImageEvidence {
+  const version = target !== undefined && k3s.staged === target ? target : k3s.installed;
+  const state = version === (target ?? version) ? 'ready' : 'stale';
+  return { name: 'k3s', source: 'build', state, version: known(version), command: 'build', error: null };
 }

@@ -479,8 +479,8 @@ export function applyStep(state: State, step: Step): Outcome {
         return start(state, name, step.role);
       });
     case 'restart-service':
-      if (machine.systemd && step.version !== undefined && machine.k3s.installed !== step.version) {
-        if (machine.k3s.staged !== step.version) return { failed: 'the binary has not been staged' };
+      if (step.version !== undefined && machine.k3s.installed !== step.version) {
+        if (machine.k3s.staged !== step.version) return { failed: 'the release has not been staged' };
         const k3s = { ...machine.k3s, installed: step.version, staged: undefined };
         return onHost(() => applyStep(withMachine(state, name, { k3s }), step));
       }

@@ -7,11 +7,20 @@ import { isLiteral, variableIn } from './env.js';
 import type { Definition, Project } from './project.js';
 
 /** A Compose command for the operator to paste on the host. It selects the project that fleet-role works on. */
-export function composeCommand(host: Host, { env }: Project, ...args: readonly string[]): string {
+export function composeCommand(host: Host, project: Project, ...args: readonly string[]): string {
+  return commandInProject(host, '', [...fileOptions(host, project), ...args]);
+}
+
+/** `prefix` is shell text that precedes the word `docker`, such as the start of a pipeline. */
+export function commandInProject(host: Host, prefix: string, args: readonly string[]): string {
   const directory = host.directory.startsWith('~/') ? `~/${quote(host.directory.slice(2))}` : quote(host.directory);
+  return `cd ${directory} && ${prefix}${join([...dockerCommand(host), 'compose', '-p', host.composeProject, ...args])}`;
+}
+
+/** Names the Compose files that are listed only in the inventory. */
+export function fileOptions(host: Host, { env }: Project): readonly string[] {
   const needsFiles = host.composeFiles.length > 0 && variableIn(env, 'COMPOSE_FILE') === undefined;
-  const files = needsFiles ? ['docker-compose.yml', ...host.composeFiles].flatMap((file) => ['-f', file]) : [];
-  return `cd ${directory} && ${join([...dockerCommand(host), 'compose', '-p', host.composeProject, ...files, ...args])}`;
+  return needsFiles ? ['docker-compose.yml', ...host.composeFiles].flatMap((file) => ['-f', file]) : [];
 }
 
 /** The service that should run: that of the role file, or else of the declared role. */

@@ -41,7 +41,7 @@ function sedCommand({ line, text }: EnvEdit): string {
   return `${line}s|[A-Z].*|${escaped}|`;
 }
 
-function separatorIn(env: Project['env']): string {
+export function separatorIn(env: Project['env']): string {
   return variableIn(env, 'COMPOSE_PATH_SEPARATOR')?.value || ':';
 }
 

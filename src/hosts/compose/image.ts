@@ -3,12 +3,14 @@
 //
 // An image is *stale* if it has the wrong k3s version, and building or pulling it again should correct that. For
 // example, the agent n4 has been upgraded since its server image was built. Compose never rebuilds an image that
-// exists, so a promotion would start n4 with the older k3s.
+// exists, so a promotion would start n4 with the older k3s. In an upgrade, every image without the target version is
+// stale, and the new one is staged beside it (see upgrade-image.ts).
 //
 // Any other image that exists is *ready*, which means only that there is nothing to build or pull. Its version may
 // still be wrong. This file reports that version, and the preflight checks judge it.
 
 import { asset } from '../../assets.js';
+import type { Host } from '../../fleet/fleet.js';
 import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import type { ImageEvidence, StartEvidence } from '../../state/observed/preflight-evidence.js';
@@ -18,9 +20,9 @@ import { parseTokenDigest, TOKEN_DIGEST } from '../probes/token-digest.js';
 import { describeFailure } from '../remote/command.js';
 import type { ConnectedHost, StartRequest } from '../runtime.js';
 import { composeCommand } from './advice.js';
-import { variableIn } from './env.js';
 import { inspectProject, isUnreachable } from './inspect-project.js';
 import { currentContainer, type Project, projectPreamble } from './project.js';
+import { type ImageUpgrade, selectImageScript, stageImageCommand, stageImageScript } from './upgrade-image.js';
 
 export const BUILD_SECONDS = 900;
 const INSPECT_SECONDS = 90;
@@ -59,8 +61,9 @@ async function buildOrPull(
   // An image's source is `build` or `pull`, which is also the subcommand of `docker compose` that obtains it.
   const subcommand = image.source;
   progress(`${subcommand === 'build' ? 'Building' : 'Pulling'} the image ${image.name} on ${host.name}.`);
-  const script = `${projectPreamble(host)}compose ${subcommand} ${quote(service)} >&2`;
-  const result = await connection.run(script, '', BUILD_SECONDS);
+  const upgrade = describeUpgrade(host, project, step);
+  const script = upgrade ? stageImageScript(upgrade, subcommand) : `compose ${subcommand} ${quote(service)} >&2`;
+  const result = await connection.run(projectPreamble(host) + script, '', BUILD_SECONDS);
   // The run caches the host's list of images, which may have changed.
   inspections?.memory.forget();
   if (result.kind !== 'done') return known({ ...before, image: { ...image, error: describeFailure(result) } });
@@ -83,8 +86,11 @@ async function inspectImage(
 ): Promise<Known<Inspection>> {
   // If the service's image is missing, the token's digest is computed in the image of the host's current container.
   const fallbackImage = currentContainer(project)?.image ?? '';
-  const args = [host.composeProject, service, fallbackImage, SCRIPT_IN_IMAGE].map(quote).join(' ');
-  const script = `${projectPreamble(host)}${asset('hosts/compose/image.sh')}inspect_image ${args}`;
+  const upgrade = describeUpgrade(host, project, step);
+  const select = upgrade
+    ? selectImageScript(upgrade)
+    : `${asset('hosts/compose/image.sh')}load_service ${quote(host.composeProject)} ${quote(service)}\n`;
+  const script = `${projectPreamble(host)}${select}inspect_image ${quote(fallbackImage)} ${quote(SCRIPT_IN_IMAGE)}`;
   const result = await connection.run(script, '', INSPECT_SECONDS);
   if (result.kind !== 'done') return unknown(describeFailure(result));
 
@@ -94,7 +100,8 @@ async function inspectImage(
   const source = field('source') === 'build' ? 'build' : 'pull';
   const exists = field('id') !== '';
   const version = exists ? installedVersion(field('version')) : unknown('its image does not exist yet');
-  const isStale = hasWrongVersion(version, wantedVersions) && mayReplaceImage(project, step, name, source);
+  const mayReplace = upgrade !== null || (source === 'build' && !isInUse(project, step, name));
+  const isStale = mayReplace && hasWrongVersion(version, wantedVersions);
   const stateIfExists = isStale ? 'stale' : 'ready';
   return known({
     image: {
@@ -102,7 +109,7 @@ async function inspectImage(
       source,
       state: exists ? stateIfExists : 'missing',
       version,
-      command: composeCommand(host, project, source, service),
+      command: upgrade ? stageImageCommand(upgrade, source) : composeCommand(host, project, source, service),
       error: null,
     },
     token: parseTokenDigest(result.stdout, 'token', `the service ${service} does not take it from K3S_TOKEN`),
@@ -115,29 +122,14 @@ function hasWrongVersion(version: Known<string>, wantedVersions: readonly string
   return wantedVersions.every((wanted) => versionsDiffer(wanted, version.value));
 }
 
-/**
- * An image with the wrong version is replaced in two cases:
- *
- * - The step is an upgrade that `.env` allows. Only an upgrade may replace the image that the node is using.
- * - The image is built on the host, and is idle. For example, n4 runs as an agent, and its server has another image.
- */
-function mayReplaceImage(project: Project, step: StartStep, name: string, source: ImageEvidence['source']): boolean {
-  if (isUpgradeAllowedByEnv(project, step)) return true;
+/** For example, n4 runs as an agent, so its server's image is not in use unless both services share one. */
+function isInUse(project: Project, step: StartStep, name: string): boolean {
   const current = currentContainer(project);
-  const isInUse = current?.role === step.role || current?.imageName === name;
-  return source === 'build' && !isInUse;
+  return current?.role === step.role || current?.imageName === name;
 }
 
-/**
- * Whether the step is an upgrade, and K3S_VERSION in `.env` allows it. If that variable names another exact release, a
- * build would only replace the image in use by a wrong one. Every other value allows the upgrade: the target release,
- * an inexact version such as `v1.33`, or no value.
- */
-function isUpgradeAllowedByEnv({ env }: Project, step: StartStep): boolean {
-  // An upgrade is a restart that has a target version.
-  if (step.action !== 'restart-service' || step.version === undefined) return false;
-  const envVersion = variableIn(env, 'K3S_VERSION')?.value;
-  if (envVersion === undefined) return true;
-  // `versionsDiffer` is true only for two exact releases.
-  return !versionsDiffer(envVersion, step.version);
+/** Null unless the step is an upgrade: a restart that has a target version. */
+function describeUpgrade(host: Host, project: Project, step: StartStep): ImageUpgrade | null {
+  if (step.action !== 'restart-service' || step.version === undefined) return null;
+  return { host, project, role: step.role, version: step.version };
 }

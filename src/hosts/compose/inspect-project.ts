@@ -229,6 +229,7 @@ function readServices(services: Services): (Definition & { readonly role: Role }
       ...runs,
       words,
       hasConfigFile: CONFIG_FILE.test(JSON.stringify(definition)),
+      readsVersion: /\bK3S_VERSION\b/.test(JSON.stringify(definition)),
       volumes: (definition.volumes ?? []) as Definition['volumes'],
       profiles: profilesOf(definition),
     };

@@ -40,6 +40,7 @@ import {
   type Project,
 } from './project.js';
 import { declaredNames, editsForServerSettings } from './server-settings.js';
+import { installImageScript } from './upgrade-image.js';
 import { recordHolderScript } from './volumes/owning-role.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
@@ -88,7 +89,7 @@ export function planWork(step: ProjectStep, context: WorkContext): Work {
     case 'stop-service':
       return refuseIfStartedSince(context, step.role) ?? stopService(context, step.role);
     case 'restart-service':
-      return refuseIfStartedSince(context, step.role) ?? restartService(context, step.role);
+      return refuseIfStartedSince(context, step.role) ?? restartService(context, step.role, step.version);
     case 'set-datastore-aside':
       return setDatastoreAside(context);
     case 'remove-guards':
@@ -168,12 +169,14 @@ function stopService({ observed, project }: WorkContext, role: Role): Work {
   return { script: recordHolder + stop, seconds: 120 };
 }
 
-/** Recreates the container, so that it gets the current image, mounts and variables. */
-function restartService({ host, project }: WorkContext, role: Role): Work {
-  const edits =
-    role === 'server' ? editEnvScript(editsForServerSettings(host, project)) + recordServersScript(host) : '';
+/** Recreates the container, so that it gets the current image, mounts and variables. An upgrade has a `version`. */
+function restartService({ host, project }: WorkContext, role: Role, version: string | undefined): Work {
+  const edits = role === 'server' ? editsForServerSettings(host, project) : [];
+  const configure =
+    version === undefined ? editEnvScript(edits) : installImageScript({ host, project, role, version }, edits);
+  const recordServers = role === 'server' ? recordServersScript(host) : '';
   const recreate = createContainerScript(project, role, stopScript(project.containers[role]));
-  return { script: edits + recreate + startScript(role), seconds: BUILD_SECONDS };
+  return { script: configure + recordServers + recreate + startScript(role), seconds: BUILD_SECONDS };
 }
 
 /** Works in temporary containers that have the volumes of the server's container, which is created if it is missing. */

@@ -153,7 +153,10 @@ async function executeAction(
     case 'install-guards':
       return installGuards(machine);
     case 'restart-service':
-      if (step.version !== undefined) await installBinary(describeInstallation(machine, step.role), step.version);
+      if (step.version !== undefined) {
+        const isCrashLooping = observeService(machine, step.role).isCrashLooping === true;
+        await installBinary(describeInstallation(machine, step.role), step.version, isCrashLooping);
+      }
       return restartService(machine, step.role, observed);
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'), step.flags);

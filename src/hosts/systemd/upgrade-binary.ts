@@ -149,10 +149,14 @@ async function stage(
 }
 
 /** Puts the staged binary in place, unless it already is. The running k3s keeps its own. */
-export async function installBinary(installation: Installation, version: string): Promise<void> {
+export async function installBinary(
+  installation: Installation,
+  version: string,
+  isCrashLooping: boolean,
+): Promise<void> {
   if (await violatesPin(installation, releaseOf(version)))
     throw new HostError(
       `The binary of k3s ${version} is missing or does not match ${K3S_SHA256}. Run the upgrade again.`,
     );
-  await callFunction(installation, releaseOf(version), 'install_staged');
+  await callFunction(installation, releaseOf(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
 }

@@ -47,8 +47,7 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
   const maintenanceResults = checkNodeOperation(scope);
-  // An upgrade's build replaces the image in use, which the next playbook run would start. So a blocked one builds
-  // nothing.
+  // Staging a release takes minutes and disk space on every host, so an upgrade that is blocked already stages nothing.
   const mayBuild = builds && !isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
   const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
   const results = decideOutcomes(scope, [

@@ -58,7 +58,10 @@ export interface TokenDigest {
 export interface ImageEvidence {
   readonly name: string;
   readonly source: 'build' | 'pull';
-  /** A `stale` image belongs to a role that the host does not run, and has another k3s version than the servers. */
+  /**
+   * A `stale` image belongs to a role that the host does not run, and has another k3s version than the servers. In an
+   * upgrade, it has another version than the target, which has not been staged either.
+   */
   readonly state: 'ready' | 'missing' | 'stale';
   readonly version: Known<string>;
   /** The shell command that builds or pulls the image. */

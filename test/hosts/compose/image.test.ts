@@ -17,7 +17,7 @@ const configOf = (services: object) =>
 describe.each(shells())('under $name', ({ command: [shell, ...options] }) => {
   function digestOf(environment: object) {
     const script = `compose() { cat; }\ndocker() { [ "$1" = image ] && echo id || token_digest token; }
-${TOKEN_DIGEST}${asset('hosts/compose/image.sh')}inspect_image p k3s '' ''`;
+${TOKEN_DIGEST}${asset('hosts/compose/image.sh')}load_service p k3s; inspect_image '' ''`;
     const input = configOf({ k3s: { environment }, 'k3s-agent': { environment: { K3S_TOKEN: 'other' } } });
     return parseTokenDigest(execFileSync(shell, [...options, '-c', script], { input }).toString(), 'token', 'none');
   }

@@ -120,23 +120,6 @@ describe('with etcd over the LAN', () => {
   });
 });
 
-test.each([
-  { pin: 'v1.33.8-k3s1', state: 'stale' },
-  { pin: 'v1.33.7-k3s1', state: 'ready' },
-])('an upgrade to v1.33.8+k3s1 finds the image $state if .env pins $pin', async ({ pin, state }) => {
-  const { env, host, run } = await server(`case "$*" in
-    *'config --no-interpolate'*) echo '{"services":{"k3s":{"command":"server"}}}' ;;
-    'image inspect '*) echo id ;;
-    'run '*) echo 'version k3s version v1.33.6+k3s1 (0000000)' ;;
-  esac`);
-  writeFileSync(env, `K3S_VERSION=${pin}\n`);
-  const version = 'v1.33.8+k3s1';
-  const request = { step: { action: 'restart-service', role: 'server', version }, versions: [version], builds: false };
-  expect(await compose.inspectStart({ connection: { run }, host }, request, null)).toMatchObject({
-    value: { image: { state } },
-  });
-});
-
 test('a server whose only TLS SAN is its own name still probes the other servers before a bootstrap', async () => {
   const { execute, read } = await server('return 1', { tls_sans: ['n1'] });
   await execute({ action: 'write-identity', identity: 'id' });

@@ -48,7 +48,7 @@ function hostWith(tools = '', sha256?: string | null, insecureMirror?: string) {
   return {
     prepare: (builds = true, version = NEW) =>
       inspectBinary(installation, { step: step(version), builds, releases, progress() {} }),
-    install: () => installBinary(installation, NEW),
+    install: (version = NEW, isCrashLooping = false) => installBinary(installation, version, isCrashLooping),
   };
 }
 
@@ -72,6 +72,20 @@ describe.runIf(process.platform === 'linux')('an upgrade', () => {
       ['k3s.previous', OLD],
     ]);
     expect(statSync(bin('k3s')).mode & 0o777).toBe(0o750);
+  });
+
+  test.each([
+    { way: 'back from a release that has stopped', next: OLD, isCrashLooping: false, previous: OLD },
+    { way: 'on from a release that crashes', next: 'v1.34.3+k3s1', isCrashLooping: true, previous: OLD },
+    { way: 'on from a release that works', next: 'v1.34.3+k3s1', isCrashLooping: false, previous: NEW },
+  ])('keeps the last good binary on the way $way', async ({ next, isCrashLooping, previous }) => {
+    mirror.publish(next, binaryOf(next));
+    const host = hostWith();
+    await host.prepare();
+    await host.install();
+    expect(await host.prepare(true, next)).toMatchObject({ obstacle: null });
+    await host.install(next, isCrashLooping);
+    expect([versionOf('k3s'), versionOf('k3s.previous')]).toEqual([next, previous]);
   });
 
   test.each(['-s', '-f'])("moves each of PyratLabs' links, made with ln %s, to k3s-VERSION", async (option) => {

@@ -51,7 +51,7 @@ export function forecastUpgrade(
   if (!isUpgradeDue(new Facts(state))) return null;
   const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
   const scope = new Scope(state, plan);
-  const results = checkNodeOperation(scope).map((result) => (isOffline ? leaveOutageToApply(result) : result));
+  const results = checkNodeOperation(scope).map((result) => (isOffline ? judgeOffline(result) : result));
   return withPreflight(plan, { ran: false, results: decideOutcomes(scope, results) });
 }
 
@@ -89,9 +89,12 @@ function assumeVersions({ hosts, members, state }: Facts): Partial<ServerObserva
   return { nodes: known(nodes) };
 }
 
-/** No edit avoids the outage of a small cluster, and the job that applies the merge may be set to accept it. */
-function leaveOutageToApply(result: CheckResult): CheckResult {
-  if (result.code !== 'api-outage' || result.status !== 'failure') return result;
+/** An offline plan judges the edit, whereas the options of the apply are those of another job or command. */
+function judgeOffline(result: CheckResult): CheckResult {
+  if (result.status !== 'failure') return result;
+  // An override in the apply would not make this plan pass, so none is offered.
+  if (result.code !== 'api-outage') return { ...result, namesOverride: true };
+  // No edit avoids the outage of a small cluster, and the apply may be set to accept it.
   const fix = `${result.fix} The apply upgrades no node unless it has ${optionValue('ignore-preflight', 'api-outage')}.`;
   return { ...result, status: 'warning', fix };
 }

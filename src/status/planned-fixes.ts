@@ -29,7 +29,8 @@ export function withPlannedFix(problem: Fault, host: HostFacts, apply: NextApply
   }
 
   // The problem is an error, and a refusal keeps an apply from changing the host.
-  if (isSameRemedy(refusal.remedy, remedy)) return problem;
+  // An unfinished upgrade has a warning of its own, with the same words as its refusal.
+  if (isSameRemedy(refusal.remedy, remedy) || refusal.code === 'maintenance-pending') return problem;
   if (isRefusalOfHost(refusal, name)) return { ...problem, advice: noticeAsAdvice(refusal) };
   if (!mustWaitForRefusal(remedy, name, apply)) return problem;
   return { ...problem, advice: withCause(cause, noticeAsAdvice(refusal)), symptom: true };

@@ -32,11 +32,14 @@ test('after a release has crashed a server, the advice leads to its log and back
 
   session.edit('-    k3s_version: v1.33.7+k3s3\n+    k3s_version: v1.33.6+k3s1\n');
   session.commit();
-  for (const words of ['status', 'upgrade']) {
+  for (const words of ['status', 'apply']) {
     const screen = await fails(words);
-    expect(screen, words).toContain('because the inventory now declares v1.33.6+k3s1');
-    expect(screen.match(/"fleet-role upgrade[^"]*"/g), words).toEqual(['"fleet-role upgrade --abandon"']);
+    expect(screen, words).toContain('The inventory now declares v1.33.6+k3s1.');
+    expect(screen.match(/"fleet-role upgrade[^"]*"/g), words).toEqual([
+      '"fleet-role upgrade --ignore-preflight upgrade-path"',
+    ]);
   }
+  expect(await fails('upgrade')).toMatch(/Refused .*On node2, v1.33.7\+k3s3 to v1.33.6\+k3s1 is a downgrade/);
   await session.run('upgrade --abandon');
   expect(await fails('upgrade')).toMatch(/Refused .*keeps exiting on node2/);
 

@@ -6,7 +6,10 @@ import { known, unknown } from '../../src/state/observed/known.js';
 import { FakeCluster, N1 } from '../cluster/fake-cluster.js';
 import { MaintainedFleet, withVersions } from '../model/maintenance.js';
 
-const upgrading = (host) => ({ facts: { members: { memberOf: () => null }, hosts: [] }, changing: [host] });
+const upgrading = (host) => ({
+  facts: { state: { observed: { isLive: true } }, members: { memberOf: () => null }, hosts: [] },
+  changing: [host],
+});
 const declaring = (role: string, ...flags: string[]) => ({
   role,
   provisioning: { settingsAs: () => ({ flags: flags.map((flag) => ({ flag })) }) },
@@ -135,6 +138,6 @@ test.each([
   ['v1.33.11+k3s1', 'run "fleet-role upgrade"'],
 ])('the offline plan for an agent with vpn-auth and %s says: %s', (version, expected) => {
   const at = (text: string) => ({ ...declaring('agent', 'vpn-auth'), k3sVersion: { text } });
-  const { warnings } = versionEdits({ before: {}, kept: [{ old: at('v1.33.6+k3s1'), host: at(version) }] });
+  const { warnings } = versionEdits({ before: {}, after: {}, kept: [{ old: at('v1.33.6+k3s1'), host: at(version) }] });
   expect(warnings).toMatchObject([{ message: expect.stringContaining(expected) }]);
 });

@@ -408,3 +408,32 @@ test('a fault at the very end does not make the next run begin again', async () 
   expect(await fleet.run('restart')).toMatchObject({ ...APPLIED, log: ['lock'] });
   expect(fleet.record).toBeNull();
 });
+
+describe.each([
+  ['systemd', true],
+  ['Compose', false],
+])('after a release has crashed a node under %s', (_, systemd) => {
+  async function crashed(declared: string): Promise<MaintainedFleet> {
+    const fleet = new MaintainedFleet(undefined, systemd);
+    fleet.state = { ...fleet.state, brokenRelease: fleet.declared };
+    expect(await fleet.run('upgrade')).toMatchObject({ result: 'failed' });
+    fleet.declared = declared;
+    return fleet;
+  }
+
+  test.each([OLD, 'v1.34.7+k3s1'])('an upgrade to %s begins there, wherever it is killed', async (declared) => {
+    for (let killedAt = 0; killedAt < 10; killedAt++) {
+      const fleet = await crashed(declared);
+      await fleet.run('upgrade', { killedAt });
+      expect(await fleet.run('upgrade'), `killed at ${killedAt}`).toMatchObject({ failures: [], refusals: [] });
+      const versions = Object.values(fleet.state.machines).flatMap(({ k3s }) => [k3s.installed, k3s.running]);
+      expect(new Set(versions)).toEqual(new Set([declared]));
+      expect(fleet.summary).toMatchObject({ cordoned: [], pending: null });
+    }
+  });
+
+  test('an upgrade that would skip a minor release leaves the node as it is', async () => {
+    const fleet = await crashed('v1.36.0+k3s1');
+    expect(await fleet.run('upgrade')).toMatchObject({ log: [], refusals: [{ message: saying('skips a minor') }] });
+  });
+});

@@ -53,7 +53,8 @@ export async function confirmPlans(
   const action = hasSteps ? `Apply this plan for ${source}${forget}?` : `Record ${source} as applied${forget}?`;
   const question = warning === null ? action : `Warning: ${warning} ${action}`;
   if (await confirm(createPreview(context, shown), question, signal)) return true;
-  throw new UserError('The plan was not confirmed. Nothing was changed.');
+  const followsApply = context.intent.maintenance?.followsApply;
+  throw new UserError(`The plan was not confirmed. ${followsApply ? 'No node was upgraded' : 'Nothing was changed'}.`);
 }
 
 function hasNothingToRecord(assessment: Assessment): boolean {

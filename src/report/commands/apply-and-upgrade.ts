@@ -1,7 +1,8 @@
 // The summary of an apply that ends with an upgrade, because of `fleet_role_upgrade`, and of its plan. For example:
 //
 //   Upgrade n1, n2, n3 and n4 to k3s v1.34.2+k3s1, in that order.
-//   k3s changes from v1.34.1+k3s1 to v1.34.2+k3s1. Release notes: https://github.com/k3s-io/k3s/releases/tag/…
+//   k3s changes from v1.34.1+k3s1 to v1.34.2+k3s1.
+//   Release notes: https://github.com/k3s-io/k3s/releases/tag/v1.34.2+k3s1
 //   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. Running GitHub Actions jobs finish first.
 //   For about 2 minutes, any server failure makes the API unavailable.
 
@@ -12,6 +13,7 @@ import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
+import { selectFindings } from '../select-findings.js';
 import { describeAvailability, describeDisruption } from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
@@ -36,14 +38,19 @@ export function summarizeApplyAndUpgrade(
   const { apply, upgrade } = parts;
   if (isInterrupted(report) && hasBegunUpgrade(plan)) {
     // The apply has finished, so the report neither lists its changes as unfinished nor advises reverting them.
-    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: upgrade.purpose });
+    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: upgrade.purpose }, findWayOnAndBack(plan));
     return { body: [...unfinished, ...describeOtherChanges(report, apply), ...findings.firstFinding] };
   }
   if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
-    return { body: [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)] };
+    const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
+    return { body };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
   return summarizePlanned(report, plan, findings, describeImpact(report, parts));
+}
+
+function findWayOnAndBack(plan: ClusterPlan): Line | undefined {
+  return selectFindings(plan).remedies.find(({ code }) => code === 'maintenance-pending');
 }
 
 function describeRefused(upgrade: ClusterPlan): string {
@@ -75,9 +82,10 @@ function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): reado
 }
 
 function describeReleases({ previousVersions, versions }: MaintenanceGoal, followsChanges: boolean): readonly Line[] {
-  return versions.map((version, index): Line => {
-    const url = `${RELEASE_PAGES}${releaseOf(version)}`;
-    const change = `${followsChanges ? 'Then k3s' : 'k3s'} changes from ${formatList(previousVersions)} to ${formatList(versions)}. `;
-    return { code: null, text: `${index === 0 ? change : ''}Release notes: ${url}`, url };
-  });
+  const subject = followsChanges ? 'Then k3s' : 'k3s';
+  const urls = versions.map((version) => `${RELEASE_PAGES}${releaseOf(version)}`);
+  return [
+    `${subject} changes from ${formatList(previousVersions)} to ${formatList(versions)}.`,
+    ...urls.map((url): Line => ({ code: null, text: `Release notes: ${url}`, url })),
+  ];
 }

@@ -60,13 +60,21 @@ export function hasBegunUpgrade({ parts }: ClusterPlan): boolean {
   return parts?.upgrade.steps.some(({ state }) => state !== 'to-come') === true;
 }
 
-/** How far the run has come, its purpose, and either its current step or why it stopped and how to resume it. */
-export function describeUnfinishedRun(report: RunReport, plan: ClusterPlan): readonly Line[] {
+/**
+ * How far the run has come, its purpose, and either its current step or why it stopped and how to resume it. `advice`
+ * replaces the usual words on how to resume.
+ */
+export function describeUnfinishedRun(report: RunReport, plan: ClusterPlan, advice?: Line): readonly Line[] {
   if (!report.isFinished) return [describePurpose(plan), ...describeProgress(report, plan)];
   const lines: Line[] = [describeStop(report, [plan])];
   const [failure] = listReportedFailures(report);
   if (failure !== undefined) lines.push({ code: null, label: 'Cause', text: sentence(failure.cause) });
-  return [...lines, ...describeRollback(plan), ...describeRemainingWork(plan), describeHowToResume(report, plan)];
+  return [
+    ...lines,
+    ...describeRollback(plan),
+    ...describeRemainingWork(plan),
+    advice ?? describeHowToResume(report, plan),
+  ];
 }
 
 function describeProgress({ waitsFor }: RunReport, { steps }: ClusterPlan): readonly string[] {

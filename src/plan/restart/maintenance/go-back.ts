@@ -18,6 +18,8 @@ import { isLeftForLater, listUnfinishedHosts } from './select-hosts.js';
 // on the node that failed. That is not safe for a datastore which a new minor release has used, so those clusters are
 // sent to their snapshot.
 
+export const GO_BACK = 'docs/upgrade-k3s.md#go-back';
+
 export interface RecordAdvice {
   readonly text: string;
   readonly remedy: Remedy;
@@ -47,5 +49,8 @@ export function adviseGoingBack(
     return { text: `go back by snapshot: see ${manualLink(BY_SNAPSHOT)}.`, remedy: MANUAL };
   const downgrade = newer.length === 0 ? upgrade : { ...upgrade, ignorePreflight: ['upgrade-path'] };
   // The apply of the reverted commit is refused while a node is down, and an upgrade records no commit.
-  return { text: `${edit}run ${quoteCommands(downgrade, APPLY)}.`, remedy: remedyOf(downgrade, APPLY) };
+  return {
+    text: `${edit}run ${quoteCommands(downgrade, APPLY)}: see ${manualLink(GO_BACK)}.`,
+    remedy: remedyOf(downgrade, APPLY),
+  };
 }

@@ -99,13 +99,17 @@ export function continuesRecord(facts: Facts, request: MaintenanceRequest, recor
   return mode === record.mode && host === record.host && isSameWork;
 }
 
-/** Whether the request is the upgrade that wrote the record, but the inventory now declares other exact releases. */
+/**
+ * Whether the request is the upgrade that wrote the record, but the inventory now declares other exact releases. The
+ * operator's command may be unable to replace a release that it has half installed, so it never changes its target.
+ */
 export function retargetsRecord(
   facts: Facts,
   request: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
   record: MaintenanceRecord,
 ): boolean {
   const { mode, host, target } = buildInvocation(facts, request);
+  if (request.usesCommand || record.usesCommand) return false;
   const isExact = listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
   return mode === record.mode && host === record.host && target !== record.target && isExact;
 }

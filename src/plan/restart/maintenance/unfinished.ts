@@ -21,7 +21,7 @@ import { isDriftCheck } from '../../../state/run-kind.js';
 import { findFailedNode } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
-import { adviseGoingBack, findPreviousVersion, type RecordAdvice } from './go-back.js';
+import { adviseGoingBack, findPreviousVersion, GO_BACK, type RecordAdvice } from './go-back.js';
 import { buildInvocation, retargetsRecord, targetVersionOf } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
@@ -91,16 +91,16 @@ function adviseOnRecord(
 function describeWayBack(facts: Facts, record: MaintenanceRecord): string {
   const previous = findPreviousVersion(facts, record);
   // Only the operator knows whether their command can install an older release.
-  if (previous === null || record.usesCommand) return `see ${manualLink('docs/upgrade-k3s.md#go-back')}.`;
+  if (previous === null || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
   return adviseGoingBack(facts, resume(record), () => previous, `declare ${previous} again, and `).text;
 }
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
 function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
   const giveUp = quoteCommands(abandon(record));
-  if (!retargetsRecord(facts, record, record) || record.usesCommand) {
+  if (!retargetsRecord(facts, record, record)) {
     // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
-    const hasFailed = findFailedNode(facts) !== undefined;
+    const hasFailed = findFailedNode(facts) !== undefined && !record.usesCommand;
     const way = hasFailed ? `To go back, ${describeWayBack(facts, record)}` : `To give it up, run ${giveUp}.`;
     const text = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}. ${way}`;
     return { text, remedy: hasFailed ? { ...MANUAL, fallback: [abandon(record)] } : remedyOf(abandon(record)) };

@@ -1,0 +1,340 @@
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { type Job, OnGitHub } from '../docs/on-github.js';
+import { exampleHosts, INVENTORY, MAC_INVENTORY } from '../docs/samples/samples.js';
+import { Session } from '../docs/session.js';
+import type { Hooks } from '../model/clients.js';
+import { crashLoop, powerOff, reconnect, repair, restart } from '../model/events.js';
+import { machineOf, type State, withMachine } from '../model/fleet.js';
+import { withVersions } from '../model/maintenance.js';
+import { flat } from './five-hosts.js';
+
+// With `fleet_role_upgrade`, an apply ends with an upgrade. In the model, the second server is the first to restart.
+
+const [OLD, NEW, NEWER, MINOR] = ['v1.34.0+k3s1', 'v1.34.1+k3s1', 'v1.34.2+k3s1', 'v1.35.4+k3s1'];
+const MACS = {
+  prefix: 'mini',
+  systemd: false,
+  inventory: MAC_INVENTORY,
+  variable: 'github_runner_cluster_k3s_version',
+};
+const SYSTEMD = { prefix: 'node', systemd: true, inventory: INVENTORY, variable: 'k3s_version' };
+const SETTING = '    fleet_role_upgrade: true\n';
+
+async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers = 3 } = {}) {
+  const line = (text: string) => `    ${layout.variable}: ${text}\n`;
+  const hosts = withVersions(exampleHosts({ ...layout, servers, agents: 5 - servers }), version);
+  const session = await Session.start(`${layout.inventory}${setting}${line(version)}`, hosts);
+  onTestFinished(() => session.close());
+  await session.run('init --no-workflow --no-observe');
+  session.commit();
+  await session.run('apply');
+  session.state = withVersions(session.state, version);
+
+  const each = <T>(key: string): T[] => Object.values(session.state.machines).map(({ k3s }) => k3s?.[key]);
+  let comments = 0;
+  return {
+    session,
+    declare: (from: string, to: string) => session.edit(`-${line(from)}+${line(to)}`),
+    remove: (from: string) => session.edit(`-${line(from)}`),
+    editSomethingElse: () => session.shell(`echo '    unrelated_${comments++}: 1' >> inventory.yml`),
+    running: () => each<string>('running'),
+    installed: () => each<string>('installed'),
+    starts: () => each<number>('starts'),
+    breakRelease(brokenRelease: string | undefined) {
+      session.state = { ...session.state, brokenRelease };
+    },
+    run: async (words: string, exitCode = 0, hooks: Hooks = {}) =>
+      flat(await session.run(words, { exitCode, ...hooks })),
+  };
+}
+
+const all = <T>(value: T): T[] => Array(5).fill(value);
+const summaryOf = ({ check }: Job) => check.summary.replaceAll('`', '');
+
+/** What an operator does on a host to undo its upgrade. */
+function putBack(state: State, name: string, version: string): State {
+  const { k3s } = machineOf(state, name);
+  return restart(withMachine(state, name, { k3s: { ...k3s, installed: version } }), name, 'server');
+}
+
+/** Fills in the form as the last piece of advice says, and returns the conclusions of those jobs. */
+async function followForms(on: OnGitHub, advice: string) {
+  const conclusions: unknown[] = [];
+  for (const [, fields = ''] of advice.matchAll(/the workflow \((mode: [^)]*)\)/g)) {
+    const form = Object.fromEntries(fields.split(', ').map((field) => field.split(': ')));
+    conclusions.push((await on.manual(form)).check.conclusion);
+  }
+  return conclusions;
+}
+
+describe.each([
+  ['Macs', MACS],
+  ['systemd', SYSTEMD],
+])('on %s', { timeout: 120_000 }, (_, layout) => {
+  const names = (...numbers: number[]) => numbers.map((each) => `${layout.prefix}${each}`);
+
+  test('a pull request shows the upgrade, and its merge restarts each node once', async () => {
+    const { session, declare, running, starts } = await fleet(layout);
+    const on = await OnGitHub.of(session);
+    const proposal = await on.propose('bump', () => declare(OLD, NEW));
+    expect(proposal.check).toMatchObject({ conclusion: 'success', title: expect.stringContaining(`to k3s ${NEW}`) });
+    for (const text of [
+      `k3s changes from ${OLD} to ${NEW}.`,
+      `(https://github.com/k3s-io/k3s/releases/tag/${NEW})`,
+      `one at a time: ${names(1, 2, 3, 4).join(', ')} and`,
+      'any server failure makes the API unavailable',
+      'Merge to apply.',
+    ])
+      expect(summaryOf(proposal)).toContain(text);
+    expect(starts()).toEqual(all(0));
+
+    const order: string[] = [];
+    const inject: Hooks['inject'] = ({ action, host }) => void (action === 'restart-service' && order.push(host));
+    const { check } = await on.merge('bump', 'squash', { inject });
+    expect(check).toMatchObject({ conclusion: 'success', title: expect.stringMatching(/^Applied: Upgrade/) });
+    expect(order).toEqual(names(2, 3, 1, 4, 5));
+    expect([running(), starts()]).toEqual([all(NEW), all(1)]);
+    expect((await on.nightly()).check.conclusion).toBe('success');
+  });
+
+  test('a release that crashes stops at the first node, no merge spreads it, and the advice leads back', async () => {
+    const { session, declare, editSomethingElse, breakRelease, installed, starts, run } = await fleet(layout);
+    const on = await OnGitHub.of(session);
+    breakRelease(NEW);
+    await on.propose('bump', () => declare(OLD, NEW));
+    const failed = await on.merge('bump');
+    expect(failed.check.conclusion).toBe('failure');
+    expect(summaryOf(failed)).toContain(
+      `continue with the workflow (mode: upgrade). If the new release is at fault, declare ${OLD} again`,
+    );
+    const afterFailure = [
+      [OLD, NEW, OLD, OLD, OLD],
+      [0, 1, 0, 0, 0],
+    ];
+    expect([installed(), starts()]).toEqual(afterFailure);
+
+    expect(summaryOf(await on.propose('other', editSomethingElse))).toContain('failed on a node is not retried');
+    expect((await on.merge('other')).check.conclusion).toBe('failure');
+    expect((await on.propose('revert', () => declare(NEW, OLD))).check.conclusion).toBe('success');
+    const reverted = await on.merge('revert');
+    expect([installed(), starts()]).toEqual(afterFailure);
+
+    expect(await followForms(on, summaryOf(reverted))).toEqual(['success', 'success']);
+    expect([installed(), starts()]).toEqual([all(OLD), [0, 2, 0, 0, 0]]);
+    expect(await run('status')).toMatch(/is healthy\..*\(the current commit\)/);
+  });
+});
+
+describe('a pull request', { timeout: 120_000 }, () => {
+  test('fails for a version that the upgrade would refuse', async () => {
+    const from = 'v1.33.6+k3s1';
+    const { session, declare } = await fleet(MACS, { version: from });
+    const on = await OnGitHub.of(session);
+    for (const [to, cause] of [
+      [MINOR, 'skips a minor release'],
+      ['v1.34.7+k3s1', 'without passing through etcd 3.5.26'],
+      ['v1.33.7+k3s3', 'On mini4, mini5, k3s v1.33.7+k3s3 gives the kubelet a wrong address'],
+    ] as const) {
+      const job = await on.propose(`to-${to}`, () => declare(from, to));
+      expect(job.check.conclusion, to).toBe('failure');
+      expect(summaryOf(job)).toContain(cause);
+      expect(summaryOf(job)).not.toContain('To proceed anyway');
+    }
+  });
+
+  test('has the upgrade in the steps of its plan, after the role changes', async () => {
+    const { session, declare } = await fleet();
+    await session.run('move mini3 mini4');
+    declare(OLD, NEW);
+    const screen = await session.run('plan --json');
+    const [{ purpose, steps, impact }] = JSON.parse(screen.slice(screen.indexOf('\n{'))).clusters;
+    expect(purpose.map(({ kind }) => kind).toSorted()).toEqual(['demote', 'promote', 'upgrade']);
+    expect(steps.map(({ number }) => number)).toEqual(steps.map((_, index) => index + 1));
+    const restarts = steps.filter(({ action }) => action === 'restart-service');
+    expect(restarts.map(({ host, role, value }) => `${host} ${role} ${value}`)).toEqual([
+      ...['mini1', 'mini2', 'mini4'].map((name) => `${name} server ${NEW}`),
+      ...['mini3', 'mini5'].map((name) => `${name} agent ${NEW}`),
+    ]);
+    expect(restarts[0].why).toContain(OLD);
+    expect(restarts[0].number).toBeGreaterThan(steps.findLast(({ action }) => action === 'start-service').number);
+    expect(impact.restarted).toHaveLength(5);
+  });
+
+  test('warns of an outage that only the apply can accept', async () => {
+    const inventory = INVENTORY.replace(/( +node2:\n +node3:\n)(.*?)( +node4:)/s, '$2$1$3');
+    const { session, declare, running, run } = await fleet({ ...SYSTEMD, inventory }, { servers: 1 });
+    declare(OLD, NEW);
+    expect(await run('plan')).toContain('The apply upgrades no node unless it has --ignore-preflight api-outage.');
+    session.commit();
+    expect(await run('apply', 1)).toContain('The preflight check api-outage failed.');
+    expect(running()).toEqual(all(OLD));
+    await run('apply --ignore-preflight api-outage');
+    expect(running()).toEqual(all(NEW));
+  });
+
+  test('says what setting the variable, or removing the version, does', async () => {
+    const { session, declare, remove, running, run } = await fleet(SYSTEMD, { setting: '' });
+    declare(OLD, NEW);
+    session.commit();
+    expect(await run('apply')).toContain('is left to "fleet-role upgrade"');
+    expect(running()).toEqual(all(OLD));
+
+    session.shell(`printf '${SETTING}' >> inventory.yml`);
+    expect(await run('plan')).toContain(`the apply upgrades any node that runs an older release than ${NEW}`);
+    remove(NEW);
+    const removed = await run('plan');
+    expect(removed).toContain('Declare the release that the nodes should run.');
+    expect(removed).not.toContain('"fleet-role upgrade"');
+    session.commit();
+    await run('apply');
+    expect(running()).toEqual(all(OLD));
+  });
+});
+
+describe('an apply', { timeout: 120_000 }, () => {
+  test('changes roles first, after a single confirmation, and a dry run changes nothing', async () => {
+    const { session, declare, running, starts, run } = await fleet();
+    await session.run('move mini3 mini4');
+    declare(OLD, NEW);
+    session.commit();
+    expect(await run('apply --dry-run')).toMatch(/Promote mini4.*Upgrade mini2, mini4, mini1, mini3 and mini5/);
+    expect(starts()).toEqual(all(0));
+    const screen = await run('apply');
+    expect(screen.match(/Type yes/g)).toHaveLength(1);
+    expect(screen).toMatch(/mini3 left etcd.*Drained mini2/);
+    expect(running()).toEqual(all(NEW));
+  });
+
+  test('upgrades nothing after a role change that has failed', async () => {
+    const { session, declare, installed, run } = await fleet();
+    await session.run('move mini3 mini4');
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply', 1, { failing: 'await-voter' });
+    expect(installed()).toEqual(all(OLD));
+  });
+
+  test('leaves a sleeping agent to a later apply, also across the next release', async () => {
+    const { session, declare, running, starts, run } = await fleet();
+    session.state = powerOff(session.state, 'mini5');
+    for (const [from, to] of [
+      [OLD, NEW],
+      [NEW, NEWER],
+    ] as const) {
+      declare(from, to);
+      session.commit();
+      expect(await run('apply')).toContain(`It still has to be upgraded to k3s ${to}: run "fleet-role apply"`);
+    }
+    expect(await run('apply')).toContain('No changes: every host except mini5');
+    expect(running()).toEqual([NEWER, NEWER, NEWER, NEWER, OLD]);
+    session.state = reconnect(session.state, 'mini5');
+    expect(await run('apply')).toContain(`Applied: Upgrade mini5 to k3s ${NEWER}.`);
+    expect(starts().slice(0, 4)).toEqual([2, 2, 2, 2]);
+    expect(await run('status')).toContain('is healthy.');
+  });
+
+  test('continues an upgrade whose drain has failed', async () => {
+    const { session, declare, running, starts, run } = await fleet();
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply', 1, {
+      inject: ({ action, host }) => (action === 'drain' && host === 'mini1' ? 'fail' : undefined),
+    });
+    await run('apply');
+    expect([running(), starts()]).toEqual([all(NEW), all(1)]);
+  });
+
+  test('does not try a release again after the node was repaired, or the upgrade abandoned', async () => {
+    const { session, declare, breakRelease, installed, running, run } = await fleet();
+    breakRelease(NEW);
+    declare(OLD, NEW);
+    session.commit();
+    expect(await run('apply', 1)).toContain('Fix the cause, then run "fleet-role upgrade".');
+    session.state = putBack(session.state, 'mini2', OLD);
+    expect(await run('apply', 1)).toContain('The apply upgrades no node.');
+    await run('upgrade --abandon');
+    expect(await run('apply', 1)).toContain(`The upgrade to ${NEW} was given up`);
+    expect(await run('status')).toContain('try again with "fleet-role upgrade"');
+    expect(installed()).toEqual(all(OLD));
+
+    breakRelease(undefined);
+    session.state = powerOff(session.state, 'mini5');
+    await run('upgrade', 1);
+    session.state = reconnect(session.state, 'mini5');
+    await run('apply');
+    expect(running()).toEqual(all(NEW));
+  });
+
+  test('installs the release that fixes an abandoned one', async () => {
+    const { session, declare, breakRelease, running, run } = await fleet();
+    breakRelease(NEW);
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply', 1);
+    session.state = putBack(session.state, 'mini2', OLD);
+    await run('upgrade --abandon');
+    declare(NEW, NEWER);
+    session.commit();
+    await run('apply');
+    expect(running()).toEqual(all(NEWER));
+  });
+
+  test("does not continue after a node's workloads have failed", async () => {
+    const { session, declare, running, run } = await fleet();
+    declare(OLD, NEW);
+    session.commit();
+    expect(await run('apply', 1, { failing: 'await-workloads' })).toContain(
+      `declare ${OLD} again, and run "fleet-role upgrade --ignore-preflight upgrade-path", then "fleet-role apply"`,
+    );
+    await run('apply', 1);
+    declare(NEW, OLD);
+    session.commit();
+    await run('apply', 1);
+    expect(running()).toEqual([OLD, NEW, OLD, OLD, OLD]);
+    await run('upgrade --ignore-preflight upgrade-path');
+    await run('apply');
+    expect(running()).toEqual(all(OLD));
+  });
+
+  test('does not continue after a finished node has crashed, even if it works again', async () => {
+    const { session, declare, running, run } = await fleet();
+    declare(OLD, NEW);
+    session.commit();
+    const beforeStep: Hooks['beforeStep'] = (state, { action, host }) =>
+      action === 'drain' && host === 'mini3' ? crashLoop(state, 'mini2', 'server') : state;
+    await run('apply', 1, { beforeStep });
+    session.state = repair(session.state, 'mini2');
+    expect(await run('apply', 1)).toContain('continue with "fleet-role upgrade"');
+    expect(running()).toEqual([OLD, NEW, OLD, OLD, OLD]);
+    await run('upgrade');
+    expect(running()).toEqual(all(NEW));
+  });
+
+  test('downgrades no node after the revert of a finished upgrade, and says how to', async () => {
+    const { session, declare, running, run } = await fleet();
+    for (const version of [NEW, MINOR]) {
+      declare(OLD, version);
+      session.commit();
+      await run('apply');
+      declare(version, OLD);
+      session.commit();
+      const screen = await run('apply');
+      expect(running()).toEqual(all(version));
+      if (version === MINOR) expect(screen).toMatch(/To downgrade, restore the snapshot.*#go-back-by-snapshot/);
+      else await run(/To downgrade, run "fleet-role ([^"]+)"/.exec(screen)?.[1] ?? 'no advice');
+    }
+  });
+
+  test('sends a minor release that a server has run back by snapshot, and does not repeat it afterwards', async () => {
+    const { session, declare, running, run } = await fleet(SYSTEMD);
+    declare(OLD, MINOR);
+    session.commit();
+    const screen = await run('apply', 1, { failing: 'await-workloads' });
+    expect(screen).toMatch(/If the new release is at fault, go back by snapshot: see \S+#go-back-by-snapshot/);
+    session.state = putBack(session.state, 'node2', OLD);
+    const snapshot = /fleet-role-node2-\d+/.exec(screen)?.[0];
+    await session.run(`recover node2 --snapshot ${snapshot} --allow-rollback`, { answer: () => 'k3s_cluster' });
+    expect(await run('apply', 1)).toContain(`The upgrade to ${MINOR} was given up`);
+    expect(running()).toEqual(all(OLD));
+  });
+});

@@ -67,12 +67,6 @@ function playbookFoldersAbove(folder: string): readonly string[] {
   return parents.flatMap((parent) => [joinPath(parent, 'playbooks'), parent]);
 }
 
-/** This directory, or else the nearest above it, that seems to contain a playbook; null if none does. */
-export function nearestPlaybookFolder(entries: Entries, folder: string, source: InventorySource): string | null {
-  const all = [...entries.keys()];
-  return [folder, ...playbookFoldersAbove(folder)].find((each) => containsPlaybook(each, all, source.files)) ?? null;
-}
-
 /**
  * The directories whose `group_vars/` and `host_vars/` apply, lowest precedence first: the inventory directories, then
  * the playbook directory. `inventory` lists the inventory's files, and `all` those of the commit.

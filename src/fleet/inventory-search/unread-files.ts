@@ -1,22 +1,14 @@
 import { findDumps } from '../../inventory/dumps.js';
 import type { Inventory } from '../../inventory/inventory.js';
-import {
-  type CommitFiles,
-  type Entries,
-  folderOf,
-  type InventorySource,
-  iniFilesIn,
-  joinPath,
-} from '../../inventory/paths.js';
+import { type CommitFiles, folderOf, type InventorySource, iniFilesIn, joinPath } from '../../inventory/paths.js';
 import {
   filesToRead,
   hasUpperCaseExtension,
   linkedVariables,
-  nearestPlaybookFolder,
   otherVariablesFolders,
   variablesFiles,
 } from '../../inventory/variables-files.js';
-import { bareOptionValue, option } from '../../messages/option-names.js';
+import { bareOptionValue, optionNoun } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { warnAboutFile } from '../../messages/problem.js';
 import type { Cluster } from '../fleet.js';
@@ -57,18 +49,18 @@ export async function unreadFiles(
   // The playbook does read the variables beside a dump's plugin, and the dump's own warning says so.
   const elsewhere = unreadFolders
     .filter(({ folder }) => !dumps.some(({ origin }) => origin !== null && folderOf(origin) === folder))
-    .map(({ folder, file }) => unreadFolderWarning(entries, source, folder, file));
+    .map(({ folder, file }) => unreadFolderWarning(folder || '.', file));
   const nodes = clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name));
   const aboutExports = await exportWarnings(files, source, inventory, nodes, dumps);
   return [...links, ...upperCase, ...ini, ...elsewhere, ...aboutExports];
 }
 
-function unreadFolderWarning(entries: Entries, source: InventorySource, folder: string, file: string): Warning {
-  const playbooks = nearestPlaybookFolder(entries, folder, source) ?? folder;
-  const message =
-    playbooks === folder
-      ? `The variables in ${folder || '.'} are not read. Set the ${option('playbook-dir')} to the directory of your k3s playbook, such as ${folder || '.'}.`
-      : `The variables in ${folder} are not read, because it has neither this inventory nor a playbook. To confirm that, name the directory of your k3s playbook, as in "${bareOptionValue('playbook-dir', playbooks || '.')}".`;
+/**
+ * A play can load the variables of any directory, with `vars_files` or through a link, so the place of the playbooks
+ * does not show whether these apply. Naming any other directory ends the warning and leaves them unread.
+ */
+function unreadFolderWarning(folder: string, file: string): Warning {
+  const message = `The variables in ${folder} are not read. If your k3s playbook uses them, set the ${optionNoun()} "${bareOptionValue('playbook-dir', folder)}". Otherwise set it to the directory of that playbook.`;
   return { code: 'unread-variables', message, file, line: null, hosts: [] };
 }
 

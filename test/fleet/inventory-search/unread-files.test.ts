@@ -11,7 +11,7 @@ describe('variables that may be skipped', () => {
 
   test('next to a nested playbook get a warning, until playbook-dir names it', async () => {
     const files = nested('api_endpoint: kube.example.net\n');
-    expect((await planEdit(files)).warning('unread-variables')?.message).toContain('such as playbooks/k3s.');
+    expect((await planEdit(files)).warning('unread-variables')?.message).toContain('"playbook-dir: playbooks/k3s"');
     const inputs = { 'playbook-dir': 'playbooks/k3s' };
     expect((await planEdit(files, files, inputs)).warningCodes).toEqual([]);
     expect(await joinUrlOf(files, inputs)).toBe('https://kube.example.net:6443');
@@ -75,12 +75,24 @@ describe('a repeated key', () => {
   });
 });
 
-test('a directory without a playbook is not suggested as the playbook directory', async () => {
+test('variables that a play loads from another directory are read after the advice', async () => {
+  const files = {
+    'kustomization.yaml': 'resources: []\n',
+    'ansible/inventory/hosts': TEXT,
+    'ansible/group_vars/all.yml': 'api_endpoint: kube.example.net\n',
+    'ansible/playbooks/site.yml': '- hosts: all\n  vars_files: [../group_vars/all.yml]\n',
+  };
+  const warning = (await planEdit(files)).warning('unread-variables');
+  const [, folder] = /"playbook-dir: (\S+)"/.exec(warning?.message ?? '') ?? [];
+  expect(await joinUrlOf(files, { 'playbook-dir': folder })).toBe('https://kube.example.net:6443');
+});
+
+test("variables that no playbook uses get no warning once the playbook's directory is named", async () => {
   const files = {
     'site.yml': '- hosts: all\n',
     'inventory/prod/hosts': TEXT,
     'inventory/group_vars/all.yml': 'ansible_user: "{{ missing }}"\n',
   };
-  expect((await planEdit(files)).warning('unread-variables')?.message).toContain('"playbook-dir: ."');
+  expect((await planEdit(files)).warning('unread-variables')?.message).toContain('Otherwise set it to the directory');
   expect((await planEdit(files, files, { 'playbook-dir': '.' })).warningCodes).toEqual([]);
 });

@@ -17,6 +17,9 @@ export const ENABLED = 'fleet_role_enabled';
 /** Makes every apply end with the rollout that it needs. */
 export const ROLLOUT = 'fleet_role_rollout';
 
+/** Makes every apply end by upgrading the nodes to the declared k3s version. */
+export const UPGRADE = 'fleet_role_upgrade';
+
 /** The machines that the operator promises to keep off, by inventory name. */
 export const LOST_HOSTS = 'fleet_role_lost_hosts';
 

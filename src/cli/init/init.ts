@@ -30,6 +30,7 @@ import { chooseNames } from './existing-workflow.js';
 import { withInventoryConfig } from './logins.js';
 import { createQuestions } from './questions.js';
 import type { InitSession } from './session.js';
+import { upgradeBlocks } from './upgrade-advice.js';
 import { planVariables } from './variables.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
@@ -80,9 +81,11 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   if (settings.dryRun) return say('This was a dry run. Nothing was written.');
 
   // 6. Write the files, and print what the user has to do next.
+  const aboutUpgrades = await upgradeBlocks(project);
   const edits = [method.workflowEdit, variablesEdit].filter((edit) => edit !== null);
   await confirmAndWrite(session, edits);
   show(method.nextSteps([...filesWithVariables(project), ...edits.map(({ path }) => path)]));
+  show(aboutUpgrades);
 }
 
 function rejectUnsupportedOptions(options: Options): void {

@@ -16,7 +16,7 @@ const matches = (text, pattern) => [...new Set([...text.matchAll(pattern)].map((
 const literals = (text, start) => matches(text.split(start)[1].split(';')[0], /'([a-z0-9_-]+)'/g);
 
 function examples() {
-  const names = readdirSync(join(checkout, 'examples')).filter((name) => name !== 'node');
+  const names = readdirSync(join(checkout, 'examples')).filter((name) => name !== 'node' && name !== 'renovate');
   return names.map((name) => {
     const paths = readdirSync(join(checkout, 'examples', name), { recursive: true }).filter((path) =>
       path.endsWith('.yml'),

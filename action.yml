@@ -28,7 +28,7 @@ inputs:
     description: "For restart with a command: accept a node on which the command succeeds without restarting k3s."
     default: "false"
   k3s-mirror:
-    description: "For upgrade: the base URL of k3s releases, with each file at BASE/VERSION/FILE. Defaults to k3s's releases on GitHub."
+    description: "For an upgrade of k3s: the base URL of k3s releases, with each file at BASE/VERSION/FILE. Defaults to k3s's releases on GitHub."
     default: ""
   repository:
     description: "Fleet repository, as owner/name, a git URL without credentials, or a path. Defaults to the current repository."

@@ -47,14 +47,14 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
     description: 'Preview inventory changes, including uncommitted ones',
     page: 'docs/operations.md',
     common: 'inventory base-ref observe verbose json',
-    others: `${PLANS} measure`,
+    others: `${PLANS} measure k3s-mirror`,
   },
   apply: {
     group: 'Everyday',
     description: 'Change the hosts to match the committed inventory',
     page: 'docs/operations.md',
     common: 'inventory dry-run yes',
-    others: WRITES,
+    others: `${WRITES} k3s-mirror`,
   },
   drift: {
     group: 'Everyday',

@@ -55,10 +55,7 @@ const OWN_HELP: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'force-unreachable': 'Confirm that the hosts that cannot be reached are powered off, and recover without them.',
   },
   restart: maintenanceHelp('restart'),
-  upgrade: {
-    ...maintenanceHelp('upgrade'),
-    'k3s-mirror': "Base URL of k3s releases, with each file at URL/VERSION/FILE. Defaults to k3s's releases on GitHub.",
-  },
+  upgrade: maintenanceHelp('upgrade'),
 };
 
 /** What an option's value is, where its name does not say so. */
@@ -81,6 +78,7 @@ const SHARED_HELP: Readonly<Record<string, string>> = {
   'dry-run': 'Observe the hosts and show the plan without changing anything.',
   'force-unreachable':
     'Confirm that every unreachable host is powered off. An apply can then remove such a server from etcd, and forgets such hosts if you have deleted them from the inventory. Do not start k3s there again until fleet-role has reconfigured the host.',
+  'k3s-mirror': "Base URL of k3s releases, with each file at URL/VERSION/FILE. Defaults to k3s's releases on GitHub.",
   branch: 'Branch whose newest commit is applied. By default, the commit that you have checked out is applied.',
   rollout:
     'Include the restarts that new guards, settings or join URLs need. Use all to activate the guards of agents too, and none to override fleet_role_rollout.',

@@ -7,7 +7,8 @@
 //
 // `planApply` decides the steps, as for an apply. `makePlan` simulates them to get the whole plan.
 
-import { joinPlans, planApplyAndUpgrade } from '../plan/apply-and-upgrade.js';
+import { planApplyAndUpgrade } from '../plan/apply-and-upgrade.js';
+import { joinPlans } from '../plan/outline/join-plans.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess/assess.js';
 import type { Clients } from '../reconcile/clients.js';

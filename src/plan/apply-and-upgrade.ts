@@ -1,11 +1,8 @@
 import { parseK3sVersion } from '../fleet/k3s-version.js';
-import { optionValue } from '../messages/option-names.js';
-import type { Note } from '../operations/refusal.js';
-import { MANUAL } from '../operations/remedy.js';
-import type { CheckResult } from '../preflight/check.js';
 import { decideOutcomes } from '../preflight/evaluate.js';
 import { checkNodeOperation } from '../preflight/restart/node-operations.js';
 import { Scope } from '../preflight/scope.js';
+import { checkUpgradeOffline } from '../preflight/upgrade/offline.js';
 import type { ClusterState, Intent } from '../state/cluster-state.js';
 import { desiredState } from '../state/desired.js';
 import { Facts } from '../state/facts.js';
@@ -16,15 +13,14 @@ import type { Observation } from '../state/observed/observation.js';
 import { workAfterSuccess } from './apply/pending-work.js';
 import type { PlanInput } from './inputs/plan-inputs.js';
 import { makePlan, startingState } from './make-plan.js';
-import { joinImpacts } from './outline/impact.js';
-import { isAboutVersions } from './outline/running-versions.js';
+import { joinPlans } from './outline/join-plans.js';
 import { type ClusterPlan, unguardedServers, withPreflight } from './plan.js';
 import { planSteps } from './plan-steps.js';
 import { changeApiResponses } from './prediction/api.js';
 import { asUpgradeAfterApply, isUpgradeDue } from './restart/maintenance/after-apply.js';
 
 // With `fleet_role_upgrade`, an apply is two runs: the apply itself, and then an upgrade. This file plans the second
-// from the state that the first is predicted to leave, and joins the two plans into the one that reports show.
+// from the state that the first is predicted to leave.
 //
 // For example, a commit moves a server from n3 to n4 and raises the version. Its plan has the steps of the move, and
 // then those that upgrade the servers n1, n2 and n4, and the agents n3 and n5.
@@ -51,7 +47,7 @@ export function forecastUpgrade(
   if (!isUpgradeDue(new Facts(state))) return null;
   const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
   const scope = new Scope(state, plan);
-  const results = checkNodeOperation(scope).map((result) => (isOffline ? judgeOffline(result) : result));
+  const results = isOffline ? checkUpgradeOffline(scope, input.desired) : checkNodeOperation(scope);
   return withPreflight(plan, { ran: false, results: decideOutcomes(scope, results) });
 }
 
@@ -87,63 +83,4 @@ function assumeVersions({ hosts, members, state }: Facts): Partial<ServerObserva
     nodes.set(assumedNodeName(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
   }
   return { nodes: known(nodes) };
-}
-
-/** An offline plan judges the edit, whereas the options of the apply are those of another job or command. */
-function judgeOffline(result: CheckResult): CheckResult {
-  if (result.status !== 'failure') return result;
-  // An override in the apply would not make this plan pass, so none is offered.
-  if (result.code !== 'api-outage') return { ...result, namesOverride: true };
-  // No edit avoids the outage of a small cluster, and the apply may be set to accept it.
-  const fix = `${result.fix} The apply upgrades no node unless it has ${optionValue('ignore-preflight', 'api-outage')}.`;
-  return { ...result, status: 'warning', fix };
-}
-
-/**
- * One plan for both runs. An apply succeeds without the agents that it cannot work with, so here they get notes, where
- * `fleet-role upgrade` ends with a refusal.
- */
-export function joinPlans(apply: ClusterPlan, planned: ClusterPlan | null): ClusterPlan {
-  if (planned === null) return apply;
-  const upgrade = { ...planned, refusals: planned.refusals.filter(({ defers }) => !defers) };
-  const notes = joinNotes(apply, planned);
-  const cluster = { ...apply.cluster, warnings: apply.cluster.warnings.filter((each) => !isAboutVersions(each)) };
-  if (upgrade.steps.length === 0 && upgrade.refusals.length === 0) return { ...apply, cluster, notes };
-  const offset = apply.steps.length;
-  return {
-    ...apply,
-    cluster,
-    parts: { apply, upgrade },
-    purpose: [...apply.purpose, ...upgrade.purpose],
-    impact: joinImpacts(apply.impact, upgrade.impact, offset),
-    steps: [...apply.steps, ...upgrade.steps.map((step) => ({ ...step, number: offset + step.number }))],
-    refusals: [...apply.refusals, ...upgrade.refusals],
-    notes,
-    preflight: {
-      ...upgrade.preflight,
-      ran: apply.preflight.ran || upgrade.preflight.ran,
-      results: [...apply.preflight.results, ...upgrade.preflight.results],
-    },
-  };
-}
-
-function joinNotes(apply: ClusterPlan, upgrade: ClusterPlan): readonly Note[] {
-  const isProgress = ({ code }: Note): boolean => code === 'maintenance-pending';
-  // The apply's note on an unfinished upgrade predates the second run, whose own is needed only if that run has failed.
-  const hasStopped =
-    upgrade.steps.some(({ state }) => state !== 'to-come') && !upgrade.refusals.some(({ defers }) => defers);
-  const all = [
-    ...apply.notes.filter((note) => !isProgress(note)),
-    ...upgrade.notes.filter((note) => hasStopped || !isProgress(note)),
-  ];
-  const distinct = [...new Map(all.map((note) => [`${note.code} ${note.message}`, note])).values()];
-  // The note on an agent that does not answer says when it is upgraded.
-  const skipped = new Set(distinct.flatMap(({ code, hosts }) => (code === 'unreachable' ? hosts : [])));
-  const deferrals = upgrade.refusals.filter(({ defers, hosts }) => defers && !hosts.every((name) => skipped.has(name)));
-  return [
-    ...distinct,
-    ...deferrals.map(
-      ({ message, hosts, remedy = MANUAL }): Note => ({ code: 'maintenance-pending', message, hosts, remedy }),
-    ),
-  ];
 }

@@ -142,6 +142,15 @@ describe('a pull request', { timeout: 120_000 }, () => {
     }
   });
 
+  test('fails if it keeps the checksum of the old binary', async () => {
+    const pin = (digit: string) => `    github_runner_cluster_native_k3s_sha256: "${digit.repeat(64)}"\n`;
+    const { session, declare, run } = await fleet(SYSTEMD, { setting: SETTING + pin('a') });
+    declare(OLD, NEW);
+    expect(await run('plan', 1)).toContain(`still has the checksum of ${OLD}. Set it to that of ${NEW}.`);
+    session.edit(`-${pin('a')}+${pin('b')}`);
+    await run('plan');
+  });
+
   test('has the upgrade in the steps of its plan, after the role changes', async () => {
     const { session, declare } = await fleet();
     await session.run('move mini3 mini4');

@@ -5,7 +5,8 @@
 // clusters are applied first. Then staging is upgraded, and production only if that has succeeded.
 
 import { quoteCommands } from '../../operations/remedy.js';
-import { forecastUpgrade, joinPlans } from '../../plan/apply-and-upgrade.js';
+import { forecastUpgrade } from '../../plan/apply-and-upgrade.js';
+import { joinPlans } from '../../plan/outline/join-plans.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { asUpgradeAfterApply, isUpgradeDue } from '../../plan/restart/maintenance/after-apply.js';
 import { type Assessment, factsOf, planAssessed } from '../../reconcile/assess/assess.js';

@@ -19,23 +19,45 @@ import { GitHubServer } from '../../helpers/github-server.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { KNOWN_HOSTS } from '../../helpers/unreachable-fleet.js';
 import { workflowProblems } from '../../helpers/workflow-schema.js';
-import { advance, Simulation, VERSION } from '../../model/clients.js';
+import { advance, Simulation } from '../../model/clients.js';
 import { powerOff, reconnect, stop } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { withVersions } from '../../model/maintenance.js';
 import { fleetOf } from '../../model/run.js';
 import { blocks, read } from '../markdown.js';
-import { adopted, INVENTORY, omit, testSamples } from './samples.js';
+import { adopted, INVENTORY, MAC_INVENTORY, MACS, omit, testSamples } from './samples.js';
 
 const PAGE = 'docs/upgrade-k3s.md';
-const NEW = 'v1.33.7+k3s3';
+const [VERSION, NEW] = ['v1.34.2+k3s1', 'v1.34.7+k3s1'];
 const [EDIT = '', ...OTHER_EDITS] = blocks('diff', read(PAGE));
+
+const [SETTING = '', WORKFLOW = ''] = blocks('yaml', read(PAGE));
 
 const versions = ({ machines }: State) => [...new Set(Object.values(machines).map(({ k3s }) => k3s?.running))];
 
+async function running(inventory: string, example = {}) {
+  const session = await adopted({ ...example, inventory });
+  session.state = withVersions(session.state, VERSION);
+  return session;
+}
+
+/** The tutorial's Macs with the page's variable, and its edit for the collection in the working tree. */
+async function planOnMerge(): Promise<string> {
+  const diff = OTHER_EDITS.at(-1) ?? '';
+  const session = await running(MAC_INVENTORY + /^-(.*\n)/m.exec(diff)?.[1], MACS);
+  session.shell(`echo '    ${SETTING.trim()}' >> inventory.yml`);
+  session.commit();
+  session.edit(diff);
+  const plan = await session.run('plan');
+  session.commit();
+  await session.run('apply');
+  expect(versions(session.state)).toEqual([NEW]);
+  return plan;
+}
+
 /** The tutorial's cluster after step 2. Its inventory starts with the line that the diff replaces. */
 async function declare(diff: string) {
-  const session = await adopted({ inventory: INVENTORY + /^-(.*\n)/m.exec(diff)?.[1] });
+  const session = await running(INVENTORY + /^-(.*\n)/m.exec(diff)?.[1]);
   session.edit(diff);
   session.commit();
   await session.run('apply');
@@ -49,7 +71,7 @@ testSamples(PAGE, async () => {
   const upgrade = omit(await session.run('upgrade'), '✔ Observed', 'Type yes');
   expect(versions(session.state)).toEqual([NEW]);
   const status = omit(await session.run('status'), 'Fault tolerance');
-  return { preview, upgrade: omit(upgrade, '✔ Drained node3', '✔ node5 is back'), status };
+  return { preview, upgrade: omit(upgrade, '✔ Drained node3', '✔ node5 is back'), status, plan: await planOnMerge() };
 });
 
 test.each(OTHER_EDITS)('the edit for another tool declares the version too (%#)', { timeout: 60_000 }, async (diff) => {
@@ -65,10 +87,9 @@ test('a failed patch upgrade can go back in place', { timeout: 60_000 }, async (
     inject: ({ action, host }) => (action === 'restart-service' && host === 'node3' ? 'fail' : undefined),
   });
   expect(versions(session.state)).toEqual([VERSION, NEW]);
-  await session.run('upgrade --abandon');
   session.revert();
-  await session.run('apply');
   await session.run('upgrade --ignore-preflight upgrade-path');
+  await session.run('apply');
   expect(versions(session.state)).toEqual([VERSION]);
   expect(await session.run('status')).toContain('k3s_cluster is healthy.');
 });
@@ -80,7 +101,7 @@ test.each([
   { inventory: ONE_SERVER, servers: ['node1'], source: 'node1' },
 ])('a minor upgrade of $servers can go back by snapshot', { timeout: 60_000 }, async (example) => {
   const { inventory, servers, source } = example;
-  const minor = 'v1.34.7+k3s1';
+  const minor = 'v1.35.4+k3s1';
   const session = await adopted({
     inventory: `${inventory}    k3s_version: ${NEW}\n`,
     servers: servers.length,
@@ -110,8 +131,7 @@ describe('the scheduled workflow', { timeout: 60_000 }, () => {
   // The Action sets the manual's location, and other test files share this process.
   afterEach(() => setManualRoot(''));
 
-  const [workflow = ''] = blocks('yaml', read(PAGE));
-  const given: Record<string, string> = parse(workflow).jobs.upgrade.steps[0].with;
+  const given: Record<string, string> = parse(WORKFLOW).jobs.upgrade.steps[0].with;
   const declared: Record<string, { default: string }> = parse(read('action.yml')).inputs;
 
   /** The step's inputs, as GitHub's runner passes them. The simulated hosts need no key. */
@@ -186,8 +206,8 @@ describe('the scheduled workflow', { timeout: 60_000 }, () => {
   }
 
   test('is valid for GitHub and fleet-role', () => {
-    expect(workflowProblems(workflow)).toEqual([]);
-    expect(Object.keys(parse(workflow).on)).toEqual(['schedule', 'workflow_dispatch']);
+    expect(workflowProblems(WORKFLOW)).toEqual([]);
+    expect(Object.keys(parse(WORKFLOW).on)).toEqual(['schedule', 'workflow_dispatch']);
     expect(Object.keys(declared)).toEqual(expect.arrayContaining(Object.keys(given)));
   });
 

@@ -20,8 +20,11 @@ const MACS = {
 const SYSTEMD = { prefix: 'node', systemd: true, inventory: INVENTORY, variable: 'k3s_version' };
 const SETTING = '    fleet_role_upgrade: true\n';
 
+/** The collection accepts only the tag of the image. */
+const spell = (layout: typeof MACS, version: string) => (layout.systemd ? version : version.replace('+', '-'));
+
 async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers = 3 } = {}) {
-  const line = (text: string) => `    ${layout.variable}: ${text}\n`;
+  const line = (text: string) => `    ${layout.variable}: ${spell(layout, text)}\n`;
   const hosts = withVersions(exampleHosts({ ...layout, servers, agents: 5 - servers }), version);
   const session = await Session.start(`${layout.inventory}${setting}${line(version)}`, hosts);
   onTestFinished(() => session.close());
@@ -105,7 +108,7 @@ describe.each([
     const failed = await on.merge('bump');
     expect(failed.check.conclusion).toBe('failure');
     expect(summaryOf(failed)).toContain(
-      `continue with the workflow (mode: upgrade). If the new release is at fault, declare ${OLD} again`,
+      `continue with the workflow (mode: upgrade). If the new release is at fault, declare ${spell(layout, OLD)} again`,
     );
     const afterFailure = [
       [OLD, NEW, OLD, OLD, OLD],
@@ -140,6 +143,12 @@ describe('a pull request', { timeout: 120_000 }, () => {
       expect(summaryOf(job)).toContain(cause);
       expect(summaryOf(job)).not.toContain('To proceed anyway');
     }
+  });
+
+  test("warns of a version that the collection's playbook would reject", async () => {
+    const { session, run } = await fleet();
+    session.edit(`-${spell(MACS, OLD)}\n+${NEW}\n`);
+    expect(await run('plan')).toContain(`Set ${MACS.variable}: "${spell(MACS, NEW)}".`);
   });
 
   test('fails if it keeps the checksum of the old binary', async () => {
@@ -293,7 +302,7 @@ describe('an apply', { timeout: 120_000 }, () => {
     declare(OLD, NEW);
     session.commit();
     expect(await run('apply', 1, { failing: 'await-workloads' })).toContain(
-      `declare ${OLD} again, and run "fleet-role upgrade --ignore-preflight upgrade-path", then "fleet-role apply"`,
+      `declare ${spell(MACS, OLD)} again, and run "fleet-role upgrade --ignore-preflight upgrade-path", then "fleet-role apply"`,
     );
     await run('apply', 1);
     declare(NEW, OLD);

@@ -1,12 +1,14 @@
 #!/bin/sh
 # Functions for the image of a Compose service. The caller defines `compose` and enters the project directory.
 
-# load_service PROJECT SERVICE: sets `definition`, which holds secrets, and `image`.
+# load_service PROJECT SERVICE: sets `definition`, which holds secrets, `image`, and `next`, which is the image that
+# the service's next container will have.
 load_service() {
   definition=$(compose --profile '*' config --format json) || exit 1
   definition=$(printf '%s\n' "$definition" | sed -n '/^  "services": {/,/^  }/p' | sed -n "/^    \"$2\": {/,/^    }/p")
   image=$(setting '      "image"')
   image=${image:-$1-$2}
+  next=$image
 }
 
 # setting KEY: a string of the definition, without the escapes of JSON and Compose. KEY includes its indentation.
@@ -15,14 +17,54 @@ setting() {
     sed -e 's/\\u0026/\&/g' -e 's/\\u003c/</g' -e 's/\\u003e/>/g' -e 's/\\\(.\)/\1/g' -e 's/[$][$]/$/g'
 }
 
-# inspect_image PROJECT SERVICE FALLBACK SCRIPT: describes the image, and runs SCRIPT in it with the service's token as
-# its input. If the image is missing, SCRIPT runs in the image FALLBACK.
+id_of() { docker image inspect --format '{{.Id}}' "$1" 2>/dev/null; }
+
+# inspect_image FALLBACK SCRIPT: describes the next image, and runs SCRIPT in it with the service's token as its input.
+# If the image is missing, SCRIPT runs in the image FALLBACK.
 inspect_image() {
-  load_service "$1" "$2"
   echo "image $image"
   if printf '%s\n' "$definition" | grep -q '^      "build":'; then echo 'source build'; fi
-  if id=$(docker image inspect --format '{{.Id}}' "$image" 2>/dev/null); then echo "id $id"; else id=$3; fi
+  if id=$(id_of "$next"); then echo "id $id"; else id=$1; fi
   [ -n "$id" ] || return 0
   { [ -n "$(setting '        "K3S_TOKEN_FILE"')" ] || setting '        "K3S_TOKEN"'; } |
-    docker run --rm -i --network none --entrypoint /bin/sh "$id" -c "$4"
+    docker run --rm -i --network none --entrypoint /bin/sh "$id" -c "$2"
+}
+
+# select_image PROJECT SERVICE STAGED VERSION: `load_service` for an upgrade, which the functions below need. The
+# service's own image has the version already if it was pulled under a new name, or if an earlier run has renamed it.
+select_image() {
+  load_service "$1" "$2"
+  staged=$3
+  version=$4
+  if id_of "$staged" >/dev/null && ! has_version "$image"; then next=$staged; fi
+}
+
+# has_version IMAGE: runs the image by its ID, because Docker would try to pull a name that is missing.
+has_version() {
+  id=$(id_of "$1") || return 1
+  case $(docker run --rm --network none --entrypoint /bin/sh "$id" -c 'k3s --version') in
+    *" version $version "* | *" version $version+"*) ;;
+    *) return 1 ;;
+  esac
+}
+
+# pull_staged SERVICE: a tag that does not depend on the version, such as `stable`, is moved by the pull. It is then
+# put back on the image in use.
+pull_staged() {
+  old=$(id_of "$image") || old=
+  compose pull "$1" || return 1
+  [ -n "$old" ] && [ "$(id_of "$image")" != "$old" ] || return 0
+  docker tag "$image" "$staged" && docker tag "$old" "$image"
+}
+
+require_version() {
+  has_version "$next" && return
+  echo "the host has no image with k3s $version. Run the upgrade again" >&2
+  exit 1
+}
+
+# install_image STAGED...: gives the next image the service's name, and removes those staging tags that exist.
+install_image() {
+  [ "$next" = "$image" ] || docker tag "$next" "$image" || exit 1
+  docker image rm "$@" >/dev/null 2>&1 || true
 }

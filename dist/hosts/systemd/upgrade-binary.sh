@@ -80,14 +80,23 @@ stage() {
 # Gives the file `$1` the name `$2`, which exists throughout. `$3` is the option for ln.
 relink() { ln "$3" "$1" "$2.new" && mv -f "$2.new" "$2"; }
 
-# Every step can be repeated, and the unit's program changes last.
+# `$1` is the state of the service: `crashing` or `other`. After a failed upgrade, the installed binary is the broken one
+# and k3s.previous the good one. That is kept, whether the host now goes back to it or tries another release.
+keep_previous() {
+  if [ -f "$current.previous" ]; then
+    [ "$1" != crashing ] || return 0
+    ! version_of "$current.previous" | grep -qF " version $VERSION " || return 0
+  fi
+  rm -f "$current.previous" && ln "$current" "$current.previous"
+}
+
+# Every step can be repeated, and the unit's program changes last. `$1` is as for `keep_previous`.
 install_staged() {
   [ "$release" != "$VERSION" ] || return 0
   [ -f "$staged" ] || refuse "k3s $VERSION has not been staged"
   version_of "$staged" | grep -qF " version $VERSION " || refuse "the staged binary is not k3s $VERSION"
   if [ "$layout" = plain ]; then
-    rm -f "$current.previous"
-    ln "$current" "$current.previous" && mv -f "$staged" "$current" && sync "$directory"
+    keep_previous "$1" && mv -f "$staged" "$current" && sync "$directory"
     return
   fi
   option=-f

@@ -73,9 +73,15 @@ export function upgradeOneHost(host: Host): string {
   });
 }
 
+/** A release as the host's version variable must have it. The collection accepts only the tag of its image. */
+export function spellForInventory(host: Host, version: string): string {
+  const variable = host.k3sVersion?.variable ?? toolOf(host).versionVariable;
+  return variable === TOOLS.collection.versionVariable ? version.replace('+', '-') : version;
+}
+
 /** How to declare the release that an upgrade installs. */
 export function declareVersion(host: Host, example: string): string {
-  const release = `to an exact release, such as ${example}, and commit it.`;
+  const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
   if (host.k3sVersion !== null) return `Set ${host.k3sVersion.variable} ${release}`;
   const variable = toolOf(host).versionVariable;
   const name = host.tool === 'unknown' ? `${variable}, or the version variable of your playbook,` : variable;

@@ -7,6 +7,7 @@ import { checkRegrading } from './playbook-checks/regrade.js';
 import type { CheckedHost } from './playbook-checks/rejection.js';
 import { checkRoleController } from './playbook-checks/role-controller.js';
 import { checkEtcdTiming, checkTlsSans } from './playbook-checks/servers.js';
+import { checkVersionTag } from './playbook-checks/version.js';
 
 const DRY_RUN = 'github_runner_arc_role_controller_dry_run';
 
@@ -17,6 +18,7 @@ const CHECKS = [
   checkRegrading,
   checkTlsSans,
   checkNetworkMode,
+  checkVersionTag,
   automaticSwaps,
 ];
 

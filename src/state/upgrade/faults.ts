@@ -1,4 +1,5 @@
 import { isMeshAddress } from '../../fleet/addresses.js';
+import { spellForInventory } from '../../fleet/tools/advice.js';
 import {
   issuesIn,
   KNOWN_ISSUES_GUIDE,
@@ -84,7 +85,7 @@ const memberVersions = memoize((facts: Facts): readonly string[] =>
  */
 function describeFix(facts: Facts, host: HostFacts, fixedIn: string | null): string {
   if (fixedIn === null) return `Choose another release: see ${manualLink(KNOWN_ISSUES_GUIDE)}.`;
-  const fixed = `${fixedIn}+k3s1`;
+  const fixed = spellForInventory(host.host, `${fixedIn}+k3s1`);
   const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
   if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
   if (!host.isMember)

@@ -1,3 +1,4 @@
+import { spellForInventory } from '../../../fleet/tools/advice.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import { type MaintenanceCommand, quoteCommands, remedyOf } from '../../../operations/remedy.js';
 import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js';
@@ -60,8 +61,9 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
       isStillFailed || halted.length > 0 || record.usesCommand || facts.hosts.some(runsNewerVersion);
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }
-  if (halted.length === 0) return [];
+  const [first] = halted;
+  if (first === undefined) return [];
   const cause = `The upgrade to ${formatTarget(halted)} was given up, so an apply does not install that release.`;
-  const message = `${cause} Declare ${halted[0]?.node?.version} again or a later release. To try it again instead, run ${quoteCommands(UPGRADE)}.`;
+  const message = `${cause} Declare ${spellForInventory(first.host, first.node?.version ?? '')} again or a later release. To try it again instead, run ${quoteCommands(UPGRADE)}.`;
   return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
 }

@@ -1,5 +1,6 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
+import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { manualLink } from '../../../messages/manual.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
@@ -83,27 +84,36 @@ function adviseOnRecord(
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
   if (failed === undefined || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
-  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record)}`);
+  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, failed)}`);
   const remedy = { ...(record.usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { text: sentences.join(' '), remedy };
 }
 
-function describeWayBack(facts: Facts, record: MaintenanceRecord): string {
+function describeWayBack(facts: Facts, record: MaintenanceRecord, { host }: HostFacts): string {
   const previous = findPreviousVersion(facts, record);
   // Only the operator knows whether their command can install an older release.
   if (previous === null || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
-  return adviseGoingBack(facts, resume(record), () => previous, `declare ${previous} again, and `).text;
+  return adviseGoingBack(
+    facts,
+    resume(record),
+    () => previous,
+    `declare ${spellForInventory(host, previous)} again, and `,
+  ).text;
 }
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
 function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
-  const giveUp = quoteCommands(abandon(record));
   if (!retargetsRecord(facts, record, record)) {
+    const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
+    const failed = findFailedNode(facts);
+    if (failed === undefined || record.usesCommand)
+      return {
+        text: `${cause} To give it up, run ${quoteCommands(abandon(record))}.`,
+        remedy: remedyOf(abandon(record)),
+      };
     // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
-    const hasFailed = findFailedNode(facts) !== undefined && !record.usesCommand;
-    const way = hasFailed ? `To go back, ${describeWayBack(facts, record)}` : `To give it up, run ${giveUp}.`;
-    const text = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}. ${way}`;
-    return { text, remedy: hasFailed ? { ...MANUAL, fallback: [abandon(record)] } : remedyOf(abandon(record)) };
+    const text = `${cause} To go back, ${describeWayBack(facts, record, failed)}`;
+    return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
   }
   const { text, remedy } = adviseGoingBack(facts, resume(record), (host) => targetVersionOf(host) ?? '');
   return {

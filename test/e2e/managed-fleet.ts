@@ -27,6 +27,11 @@ export class ManagedFleet {
     return join(this.#server, 'octo/fleet');
   }
 
+  /** The inventory directory of the checkout, for a playbook run. */
+  get inventory(): string {
+    return join(this.#folder, 'inventory');
+  }
+
   /** For one test: closed when the test ends. */
   static async create(options: FleetOptions): Promise<ManagedFleet> {
     const managed = await ManagedFleet.start(options);
@@ -139,7 +144,7 @@ export class ManagedFleet {
   }
 
   async #write(path: string, text: string): Promise<void> {
-    const file = join(this.#folder, 'inventory', path);
+    const file = join(this.inventory, path);
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
   }

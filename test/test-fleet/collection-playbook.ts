@@ -18,6 +18,7 @@ const SETTINGS = `{
   'isBootstrap': ${flag('bootstrap')},
   'isPinned': ${flag('voter_pinned')},
   'tlsSans': hostvars[inventory_hostname].github_runner_cluster_tls_sans | default([]) | list,
+  'k3sVersion': github_runner_cluster_k3s_version | default(none),
   'composeFiles': [] + github_runner_cluster_compose_files | default([]) }`;
 
 async function readCluster(fleet: Fleet, inventory: string): Promise<Cluster> {

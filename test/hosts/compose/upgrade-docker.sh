@@ -2,6 +2,8 @@
 # A `docker` for one project. An image is a file in images/, whose content is both its ID and its k3s version. As in
 # Compose, the environment overrides .env, and a later file of COMPOSE_FILE overrides the name of the image.
 # The file `project` has the service's settings: `source`, `name` and `release`, in which $tag is K3S_VERSION.
+# shellcheck disable=SC1091,SC2034,SC2154 # The test writes that file.
+
 [ ! -e "fails-$1" ] || exit 1
 tag=${K3S_VERSION:-$(sed -n 's/^\(export \)\{0,1\}K3S_VERSION=//p' .env | tr -d '"' | tail -n 1)}
 . ./project

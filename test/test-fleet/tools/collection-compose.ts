@@ -14,7 +14,7 @@ const HOST_NETWORK = 'docker-compose.host-network.yml';
 const ETCD_LAN = 'docker-compose.etcd-lan.yml';
 const ACTUATOR = 'docker-compose.role-actuator.yml';
 const BASE_IMAGE = 'localhost/rancher/k3s';
-/** The tag of the base image in `.env`. */
+/** The tag of the base image in `.env`, unless the inventory declares another. */
 export const K3S_PIN = 'v1.33.6-k3s1';
 
 const read = (name: string): string => readFileSync(new URL(`collection/${name}`, import.meta.url), 'utf8');
@@ -57,7 +57,7 @@ function environment(cluster: Cluster, node: Node): string {
       .join(':'),
     COMPOSE_PROJECT_NAME: 'github-runner',
     K3S_CONTAINER_NAME: 'github-runner-k3s',
-    K3S_VERSION: K3S_PIN,
+    K3S_VERSION: node.k3sVersion ?? K3S_PIN,
     K3S_API_PORT: '6443',
     K3S_TOKEN: cluster.token,
     K3S_TLS_SAN_LIST: tlsSans(cluster, node).join(' '),

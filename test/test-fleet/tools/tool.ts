@@ -17,6 +17,8 @@ export interface Node {
   readonly isPinned?: boolean;
   readonly composeFiles?: readonly string[];
   readonly tlsSans?: readonly string[];
+  /** The collection's `k3s_version`. Null if the inventory leaves it to the default. */
+  readonly k3sVersion?: string | null;
 }
 
 /** A cluster as its inventory declares it: all nodes in inventory order. */

@@ -365,6 +365,22 @@ test('an upgrade takes only outdated nodes, and keeps the servers within one min
   expect(fleet.summary).toEqual({ ...FINISHED, upgraded: ALL });
 });
 
+test.each([
+  { runtime: 'systemd', systemd: true },
+  { runtime: 'Compose', systemd: false },
+])('under $runtime, a release that crashes is installed on no other node, and is tried again', async ({ systemd }) => {
+  const fleet = new MaintainedFleet(undefined, systemd);
+  const beforeStep = (state: State, { action, host }: Step) =>
+    action === 'restart-service' ? withMachine(state, host, { crashes: 'server' }) : state;
+  expect(await fleet.run('upgrade', { beforeStep })).toMatchObject({ result: 'failed' });
+  expect(ALL.filter((name) => machineOf(fleet.state, name).k3s.installed !== OLD)).toEqual(['n2']);
+
+  const repair = (state: State, { action, host }: Step) =>
+    action === 'restart-service' ? withMachine(state, host, { crashes: null }) : state;
+  expect(await fleet.run('upgrade', { beforeStep: repair })).toMatchObject(APPLIED);
+  expect(fleet.summary).toMatchObject({ upgraded: ALL, cordoned: [], pending: null });
+});
+
 test('a server that fails during the drain of another keeps that one from restarting', async () => {
   const fleet = new MaintainedFleet();
   const run = await fleet.run('restart', {

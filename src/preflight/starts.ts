@@ -66,7 +66,9 @@ function checkImage({ host: { name }, role, version }: Start, image: ImageEviden
   const state = image.state === 'missing' ? 'does not exist yet' : `has k3s ${valueOr(image.version, '')}, ${mismatch}`;
   const does = image.source === 'build' ? 'builds' : 'pulls';
   const evidence = `${label} ${state}. The ${version ? 'upgrade' : 'apply'} ${does} it before its first step.`;
-  return { ...result('pass', [name], evidence), notice: `The ${role} image for ${name} is ${done} first.` };
+  // An upgrade needs an image on every host, so all its results have the same notice.
+  const notice = version ? `The new images are ${done} first.` : `The ${role} image for ${name} is ${done} first.`;
+  return { ...result('pass', [name], evidence), notice };
 }
 
 /** Null for an image that the run has yet to build. Its version is checked then. */

@@ -173,7 +173,7 @@ function layOutPlan(
   // A repair corrects a host that has drifted from the inventory.
   const repairs = plan.changes.filter(({ kind }) => kind === 'repaired');
   const differences = plan.base === null ? [] : listCauses(repairs, plan.base);
-  const preflightNotices = plan.preflight.results.flatMap(({ notice }) => notice ?? []);
+  const preflightNotices = new Set(plan.preflight.results.flatMap(({ notice }) => notice ?? []));
   const stepCount = [...preflightNotices, describeStepCount(plan, options)].join(' ');
   const lastLines = options.precedesRun ? [stepCount] : [...describeGuessedGroups(report, plan), stepCount, ...closing];
   return [

@@ -448,6 +448,18 @@ describe.each([
     }
   });
 
+  test('that node gets the old release back, although the downgrade of the others is blocked', async () => {
+    const fleet = new MaintainedFleet(undefined, systemd);
+    const beforeStep = (state: State, { action, host }: Step) =>
+      action === 'restart-service' && host === 'n4' ? { ...state, brokenRelease: fleet.declared } : state;
+    expect(await fleet.run('upgrade', { beforeStep })).toMatchObject({ result: 'failed' });
+    fleet.declared = OLD;
+    expect(await fleet.run('upgrade')).toMatchObject({ failures: [], refusals: [{ message: saying('downgrade') }] });
+    expect(machineOf(fleet.state, 'n4')).toMatchObject({ server: 'runs', k3s: { installed: OLD } });
+    await fleet.run('upgrade', { intent: { ignorePreflight: ['upgrade-path'] } });
+    expect(fleet.summary).toMatchObject({ upgraded: [], cordoned: [], pending: null });
+  });
+
   test('an upgrade that would skip a minor release leaves the node as it is', async () => {
     const fleet = await crashed('v1.36.0+k3s1');
     expect(await fleet.run('upgrade')).toMatchObject({ log: [], refusals: [{ message: saying('skips a minor') }] });

@@ -19,7 +19,7 @@ export function checkBinaries(scope: Scope, starts: readonly Start[], probes: Ho
       const binary = valueOr(evidence, null)?.binary;
       if (binary === undefined) return [];
       if (version === undefined) return checkSameVersion(scope, host, binary, probes);
-      return [...checkTarget(host, version, binary), ...checkMirror(host, binary)];
+      return [...checkTarget(scope, host, version, binary), ...checkMirror(host, binary)];
     }),
   );
 }
@@ -55,6 +55,7 @@ function checkSameVersion(
 
 /** Whether the release that an upgrade asks for can be installed on the host. */
 function checkTarget(
+  scope: Scope,
   host: HostFacts,
   version: string,
   { obstacle, staleArchives }: BinaryEvidence,
@@ -65,7 +66,7 @@ function checkTarget(
     // A fault of the release or its download is the same on every host, so the results for it are merged into one.
     const place = obstacle.kind === 'release' || obstacle.kind === 'download' ? '' : ` on ${name}`;
     const evidence = `k3s ${version} cannot be installed${place}: ${obstacle.why}.`;
-    return [result('failure', [name], evidence, describeFix(host, obstacle))];
+    return [result('failure', [name], evidence, describeFix(scope, host, obstacle))];
   }
   const passed = result('pass', [name], `k3s ${version} can be installed.`);
   if (staleArchives.length === 0) return [passed];
@@ -86,9 +87,12 @@ function checkMirror({ name }: HostFacts, { insecureMirror }: BinaryEvidence): r
   ];
 }
 
-function describeFix({ host }: HostFacts, { kind }: BinaryObstacle): string {
+function describeFix({ facts }: Scope, { host }: HostFacts, { kind }: BinaryObstacle): string {
   switch (kind) {
     case 'layout':
+      // An apply takes no command.
+      if (facts.state.intent.maintenance?.followsApply)
+        return `Upgrade with your own command: see ${manualLink('docs/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
       return upgradeOneHost(host);
     case 'read-only':
       return (

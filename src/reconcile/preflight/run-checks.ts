@@ -61,8 +61,9 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   // While the API is down, the plan only has steps that restore it.
   if (scope.facts.members.identity === null) return NOT_RUN;
   const maintenanceResults = checkNodeOperation(scope);
-  // Staging a release takes minutes and disk space on every host, so an upgrade that is blocked already stages nothing.
-  const mayBuild = builds && !isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
+  // An upgrade that is blocked already stages no release, unless it goes on to repair the node that has failed.
+  const isRefused = isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
+  const mayBuild = builds && (!isRefused || scope.hostsAllowedToRepair.length > 0);
   const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
   const results = decideOutcomes(scope, [
     ...checkMembership(scope),

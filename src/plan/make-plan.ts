@@ -120,6 +120,7 @@ function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: 
 function isSameCondition(note: Note, refusal: Refusal): boolean {
   if (note.code !== refusal.code) return false;
   if (note.code === 'runs-on-node') return true;
+  if (note.code === 'maintenance-pending') return refusal.message.includes(note.message);
   return note.message === refusal.message || (note.code === 'taken-out' && note.hosts[0] === refusal.causedBy);
 }
 

@@ -356,3 +356,121 @@ describe('an apply', { timeout: 120_000 }, () => {
     expect(running()).toEqual(all(OLD));
   });
 });
+
+describe('after a release has failed', { timeout: 120_000 }, () => {
+  /** The release crashes on `victim`, and on every node after it. */
+  async function failedAt(victim: string, { layout = SYSTEMD, setting = SETTING, move = '' } = {}) {
+    const cluster = await fleet(layout, { setting });
+    if (move !== '') await cluster.session.run(`move ${move}`);
+    cluster.declare(OLD, NEW);
+    cluster.session.commit();
+    const beforeStep: Hooks['beforeStep'] = (state, { action, host }) =>
+      action === 'restart-service' && host === victim ? { ...state, brokenRelease: NEW } : state;
+    await cluster.run(setting === '' ? 'upgrade' : 'apply', 1, { beforeStep });
+    return cluster;
+  }
+
+  test('the removal of the node does not let the release reach the next one', async () => {
+    const { session, installed, run } = await failedAt('node4');
+    session.edit('-        node4:\n');
+    session.commit();
+    expect(await run('apply', 1)).toContain('Applied: Remove node4');
+    await run('apply', 1);
+    expect(installed().at(-1)).toBe(OLD);
+  });
+
+  test('neither another spelling, nor another version for that node, lets it reach the others', async () => {
+    const { session, declare, running, run } = await fleet(SYSTEMD);
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply', 1, { failing: 'await-workloads' });
+    for (const edit of [
+      () => declare(NEW, 'v1.34.1'),
+      () => session.edit(`-node2:\n+node2: { k3s_version: ${NEWER} }\n`),
+    ]) {
+      edit();
+      session.commit();
+      await run('apply', 1);
+    }
+    expect(running()).toEqual([OLD, NEW, OLD, OLD, OLD]);
+  });
+
+  test('an abandoned upgrade can still go back, and stays halted when the variable is set later', async () => {
+    const { session, declare, installed, run } = await failedAt('node2', { setting: '' });
+    await run('upgrade --abandon');
+    expect(await run('apply', 1)).toContain(
+      `declare ${OLD} again, and run "fleet-role upgrade node2", then "fleet-role apply"`,
+    );
+    declare(NEW, OLD);
+    session.commit();
+    await run('upgrade node2');
+    await run('apply');
+    expect(await run('status')).toContain('is healthy.');
+
+    declare(OLD, NEW);
+    session.shell(`printf '${SETTING}' >> inventory.yml`);
+    session.commit();
+    await run('apply', 1);
+    expect(installed()).toEqual(all(OLD));
+  });
+
+  test('a rejoin keeps the member of the server', async () => {
+    const { session, run } = await failedAt('node2');
+    const before = session.state.clusters;
+    expect(await run('rejoin node2', 1)).toContain('The new release has never started on node2');
+    expect(session.state.clusters).toEqual(before);
+  });
+
+  test('the revert of a commit that also moved a server leads back', async () => {
+    const { session, installed, run } = await failedAt('mini2', { layout: MACS, move: 'mini3 mini4' });
+    session.revert();
+    expect(await run('apply', 1)).toContain('run "fleet-role upgrade", then "fleet-role apply"');
+    expect(await run('upgrade', 1)).toContain('mini2 is back in service');
+    await run('apply');
+    expect(installed()).toEqual(all(OLD));
+    expect(await run('status')).toMatch(/is healthy.*mini3 server server/);
+  });
+
+  test('that revert has to wait if the release failed on the promoted server', async () => {
+    const { session, installed, run } = await failedAt('mini4', { layout: MACS, move: 'mini3 mini4' });
+    session.revert();
+    expect(await run('status', 1)).toContain('first keep mini4 a server in the inventory');
+    await session.run('move mini3 mini4');
+    session.commit();
+    await run('upgrade --ignore-preflight upgrade-path');
+    await run('apply');
+    expect(installed()).toEqual(all(OLD));
+  });
+
+  test('on an only server, the report leads to the way back by hand', async () => {
+    const inventory = INVENTORY.replace(/( +node2:\n +node3:\n)(.*?)( +node4:)/s, '$2$1$3');
+    const { session, declare, breakRelease, installed, run } = await fleet({ ...SYSTEMD, inventory }, { servers: 1 });
+    breakRelease(NEW);
+    declare(OLD, NEW);
+    session.commit();
+    expect(await run('apply --ignore-preflight api-outage', 1)).toContain(`put ${OLD} back on node1 by hand`);
+    session.state = putBack(session.state, 'node1', OLD);
+    session.revert();
+    await run('upgrade');
+    await run('apply');
+    expect(installed()).toEqual(all(OLD));
+    expect(await run('status')).toContain('is healthy');
+  });
+});
+
+test('an agent that has slept through two minor releases catches up', { timeout: 120_000 }, async () => {
+  const last = 'v1.36.0+k3s1';
+  const { session, declare, running, run } = await fleet(SYSTEMD);
+  session.state = powerOff(session.state, 'node5');
+  for (const [from, to] of [
+    [OLD, MINOR],
+    [MINOR, last],
+  ] as const) {
+    declare(from, to);
+    session.commit();
+    await run('apply');
+  }
+  session.state = reconnect(session.state, 'node5');
+  await run('apply');
+  expect(running()).toEqual(all(last));
+});

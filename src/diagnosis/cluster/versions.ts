@@ -44,8 +44,9 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
     .flatMap((host) => findUpgradeIssues(facts, host))
     .find(({ isInferred }) => !isInferred);
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
+  if (!upgradesOnApply(facts))
+    return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
   if (listHaltedHosts(facts).some((host) => hosts.includes(host)))
     return `That upgrade was given up. Declare the version that runs, or try again with ${commandFor('upgrade')}.`;
-  if (upgradesOnApply(facts)) return `Once the cluster is healthy, run ${commandFor('apply')}, which upgrades k3s.`;
-  return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
+  return `Once the cluster is healthy, run ${commandFor('apply')}, which upgrades k3s.`;
 }

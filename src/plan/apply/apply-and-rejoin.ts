@@ -11,6 +11,7 @@ import { needsEtcdMigration } from '../etcd/sqlite-migration.js';
 import { type NextSteps, runSteps, stop } from '../host-plan.js';
 import { planRecoveryFiles } from '../recovery/files.js';
 import { planSuperseded } from '../recovery/old-servers.js';
+import { checkRejoinAfterUpgrade } from '../restart/maintenance/unfinished.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { hostBlocker } from '../rules/host-blockers.js';
 import { planFencesBeforeInstallation } from './fence-before-installation.js';
@@ -47,6 +48,8 @@ export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps 
 export function planRejoin(facts: Facts, hosts: readonly HostFacts[], target: string | null): NextSteps {
   const first = planWholeCluster(facts);
   if (first !== null) return first;
+  const premature = checkRejoinAfterUpgrade(facts, facts.host(target ?? ''));
+  if (premature.length > 0) return stop(premature);
   // Agents may have followed the rejoining server into a second cluster. The rejoin restarts and verifies them too.
   const isMisledAgent = (host: HostFacts): boolean =>
     host.desiredRole === 'agent' && host.runningRole === 'agent' && (trustsForeignCa(facts, host) || host.wasStarted);

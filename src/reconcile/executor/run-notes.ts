@@ -4,6 +4,7 @@ import type { Note } from '../../operations/refusal.js';
 import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
 import { demotionNotes } from '../../plan/notes/state-notes.js';
+import { manualWayBackNote } from '../../plan/restart/maintenance/go-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '../../plan/role-change/rollback.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
@@ -50,6 +51,10 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
   // Any other run has observed the hosts since their last step.
   const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));
   notes.unshift(...nodeStates, ...memberCountNotes(facts));
+
+  const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
+  const before = view.start.facts.host(upgraded?.host ?? '');
+  if (before !== undefined && facts.members.identity === null) notes.push(manualWayBackNote(before));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.
   steps.replaceRemainingNotes(

@@ -10,7 +10,7 @@ import { unguardedServers } from '../../plan/plan.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { findFailedNode, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { findFailedNode } from '../../state/upgrade/progress.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
 import { adviseOnDivergence, verifyReplication } from '../recovery/verify-replication.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';
@@ -53,7 +53,7 @@ export async function recordRestore({ view, outcome, options }: ClusterRun): Pro
 export async function recordHaltedUpgrade({ view, lock, outcome, options }: ClusterRun): Promise<void> {
   const facts = view.facts();
   const record = currentMaintenance(facts);
-  if (!lock.isHeld || !upgradesOnApply(facts) || record === null || record.active !== null) return;
+  if (!lock.isHeld || record === null || record.active !== null) return;
   if (findFailedNode(facts) === undefined || !(await lock.verifyOrAbort()).ok) return;
   const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, record.target);
   if (!result.ok)

@@ -25,7 +25,7 @@ import {
   isUnfinished,
 } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
-import { summarizeApply, summarizePlanned } from './apply.js';
+import { affectsNodes, summarizeApply, summarizePlanned } from './apply.js';
 
 const RELEASE_PAGES = 'https://github.com/k3s-io/k3s/releases/tag/';
 
@@ -38,7 +38,9 @@ export function summarizeApplyAndUpgrade(
   const { apply, upgrade } = parts;
   if (isInterrupted(report) && hasBegunUpgrade(plan)) {
     // The apply has finished, so the report neither lists its changes as unfinished nor advises reverting them.
-    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: upgrade.purpose }, findWayOnAndBack(plan));
+    // The note on the upgrade names the nodes that it has not finished.
+    const note = findWayOnAndBack(plan);
+    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: note ? [] : upgrade.purpose }, note);
     return { body: [...unfinished, ...describeOtherChanges(report, apply), ...findings.firstFinding] };
   }
   if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
@@ -68,7 +70,7 @@ function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly s
 
 function describeImpact(report: RunReport, { apply, upgrade }: PlanParts): readonly Line[] {
   const hasOtherChanges = apply.steps.length > 0;
-  const lines: Line[] = hasOtherChanges ? [describeDisruption(apply), ...describeAvailability(apply)] : [];
+  const lines: Line[] = affectsNodes(apply) ? [describeDisruption(apply), ...describeAvailability(apply)] : [];
   const goal = upgrade.purpose.find((each) => each.kind === 'upgrade');
   if (goal?.kind !== 'upgrade' || goal.hosts.length === 0) return lines;
   lines.push(...describeReleases(goal, hasOtherChanges), describeDisruption(upgrade), ...describeAvailability(upgrade));

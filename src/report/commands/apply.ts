@@ -153,7 +153,7 @@ export function summarizePlanned(
   return plan.preview ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }
 
-function affectsNodes({ impact: { drained, restarted, stopped, started } }: ClusterPlan): boolean {
+export function affectsNodes({ impact: { drained, restarted, stopped, started } }: ClusterPlan): boolean {
   return [drained, restarted, stopped, started].some((hosts) => hosts.length > 0);
 }
 

@@ -84,6 +84,9 @@ function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): str
   const versions = changes.map(
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
   );
+  // An edit that only sets `fleet_role_upgrade` has the warning, but changes no version.
+  if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
+    return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
   if (versions.length === 0) return null;
   return `No role changes. ${describeVersionChanges(cluster, changes, formatList(versions))}`;
 }

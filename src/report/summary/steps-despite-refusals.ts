@@ -69,6 +69,7 @@ const MAJOR_EFFECTS: readonly (readonly [selector: StepSelector, words: string])
   ['delete-node', 'deletes the Node of'],
   ['start-service', 'starts k3s on'],
   [restartsService, 'restarts k3s on'],
+  [(step) => restartsService(step) && 'version' in step, 'installs the declared k3s version on'],
 ];
 
 const VERIFICATIONS: readonly Action[] = ['await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed'];

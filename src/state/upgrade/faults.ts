@@ -1,4 +1,5 @@
 import { isMeshAddress } from '../../fleet/addresses.js';
+import { minorReleaseOf } from '../../fleet/k3s-version.js';
 import { spellForInventory } from '../../fleet/tools/advice.js';
 import {
   issuesIn,
@@ -42,8 +43,21 @@ export const observedExposures = memoize(
 
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
 export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
-  return checkUpgradePath(node?.version ?? '', host.k3sVersion?.text ?? '', isMember, observedExposures(facts));
+  const target = host.k3sVersion?.text ?? '';
+  const faults = checkUpgradePath(node?.version ?? '', target, isMember, observedExposures(facts));
+  // An agent may sleep through several upgrades of the servers. Only the control plane has to take each minor release,
+  // and declaring an earlier one for the agent's sake would downgrade the servers.
+  const servers = serverVersions(facts);
+  const catchesUp =
+    host.role === 'agent' &&
+    servers.length > 0 &&
+    servers.every((each) => minorReleaseOf(each) === minorReleaseOf(target));
+  return catchesUp ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
 }
+
+const serverVersions = memoize((facts: Facts): readonly string[] =>
+  facts.hosts.filter(({ desiredRole }) => desiredRole === 'server').map(({ node }) => node?.version ?? ''),
+);
 
 /** How hosts that run a newer version get the declared one, as an imperative clause; null without a host. */
 export function adviseDowngradeOf(hosts: readonly HostFacts[]): string | null {

@@ -1,4 +1,4 @@
-import { isOlderThan, versionsDiffer } from '../../fleet/k3s-version.js';
+import { isOlderThan, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
@@ -8,8 +8,8 @@ import { currentMaintenance } from '../restart/maintenance-progress.js';
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.
 //
 // With `fleet_role_upgrade`, any merge can begin an upgrade, so the cluster remembers one that must not be repeated. An
-// upgrade is *halted* once it has been abandoned, or a node has failed after it was finished. Only the command
-// `upgrade` then installs that version.
+// upgrade is *halted* once a node has failed in it, or it has been abandoned. Only the command `upgrade` then installs
+// that version.
 
 export function upgradesOnApply({ state }: Facts): boolean {
   return state.desired.cluster.settings?.upgradesOnApply === true;
@@ -35,14 +35,30 @@ export function formatTarget(hosts: readonly HostFacts[]): string {
   return [...new Set(hosts.map(({ host }) => host.k3sVersion?.text))].sort().join(', ');
 }
 
-/** Whether the inventory declares one of the stored versions for the host. */
-export function declaresTarget({ host }: HostFacts, target: string | null | undefined): boolean {
-  return target?.split(', ').includes(host.k3sVersion?.text ?? '') === true;
+/** Whether a version is one of those that the cluster has stored, however either is spelt. */
+function isAmong(version: string, target: string | null | undefined): boolean {
+  const releases = (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
+  return releases.some((each) => !versionsDiffer(each, version));
 }
 
 /** The hosts that lack their declared version because the upgrade to it is halted. */
-export function listHaltedHosts({ hosts, members }: Facts): readonly HostFacts[] {
-  return hosts.filter((host) => runsOlderVersion(host) && declaresTarget(host, members.record?.haltedUpgrade));
+export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
+  const record = currentMaintenance(facts);
+  // The node that has failed may have left the inventory since, but its release is no better for that.
+  const hasFailed = record?.active != null || findFailedNode(facts) !== undefined;
+  const targets = [facts.members.record?.haltedUpgrade, hasFailed ? record?.target : null];
+  return facts.hosts.filter(
+    (host) => runsOlderVersion(host) && targets.some((target) => isAmong(host.host.k3sVersion?.text ?? '', target)),
+  );
+}
+
+/** k3s keeps exiting on this host since an upgrade, and its Node has never shown that upgrade's release. */
+export function neverStartedRelease(facts: Facts, host: HostFacts): boolean {
+  const record = currentMaintenance(facts);
+  // An abandoned upgrade leaves a node cordoned if it does not work.
+  const wasInProgress = record === null ? host.isCordonedByUs : record.active?.host === host.name;
+  const target = record === null ? facts.members.record?.haltedUpgrade : record.target;
+  return wasInProgress && host.keepsExiting && Boolean(target) && !isAmong(host.node?.version ?? '', target);
 }
 
 /** By upgrading the whole cluster, the operator takes back the halt of an earlier upgrade. */
@@ -61,11 +77,8 @@ export function findFailedNode(facts: Facts): HostFacts | undefined {
   const record = currentMaintenance(facts);
   if (record === null || record.target === null) return undefined;
   if (record.active !== null) return facts.host(record.active.host);
-  const targets = record.target.split(', ');
   return record.finished
     .flatMap((name) => facts.host(name) ?? [])
     .filter((host) => host.current !== null && !host.isTakenOut && !isDeferred(facts, host))
-    .find(
-      ({ isInService, node }) => !isInService || targets.every((each) => versionsDiffer(each, node?.version ?? '')),
-    );
+    .find(({ isInService, node }) => !isInService || !isAmong(node?.version ?? '', record.target));
 }

@@ -5,7 +5,6 @@ import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js
 import type { Facts } from '../../../state/facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
 import {
-  declaresTarget,
   findFailedNode,
   formatTarget,
   hasUnfinishedUpgrade,
@@ -15,7 +14,7 @@ import {
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
-import { isLeftForLater } from './select-hosts.js';
+import { isLeftForLater, retargetsRecord } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
 // When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
@@ -55,8 +54,9 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
   const record = currentMaintenance(facts);
   const halted = listHaltedHosts(facts);
   if (record !== null) {
+    // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
-    const isStillFailed = failed !== undefined && (!failed.isInService || declaresTarget(failed, record.target));
+    const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
     const needsOperator =
       isStillFailed || halted.length > 0 || record.usesCommand || facts.hosts.some(runsNewerVersion);
     return needsOperator ? [describeUnfinished(facts, record)] : [];

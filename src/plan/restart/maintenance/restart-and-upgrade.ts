@@ -7,7 +7,7 @@ import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
-import { findFailedNode, upgradesOnApply } from '../../../state/upgrade/progress.js';
+import { findFailedNode } from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import { beginRestart, type NodeRestart, type RestartAction, verifyRestart } from '../node-restart.js';
 import { checkHealth, checkNoCordonLeft, refuseVersion, runsVersion } from '../node-restart-checks.js';
@@ -198,7 +198,10 @@ function buildRestart(host: HostFacts, request: MaintenanceRequest): NodeRestart
   const action: RestartAction = usesCommand
     ? { action: 'run-command', ...service, timeoutSeconds }
     : { action: 'restart-service', ...service };
-  return { host, why: describeReason(host, request), action };
+  // A node whose new release does not start gets another one even while a role change is pending, because the apply of
+  // that change would be refused until the node works.
+  const isRepair = version !== null && !usesCommand && host.keepsExiting;
+  return { host, why: describeReason(host, request), action, isRepair };
 }
 
 /** Whether an earlier run's attempt to restart the node in progress fell short. */
@@ -279,7 +282,7 @@ function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
     // This step waits for nothing, and only discards the baseline.
     actions.push({ action: 'await-workloads', ifUnready: 'skips' });
   }
-  const halts = upgradesOnApply(facts) ? record.target : null;
+  const halts = record.target;
   actions.push(halts === null ? { action: 'end-maintenance' } : { action: 'end-maintenance', halts });
   return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

@@ -20,8 +20,10 @@ export function targetVersionOf({ host }: HostFacts): string | null {
   return parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? null;
 }
 
-export function needsUpgrade(host: HostFacts, { mode }: MaintenanceRequest): boolean {
-  return COMMANDS[mode].upgrades && !runsVersion(host, targetVersionOf(host));
+export function needsUpgrade(host: HostFacts, { mode, host: named }: MaintenanceRequest): boolean {
+  // While k3s does not start, the Node shows the last release that did, and not the one that is installed.
+  const isVersionInDoubt = host.name === named && host.keepsExiting;
+  return COMMANDS[mode].upgrades && (isVersionInDoubt || !runsVersion(host, targetVersionOf(host)));
 }
 
 /** A restart covers every selected host, and an upgrade only those on another version. */

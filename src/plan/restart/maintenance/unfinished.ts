@@ -1,5 +1,6 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
+import { withArticle } from '../../../fleet/fleet.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { manualLink } from '../../../messages/manual.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
@@ -19,10 +20,10 @@ import type { HostFacts } from '../../../state/host-facts.js';
 import { listObjects } from '../../../state/pods/workloads.js';
 import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
-import { findFailedNode } from '../../../state/upgrade/progress.js';
+import { findFailedNode, neverStartedRelease, runsNewerVersion } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
-import { adviseGoingBack, findPreviousVersion, GO_BACK, type RecordAdvice } from './go-back.js';
+import { abandonedReleaseNotes, adviseGoingBack, findPreviousVersion, GO_BACK, type RecordAdvice } from './go-back.js';
 import { buildInvocation, retargetsRecord, targetVersionOf } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
@@ -70,6 +71,9 @@ function adviseOnRecord(
 ): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
   if (newTarget !== null) return adviseOnNewTarget(facts, record, newTarget);
+  // The record is that of the way back, which cannot simply continue while it would downgrade nodes.
+  const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(runsNewerVersion);
+  if (isGoingBack && request === undefined) return adviseInstallingDeclared(facts, record, 'To continue,');
 
   const sentences = request === undefined ? [] : [describeDifference(record, request)];
   const failed = findFailedNode(facts);
@@ -115,11 +119,20 @@ function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: st
     const text = `${cause} To go back, ${describeWayBack(facts, record, failed)}`;
     return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
   }
-  const { text, remedy } = adviseGoingBack(facts, resume(record), (host) => targetVersionOf(host) ?? '');
-  return {
-    text: `The inventory now declares ${declared}. To install that, ${text}`,
-    remedy: { ...remedy, fallback: [abandon(record)] },
-  };
+  return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
+}
+
+function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead: string): RecordAdvice {
+  // The revert of a commit may also take back the role change that preceded its upgrade. A restart changes no role,
+  // and a role change would start the same release.
+  const failed = findFailedNode(facts);
+  const role = failed?.isInService ? null : failed?.runningRole;
+  const edit =
+    failed && role && role !== failed.desiredRole
+      ? `first keep ${failed.name} ${withArticle(role)} in the inventory, and `
+      : '';
+  const { text, remedy } = adviseGoingBack(facts, resume(record), (host) => targetVersionOf(host) ?? '', edit);
+  return { text: `${lead} ${text}`, remedy: { ...(edit ? MANUAL : remedy), fallback: [abandon(record)] } };
 }
 
 /** The versions that the inventory declares, if they are no longer those of the recorded upgrade; otherwise null. */
@@ -178,7 +191,7 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
 
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   const record = currentMaintenance(facts);
-  return record === null ? [] : [describeUnfinished(facts, record)];
+  return record === null ? abandonedReleaseNotes(facts) : [describeUnfinished(facts, record)];
 }
 
 /**
@@ -191,6 +204,16 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
   // Once another version is declared, the log of the one that failed no longer matters.
   if (findNewTarget(facts, record) !== null) return { ...describeUnfinished(facts, record), hosts: [host.name] };
   return checkHostEndStates(facts, [host])[0] ?? null;
+}
+
+/** A rejoin would remove the server's member, and then fail to start the same release. */
+export function checkRejoinAfterUpgrade(facts: Facts, host: HostFacts | undefined): readonly Refusal[] {
+  const record = currentMaintenance(facts);
+  if (record === null || host === undefined || !neverStartedRelease(facts, host)) return [];
+  const notice = describeUnfinished(facts, record);
+  const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
+  const override = `If its log shows a damaged datastore, run ${quoteCommands(abandon(record))} before the rejoin.`;
+  return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 
 /**

@@ -120,7 +120,9 @@ function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: 
 function isSameCondition(note: Note, refusal: Refusal): boolean {
   if (note.code !== refusal.code) return false;
   if (note.code === 'runs-on-node') return true;
-  if (note.code === 'maintenance-pending') return refusal.message.includes(note.message);
+  // A refusal that an unfinished upgrade causes has the advice of its note, and may add a reason of its own.
+  if (note.code === 'maintenance-pending' && JSON.stringify(note.remedy) === JSON.stringify(refusal.remedy))
+    return true;
   return note.message === refusal.message || (note.code === 'taken-out' && note.hosts[0] === refusal.causedBy);
 }
 

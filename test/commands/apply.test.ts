@@ -249,7 +249,7 @@ describe('an edit since the last applied commit', () => {
   });
 
   test.each([
-    ['v1.31.2+k3s1', ['v1.33.6+k3s1 to v1.31.2+k3s1 is a downgrade', 'changes from']],
+    ['v1.31.2+k3s1', ['The declared version is older than v1.33.6+k3s1', 'changes from']],
     // The edit follows the advice to take a stepping stone, and the earlier target never ran.
     ['v1.33.7+k3s3', ['changes from']],
     ['v1.33.6+k3s1', []],

@@ -338,8 +338,8 @@ describe('an apply', { timeout: 120_000 }, () => {
       session.commit();
       const screen = await run('apply');
       expect(running()).toEqual(all(version));
-      if (version === MINOR) expect(screen).toMatch(/To downgrade, restore the snapshot.*#go-back-by-snapshot/);
-      else await run(/To downgrade, run "fleet-role ([^"]+)"/.exec(screen)?.[1] ?? 'no advice');
+      if (version === MINOR) expect(screen).toMatch(/To downgrade instead, restore the snapshot.*#go-back-by-snapshot/);
+      else await run(/To downgrade instead, run "fleet-role ([^"]+)"/.exec(screen)?.[1] ?? 'no advice');
     }
   });
 

@@ -8,7 +8,7 @@ import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { adviseDowngradeOf, findUpgradeFaults } from '../../state/upgrade/faults.js';
 import { hasUnfinishedUpgrade, runsNewerVersion } from '../../state/upgrade/progress.js';
-import { namesOf } from '../../text/lists.js';
+import { formatList, namesOf } from '../../text/lists.js';
 
 /**
  * Corrects the cluster's `versionChanges` and version warnings. An edit compares two declared versions, of which the
@@ -70,7 +70,8 @@ function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonl
 function describeDowngrade(hosts: readonly HostFacts[]): string | null {
   const advice = adviseDowngradeOf(hosts);
   if (advice === null) return null;
-  return `${listObjects(namesOf(hosts))} ${hosts.length === 1 ? 'runs' : 'run'} a newer release than the declared one. To downgrade, ${advice}`;
+  const running = formatList([...new Set(hosts.flatMap(({ node }) => node?.version ?? []))]);
+  return `The declared version is older than ${running}, which runs on ${listObjects(namesOf(hosts))}. Declare that version. To downgrade instead, ${advice}`;
 }
 
 /** The version change that the host still needs. `edit` is the one that the edit declares for it, if any. */

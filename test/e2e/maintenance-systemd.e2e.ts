@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { command } from '../helpers/command.js';
 import { plainEvent } from '../helpers/events.js';
-import { Mirror, standInRelease } from '../helpers/mirror.js';
+import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
 import { guideRecipeInputs } from '../helpers/playbooks.js';
 import { validStatus } from '../helpers/status-schema.js';
 import type { Fleet } from '../test-fleet/fleet.js';
@@ -13,12 +13,13 @@ import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { fewestReady, readyPods } from './ready-pods.js';
 import { describeRun, expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
+import { expectMergeToUpgrade, expectWayBackFromCrash, type UpgradingFleet } from './version-merges.js';
 
 const tool = inject('tool');
 const stage = stages();
 const real = process.env.FLEET_ROLE_K3S_NEXT_BINARY;
 
-/** The stand-in's next release needs this image, which no node has at first. */
+/** The stand-in's last release needs this image, which no node has at first. */
 const DNS_IMAGE = 'localhost/fleet-role-dns:2';
 const DNS_WORKLOAD = 'Deployment kube-system/coredns';
 /** A continued upgrade first checks the previous server again, so the wait alone does not show a restart. */
@@ -38,27 +39,42 @@ let fleet: Fleet;
 let mirror: Mirror;
 let oldVersion: string;
 let version: string;
+let upgrading: UpgradingFleet;
 let before: readonly string[];
 beforeAll(async () => {
   mirror = await Mirror.start();
   managed = await ManagedFleet.start({ tool, servers: 3, agents: 1, workloads: true });
   ({ fleet } = managed);
   oldVersion = (await nodeStates(fleet))[0].version;
-  version = real ? (await command(real, ['--version'])).split(' ')[2] : oldVersion.replace('+k3s1', '+k3s2');
-  mirror.publish(version, real ? await readFile(real) : standInRelease(version, DNS_IMAGE));
+  version = real ? (await command(real, ['--version'])).split(' ')[2] : revision(3);
+  mirror.publish(version, real ? await readFile(real) : standInRelease(version));
+  // The step-timeout is the shortest that the Action accepts.
+  upgrading = { managed, inputs: { 'k3s-mirror': mirror.url, 'step-timeout': '5m' }, declare, countStarts };
 });
 afterAll(() => Promise.all([managed?.close(), mirror?.close()]));
 
 const dispatch = async (inputs: Record<string, string>, options = {}) =>
   managed.run(plainEvent('workflow_dispatch', await managed.commit()), { inputs, ...options });
-const upgrade = (options = {}) =>
-  dispatch({ mode: 'upgrade', 'k3s-mirror': mirror.url, 'step-timeout': '5m' }, options);
+const upgrade = (options = {}) => dispatch({ mode: 'upgrade', ...upgrading.inputs }, options);
 const onAll = (script: string) => Promise.all([...fleet.machines.values()].map((machine) => machine.run(script)));
+/** The real kubelet reports another version only if that differs in nothing but the k3s revision. */
+const revision = (number: number): string => oldVersion.replace('+k3s1', `+k3s${number}`);
 
-stage('a merge of the new version upgrades nothing', async () => {
-  for (const name of fleet.machines.keys()) await managed.setHostVariables(name, { k3s_version: version });
+function declare(release: string, upgradesOnApply = true): Promise<void> {
+  const variables = `k3s_version: ${release}\nfleet_role_upgrade: ${upgradesOnApply}\n`;
+  return managed.addFile('inventory/group_vars/k3s_cluster.yml', variables);
+}
+
+/** systemd gives each start of a unit an ID of its own, which it adds to its messages about the unit. */
+async function countStarts(host: string): Promise<number> {
+  const ids = 'journalctl -q -u k3s -u k3s-agent -o cat --output-fields=INVOCATION_ID';
+  return Number(await fleet.machine(host).run(`${ids} | sort -u | grep -c .`));
+}
+
+stage('an adoption with fleet_role_upgrade restarts no node that runs the declared version', async () => {
+  await declare(oldVersion);
   before = await instances(fleet, tool);
-  expectResult(await managed.dispatch({}), 'applied');
+  expectResult(await managed.dispatch({}, upgrading.inputs), 'applied');
   expect([await instances(fleet, tool), mirror.requests]).toEqual([before, []]);
 });
 
@@ -74,7 +90,7 @@ stage('a DNS pod is ready throughout a restart that is killed during the DNS han
     expect(killed.exitCode, describeRun(killed)).toBeNull();
     expect(await dnsDeployment(fleet)).toEqual(deployment);
     await fleet.until('the handover has left two DNS pods', async () => (await dnsPods(fleet)).length === 2);
-    // The killed upgrade below covers the wait for the lock.
+    // Only the full suite spends the minute in which the killed run's lock expires.
     if (!inject('isFullSuite')) await managed.deleteLocks();
     expectResult(await dispatch(restart), 'applied');
   });
@@ -101,7 +117,7 @@ stage('the command that status prints restores DNS that was scaled to 0', async 
 });
 
 /** A run that ignores DNS gets this far, and would then wait for the job until the test times out. */
-const hasReachedJob = (log: string): boolean => log.includes('default/job (running a job)');
+const hasReachedJob = (log: string): boolean => /default\/job\S* \(running a job\)/.test(log);
 
 /** The shortest `step-timeout` is five minutes, so this cancels the run once DNS alone has held it for ten seconds. */
 async function expectUpgradeToWaitForDns(): Promise<void> {
@@ -126,53 +142,94 @@ async function expectUpgradeToFailOnDns(): Promise<void> {
 
 async function expectStopAfterFirstServer(): Promise<void> {
   const running = await instances(fleet, tool);
-  await (inject('isFullSuite') ? expectUpgradeToFailOnDns() : expectUpgradeToWaitForDns());
+  await expectUpgradeToFailOnDns();
   expect(await followDnsAdvice()).toContain(DNS_IMAGE);
   await expectUpgradeToWaitForDns();
   expect(await restartedSince(fleet, tool, running)).toEqual([expect.stringMatching(/mini-[123]/)]);
   expect((await nodeStates(fleet)).filter(({ cordoned }) => cordoned)).toEqual([]);
 }
 
-stage('an upgrade stops while DNS is down, keeps a replica ready, lets a job finish, and survives a kill', async () => {
-  await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
-  await fleet.startRunner('job', 'mini-4');
+/**
+ * Runs `work` while the agent has a job, which ends once the output that `work` passes on shows a wait for it. Returns
+ * the fewest ready replicas of `web` that were seen.
+ */
+async function withJobAndReplicas(
+  name: string,
+  work: (onOutput: (text: string) => void) => Promise<void>,
+): Promise<number> {
+  await fleet.startRunner(name, 'mini-4');
   await fleet.until('both replicas are ready', async () => (await readyPods(fleet, 'web')) === 2);
   let job: Promise<void> | undefined;
   const onOutput = (text: string) => {
-    if (hasReachedJob(text)) job ??= fleet.finishRunner('job');
+    if (hasReachedJob(text)) job ??= fleet.finishRunner(name);
   };
-  const fewest = await fewestReady(fleet, 'web', () =>
-    whileWriting(fleet, async () => {
-      if (!real) {
+  const fewest = await fewestReady(fleet, 'web', () => work(onOutput));
+  await expect(job).resolves.toBeUndefined();
+  return fewest;
+}
+
+/** Asserts that the release was downloaded once, and that the upgrade has left only the previous binary behind. */
+async function expectUpgraded(from: string, to: string): Promise<void> {
+  expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
+  expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version: to, cordoned: false }));
+  expect(mirror.requests.filter((path) => path.startsWith(to) && !path.endsWith('.txt'))).toHaveLength(1);
+  expect(await fleet.kubectl('get nodes -o yaml')).not.toContain('fleet-role/ready-before:');
+  const previous = await onAll('/usr/local/bin/k3s.previous --version');
+  expect(previous).toEqual(Array(4).fill(expect.stringContaining(` version ${from} `)));
+  expect(await onAll('ls -A /usr/local/bin /var/tmp | grep -e staged -e upload; :')).toEqual(Array(4).fill(''));
+}
+
+// The crashing release and the old one on the mirror are stand-ins, which cannot replace real k3s.
+if (!real) {
+  stage('a merged release that crashes stops at the first server, and the printed advice leads back', async () => {
+    const crashing = revision(2);
+    mirror.publish(crashing, crashingRelease(crashing));
+    mirror.publish(oldVersion, standInRelease(oldVersion));
+    const crashed = await expectWayBackFromCrash(upgrading, crashing);
+    expect(await fleet.machine(crashed).run('journalctl -u k3s -o cat')).toContain(`panic: ${crashing} cannot start`);
+    expect(await onAll('/usr/local/bin/k3s --version')).toEqual(Array(4).fill(expect.stringContaining(oldVersion)));
+  });
+}
+
+stage('a merged release restarts each node once, keeps a replica ready and lets a job finish', async () => {
+  await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
+  const fewest = await withJobAndReplicas('job', async (onOutput) => {
+    const run = await expectMergeToUpgrade(upgrading, version, { onOutput });
+    expect(run.leftInTemp).toEqual([]);
+  });
+  expect(fewest).toBe(1);
+  await expectUpgraded(oldVersion, version);
+});
+
+// With real k3s there is only one next release, and the merge above has installed it.
+if (inject('isFullSuite') && !real) {
+  stage('without fleet_role_upgrade, it takes an upgrade, which waits for DNS and survives a kill', async () => {
+    const next = revision(4);
+    mirror.publish(next, standInRelease(next, DNS_IMAGE));
+    await declare(next, false);
+    const [running, requests] = [await instances(fleet, tool), [...mirror.requests]];
+    const merged = await managed.dispatch({}, upgrading.inputs);
+    expect(merged.exitCode, describeRun(merged)).toBe(0);
+    expect([await instances(fleet, tool), mirror.requests]).toEqual([running, requests]);
+
+    const fewest = await withJobAndReplicas('job-2', (onOutput) =>
+      whileWriting(fleet, async () => {
         await expectStopAfterFirstServer();
         await provideDnsImage(fleet, DNS_IMAGE);
-      }
-      const remaining = real ? 3 : 2;
-      const killed = await upgrade({ killWhen: (log: string) => AFTER_SERVER_RESTART.test(log) });
-      expect(killed.exitCode, describeRun(killed)).toBeNull();
-      expect((await onAll('ls -A /usr/local/bin')).filter((names) => names.includes('.k3s.staged'))).toHaveLength(
-        remaining,
-      );
-      const halfWay = await instances(fleet, tool);
-      const resumed = await upgrade({ onOutput });
-      expectResult(resumed, 'applied');
-      expect(resumed.leftInTemp).toEqual([]);
-      expect(await restartedSince(fleet, tool, halfWay)).toHaveLength(remaining);
-    }),
-  );
-  expect(fewest).toBe(1);
-  expect(await dnsPods(fleet)).toMatchObject([{ isReady: true, hasOwner: true }]);
-  await expect(job).resolves.toBeUndefined();
-  expect(await nodeStates(fleet)).toEqual(Array(4).fill({ version, cordoned: false }));
-  expect(mirror.requests.filter((path) => !path.endsWith('.txt'))).toHaveLength(1);
-  expect(await fleet.kubectl('get nodes -o yaml')).not.toContain('fleet-role/ready-before:');
-  const left = await onAll(
-    '/usr/local/bin/k3s.previous --version; ls -A /usr/local/bin /var/tmp | grep -c -e staged -e upload; :',
-  );
-  expect(left).toEqual(
-    Array(4).fill(expect.stringMatching(`^\\S+ version ${oldVersion.replace('+', '.')} [^]*\n0\n$`)),
-  );
-});
+        const killed = await upgrade({ killWhen: (log: string) => AFTER_SERVER_RESTART.test(log) });
+        expect(killed.exitCode, describeRun(killed)).toBeNull();
+        expect((await onAll('ls -A /usr/local/bin')).filter((names) => names.includes('.k3s.staged'))).toHaveLength(2);
+        const halfWay = await instances(fleet, tool);
+        const resumed = await upgrade({ onOutput });
+        expectResult(resumed, 'applied');
+        expect(resumed.leftInTemp).toEqual([]);
+        expect(await restartedSince(fleet, tool, halfWay)).toHaveLength(2);
+      }),
+    );
+    expect(fewest).toBe(1);
+    await expectUpgraded(version, next);
+  });
+}
 
 stage('a drain waits for the job on a server, which stays out through a power cycle until its uncordon', async () => {
   const host = 'mini-2';

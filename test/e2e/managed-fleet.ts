@@ -4,11 +4,19 @@ import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import { type ActionResult, type RunActionOptions, runAction } from '../helpers/action.js';
 import { command } from '../helpers/command.js';
-import { type ActionEvent, plainEvent } from '../helpers/events.js';
-import { GitHubServer } from '../helpers/github-server.js';
+import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { type CheckRun, GitHubServer } from '../helpers/github-server.js';
+import { mergeCommands, testMergeCommand } from '../helpers/merges.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
 import { createFleet, type Fleet, type FleetOptions, type Roles } from '../test-fleet/fleet.js';
+
+/** An open pull request, and the run that has checked it. */
+export interface Proposal {
+  readonly number: number;
+  readonly branch: string;
+  readonly run: ActionResult;
+}
 
 /** A test fleet, a repository with its inventory, and the bundle, run as a workflow of that repository runs it. */
 export class ManagedFleet {
@@ -16,6 +24,7 @@ export class ManagedFleet {
   readonly github: GitHubServer;
   /** The folder that holds the repository `octo/fleet`. */
   readonly #server: string;
+  #pullRequests = 0;
 
   private constructor(fleet: Fleet, github: GitHubServer, server: string) {
     this.fleet = fleet;
@@ -25,6 +34,10 @@ export class ManagedFleet {
 
   get #folder(): string {
     return join(this.#server, 'octo/fleet');
+  }
+
+  get lastCheckRun(): CheckRun {
+    return this.github.checkRuns.at(-1);
   }
 
   /** For one test: closed when the test ends. */
@@ -117,6 +130,31 @@ export class ManagedFleet {
       await appendFile(join(logs, `${process.pid}.log`), `=== ${event.name}\n${result.log}exit ${result.exitCode}\n`);
     }
     return result;
+  }
+
+  /** Commits the edit on a branch, and runs the check of its pull request, which has no secret. */
+  async propose(edit: () => Promise<unknown>): Promise<Proposal> {
+    this.#pullRequests += 1;
+    const number = this.#pullRequests;
+    const branch = `edit-${number}`;
+    const baseSha = await this.git('rev-parse', 'main');
+    await this.git('switch', '--create', branch);
+    await edit();
+    const headSha = await this.#commitAll();
+    await this.git('switch', 'main');
+    const mergeSha = await this.shell(testMergeCommand(number, branch));
+    const inputs = { 'ssh-known-hosts': '', 'ssh-private-key': '' };
+    const run = await this.run(pullRequestEvent({ number, baseSha, headSha, mergeSha }), { inputs });
+    return { number, branch, run };
+  }
+
+  /** Squashes the pull request into `main`, and runs the workflow for that push. */
+  async merge({ number, branch }: Proposal, options: RunActionOptions = {}): Promise<ActionResult> {
+    const before = await this.git('rev-parse', 'main');
+    await this.shell(mergeCommands(number, branch, 'squash'));
+    const [head, after] = [await this.git('rev-parse', branch), await this.git('rev-parse', 'main')];
+    this.github.pulls.push({ number, base: 'main', head, mergeCommit: after });
+    return this.run(pushEvent({ before, after }), options);
   }
 
   /** Commits these roles and dispatches an apply, which is killed once its log matches `diesAt`. */

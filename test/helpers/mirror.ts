@@ -12,6 +12,12 @@ export function standInRelease(version: string, dnsImage?: string): string {
   return launcher.replace('\n', `\nexport STAND_IN_VERSION=${version}${image}\n`);
 }
 
+/** A release that reports its version and has a working kubectl, but exits as soon as it is started as a node. */
+export function crashingRelease(version: string): string {
+  const crash = `case \${1-} in server | agent) echo 'panic: ${version} cannot start' >&2; exit 2 ;; esac`;
+  return standInRelease(version).replace('\n', () => `\n${crash}\n`);
+}
+
 /** Serves k3s releases on loopback. As on GitHub, each file's URL redirects to its content. */
 export class Mirror {
   /** By `VERSION/FILE`. */

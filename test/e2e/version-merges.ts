@@ -1,0 +1,149 @@
+import { expect } from 'vitest';
+import type { ActionResult, RunActionOptions } from '../helpers/action.js';
+import { plainEvent } from '../helpers/events.js';
+import { readDeclaredAgain, readForms } from '../helpers/read-advice.js';
+import { validStatus } from '../helpers/status-schema.js';
+import { servers } from '../test-fleet/tools/tool.js';
+import { listOutagesWhileWriting, nodeStates, whileWriting } from './api-writer.js';
+import type { ManagedFleet, Proposal } from './managed-fleet.js';
+import { REVIEWED } from './merges.js';
+import { describeRun, expectResult, stepsOf } from './scenario.js';
+
+// Pull requests that change only the k3s version of a fleet with `fleet_role_upgrade`, under any runtime. A version is
+// written as a Node reports it, such as v1.34.1+k3s1.
+
+/** An adopted fleet with `fleet_role_upgrade: true`, and what depends on its runtime. */
+export interface UpgradingFleet {
+  readonly managed: ManagedFleet;
+  /** The inputs that the workflow gives to every run that reaches the hosts. */
+  readonly inputs: Readonly<Record<string, string>>;
+  /** Declares a version for every host in the next commit. */
+  declare(version: string): Promise<void>;
+  /** How often k3s has been started on the host, counted without any of fleet-role's code. */
+  countStarts(host: string): Promise<number>;
+}
+
+/** Merges a release that works. `options` are those of the push's run, which is returned. */
+export async function expectMergeToUpgrade(
+  subject: UpgradingFleet,
+  version: string,
+  options: RunActionOptions = {},
+): Promise<ActionResult> {
+  const { fleet } = subject.managed;
+  const listStarts = await watchStarts(subject);
+  const proposal = await proposeUpgrade(subject, version);
+  let run: ActionResult;
+  await whileWriting(fleet, async () => {
+    run = await merge(subject, proposal, options);
+    expectResult(run, 'applied');
+  });
+  expect.soft(subject.managed.lastCheckRun).toMatchObject({
+    conclusion: 'success',
+    title: expect.stringMatching(/^Applied: Upgrade /),
+  });
+  expect(await listStarts()).toEqual([...fleet.machines.keys()]);
+  await expectHealthy(subject, version);
+  return run;
+}
+
+/**
+ * Merges a release on which k3s exits at start, then an unrelated edit, and goes back as the reports advise. Returns
+ * the name of the only server that has been down.
+ */
+export async function expectWayBackFromCrash(subject: UpgradingFleet, crashing: string): Promise<string> {
+  const { managed } = subject;
+  const { fleet } = managed;
+  const [{ version: working }] = await nodeStates(fleet);
+  const listStarts = await watchStarts(subject);
+  const proposal = await proposeUpgrade(subject, crashing);
+
+  const outages = await listOutagesWhileWriting(fleet, async () => {
+    const failed = await merge(subject, proposal);
+    expect([failed.exitCode, failed.outputs.result], describeRun(failed)).toEqual([1, 'failed']);
+    const { conclusion, title, summary: advice } = managed.lastCheckRun;
+    const [crashed] = await listStarts();
+    expect.soft([conclusion, title]).toEqual(['failure', expect.stringContaining(fleet.calls(crashed))]);
+
+    const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
+    expectResult(unrelated.run, 'unchanged');
+    expectNoStep(await merge(subject, unrelated));
+
+    const revert = await managed.propose(() => subject.declare(readDeclaredAgain(advice)));
+    expect([revert.run.exitCode, managed.lastCheckRun.conclusion], describeRun(revert.run)).toEqual([0, 'success']);
+    expectNoStep(await merge(subject, revert));
+    const forms = readForms(managed.lastCheckRun.summary);
+    expect.soft(readForms(advice.slice(advice.indexOf('If the new release is at fault')))).toEqual(forms);
+    // The server is still down, so only the advised runs can be what brings it back.
+    expect(await fleet.get('/version', crashed)).toBeNull();
+
+    for (const form of forms) {
+      const inputs = Object.fromEntries(Object.entries(form).map(([name, value]) => [name, String(value)]));
+      const run = await dispatch(subject, inputs);
+      expect(run.exitCode, describeRun(run)).toBe(0);
+    }
+  });
+  expect(outages).toHaveLength(1);
+  expect([...new Set(await listStarts())]).toEqual(outages);
+  await expectHealthy(subject, working);
+  return outages[0];
+}
+
+/** Opens the pull request, and asserts that its check run shows the upgrade from the running version. */
+async function proposeUpgrade({ managed, declare }: UpgradingFleet, version: string): Promise<Proposal> {
+  const { fleet } = managed;
+  const [{ version: running }] = await nodeStates(fleet);
+  const proposal = await managed.propose(() => declare(version));
+  expectResult(proposal.run, 'planned');
+
+  const agents = fleet.cluster.nodes.filter(({ role }) => role === 'agent');
+  const order = [...servers(fleet.cluster), ...agents].map(({ name }) => fleet.calls(name));
+  const restarts = stepsOf(proposal.run).filter((step) => step.startsWith('restart-service '));
+  expect.soft(restarts).toEqual(order.map((name) => `restart-service ${name}`));
+  const { conclusion, title, summary } = managed.lastCheckRun;
+  expect
+    .soft([conclusion, title])
+    .toEqual(['success', expect.stringMatching(`^Upgrade ${order.join('.+')} .*in that order`)]);
+  expect.soft(summary.replace(/[`[]/g, '')).toContain(`from ${running} to ${version}`);
+  expect.soft(summary).toContain('any server failure makes the API unavailable');
+  expect.soft(summary).toContain(`(https://github.com/k3s-io/k3s/releases/tag/${version})`);
+  return proposal;
+}
+
+function merge(
+  { managed, inputs }: UpgradingFleet,
+  proposal: Proposal,
+  options: RunActionOptions = {},
+): Promise<ActionResult> {
+  return managed.merge(proposal, { ...options, inputs: { ...REVIEWED, ...inputs } });
+}
+
+async function dispatch({ managed, inputs }: UpgradingFleet, form: Record<string, string>): Promise<ActionResult> {
+  const event = plainEvent('workflow_dispatch', await managed.git('rev-parse', 'main'));
+  return managed.run(event, { inputs: { ...REVIEWED, ...inputs, ...form } });
+}
+
+/** A crashing k3s is started again and again, so only the run's own steps show that it left that node alone too. */
+function expectNoStep(run: ActionResult): void {
+  expect([run.outputs.result, run.outputs.changed, stepsOf(run)], describeRun(run)).toEqual(['refused', 'false', []]);
+}
+
+/** Returns a function that lists each host once for every start of its k3s from now on. */
+async function watchStarts({ managed, countStarts }: UpgradingFleet): Promise<() => Promise<readonly string[]>> {
+  const names = [...managed.fleet.machines.keys()];
+  const count = () => Promise.all(names.map(countStarts));
+  const before = await count();
+  return async () => (await count()).flatMap((now, index) => Array(now - before[index]).fill(names[index]));
+}
+
+/** Asserts that every node is in service on this version, and that no upgrade or commit is left to finish. */
+async function expectHealthy(subject: UpgradingFleet, version: string): Promise<void> {
+  const { managed } = subject;
+  expect(await nodeStates(managed.fleet)).toEqual(
+    Array(managed.fleet.machines.size).fill({ version, cordoned: false }),
+  );
+  const run = await dispatch(subject, { mode: 'status' });
+  expect(run.outputs.result, describeRun(run)).toBe('healthy');
+  const lastApplied = { commit: await managed.git('rev-parse', 'main') };
+  expect(validStatus(run.outputs.status).clusters, run.log).toMatchObject([{ problems: [], lastApplied }]);
+  expect(managed.github.violations).toEqual([]);
+}

@@ -33,11 +33,13 @@ function describeUnapplied({ unapplied }: RunReport): readonly [string, string] 
       `${cause} The merge undoes only what has been done on the hosts, which may be less than the plan below.`,
     ];
   }
-  const exception = retried.some(({ parts }) => parts !== undefined)
-    ? ' An upgrade that has failed on a node is not retried.'
+  // The check runs do not show whether an upgrade was refused before it began, or has failed on a node.
+  const upgrades = retried.some(({ parts }) => parts !== undefined);
+  const exception = upgrades
+    ? ' An upgrade that has failed on a node is not retried: follow the report of that apply.'
     : '';
   return [
-    `Merging retries an unapplied change: ${retried.map(describePurpose).join(' ')}`,
+    `Merging ${upgrades ? 'may retry' : 'retries'} an unapplied change: ${retried.map(describePurpose).join(' ')}`,
     `${cause}${exception} To apply that change by itself, run ${quoteCommands(APPLY)}. If it is no longer wanted, revert it before you merge this pull request.`,
   ];
 }

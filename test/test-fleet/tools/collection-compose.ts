@@ -114,6 +114,15 @@ export async function publishBaseImage(machine: Machine, pin: string, realImage?
     docker commit --change 'ENV STAND_IN_VERSION=${pin.replace('-', '+')}' "$id" ${BASE_IMAGE}:${pin} && docker rm -v "$id"`);
 }
 
+/** Like `publishBaseImage`, but the image has this program as its k3s. */
+export async function publishBaseImageWith(machine: Machine, pin: string, program: string): Promise<void> {
+  const replace = `--entrypoint sh ${BASE_IMAGE}:${K3S_PIN} -c 'cat >"$(command -v k3s)"'`;
+  await machine.run(
+    `docker run --interactive --name release ${replace} && docker commit release ${BASE_IMAGE}:${pin} && docker rm -v release`,
+    program,
+  );
+}
+
 /** The collection rejects a network mode on a native host, so each host has its own. */
 function inventory(cluster: Cluster): string {
   const { nodes, hasController = true } = cluster;

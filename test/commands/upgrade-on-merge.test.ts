@@ -322,7 +322,7 @@ describe('an apply', { timeout: 120_000 }, () => {
       action === 'drain' && host === 'mini3' ? crashLoop(state, 'mini2', 'server') : state;
     await run('apply', 1, { beforeStep });
     session.state = repair(session.state, 'mini2');
-    expect(await run('apply', 1)).toContain('continue with "fleet-role upgrade"');
+    expect(await run('apply', 1)).toContain('continue with "fleet-role upgrade". If the new release is at fault');
     expect(running()).toEqual([OLD, NEW, OLD, OLD, OLD]);
     await run('upgrade');
     expect(running()).toEqual(all(NEW));
@@ -375,7 +375,7 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     session.edit('-        node4:\n');
     session.commit();
     expect(await run('apply', 1)).toContain('Applied: Remove node4');
-    await run('apply', 1);
+    expect(await run('apply', 1)).toMatch(/not been verified on node4.*If the new release is at fault/);
     expect(installed().at(-1)).toBe(OLD);
   });
 

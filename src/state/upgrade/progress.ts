@@ -41,12 +41,18 @@ function isAmong(version: string, target: string | null | undefined): boolean {
   return releases.some((each) => !versionsDiffer(each, version));
 }
 
+/** Whether the unfinished upgrade has stopped at a node, which may have recovered or left the inventory since. */
+export function hasUpgradeFailed(facts: Facts): boolean {
+  const record = currentMaintenance(facts);
+  if (record === null || record.target === null) return false;
+  const isHalted = facts.members.record?.haltedUpgrade === record.target;
+  return record.active !== null || isHalted || findFailedNode(facts) !== undefined;
+}
+
 /** The hosts that lack their declared version because the upgrade to it is halted. */
 export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
-  const record = currentMaintenance(facts);
-  // The node that has failed may have left the inventory since, but its release is no better for that.
-  const hasFailed = record?.active != null || findFailedNode(facts) !== undefined;
-  const targets = [facts.members.record?.haltedUpgrade, hasFailed ? record?.target : null];
+  const failedTarget = hasUpgradeFailed(facts) ? currentMaintenance(facts)?.target : null;
+  const targets = [facts.members.record?.haltedUpgrade, failedTarget];
   return facts.hosts.filter(
     (host) => runsOlderVersion(host) && targets.some((target) => isAmong(host.host.k3sVersion?.text ?? '', target)),
   );

@@ -20,7 +20,12 @@ import type { HostFacts } from '../../../state/host-facts.js';
 import { listObjects } from '../../../state/pods/workloads.js';
 import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
-import { findFailedNode, neverStartedRelease, runsNewerVersion } from '../../../state/upgrade/progress.js';
+import {
+  findFailedNode,
+  hasUpgradeFailed,
+  neverStartedRelease,
+  runsNewerVersion,
+} from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
 import { abandonedReleaseNotes, adviseGoingBack, findPreviousVersion, GO_BACK, type RecordAdvice } from './go-back.js';
@@ -59,6 +64,8 @@ export function describeUnfinished(
   const sentences = [`${work} ${progress}.`];
   const activeHost = facts.host(active?.host ?? '');
   if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
+  else if (active !== null && target !== null)
+    sentences.push(`The new release has not been verified on ${active.host}.`);
   if (snapshot !== null) sentences.push(`The etcd snapshot from before it began is ${snapshot}.`);
   const { text, remedy } = adviseOnRecord(facts, record, request);
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
@@ -76,8 +83,7 @@ function adviseOnRecord(
   if (isGoingBack && request === undefined) return adviseInstallingDeclared(facts, record, 'To continue,');
 
   const sentences = request === undefined ? [] : [describeDifference(record, request)];
-  const failed = findFailedNode(facts);
-  const stoppedAt = failed ?? facts.host(record.active?.host ?? '');
+  const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
   const condition = stoppedAt?.keepsExiting
     ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
     : 'If its run has ended';
@@ -86,17 +92,18 @@ function adviseOnRecord(
   else if (request?.usesCommand && record.target === null) options = ` without ${bareOption('command')}`;
   const wayOn = `${condition}, continue with ${quoteCommands(resume(record))}${options}`;
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
-  if (failed === undefined || request !== undefined)
+  if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
-  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, failed)}`);
+  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record)}`);
   const remedy = { ...(record.usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { text: sentences.join(' '), remedy };
 }
 
-function describeWayBack(facts: Facts, record: MaintenanceRecord, { host }: HostFacts): string {
+function describeWayBack(facts: Facts, record: MaintenanceRecord): string {
   const previous = findPreviousVersion(facts, record);
+  const { host } = findFailedNode(facts) ?? facts.hosts[0] ?? {};
   // Only the operator knows whether their command can install an older release.
-  if (previous === null || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
+  if (previous === null || host === undefined || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
   return adviseGoingBack(
     facts,
     resume(record),
@@ -109,14 +116,13 @@ function describeWayBack(facts: Facts, record: MaintenanceRecord, { host }: Host
 function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: string): RecordAdvice {
   if (!retargetsRecord(facts, record, record)) {
     const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-    const failed = findFailedNode(facts);
-    if (failed === undefined || record.usesCommand)
+    if (!hasUpgradeFailed(facts) || record.usesCommand)
       return {
         text: `${cause} To give it up, run ${quoteCommands(abandon(record))}.`,
         remedy: remedyOf(abandon(record)),
       };
     // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
-    const text = `${cause} To go back, ${describeWayBack(facts, record, failed)}`;
+    const text = `${cause} To go back, ${describeWayBack(facts, record)}`;
     return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
   }
   return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);

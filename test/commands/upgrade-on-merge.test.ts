@@ -474,3 +474,15 @@ test('an agent that has slept through two minor releases catches up', { timeout:
   await run('apply');
   expect(running()).toEqual(all(last));
 });
+
+test("a plan records each agent's turn once, although one agent has a version of its own", async () => {
+  const agents = `        node6:\n        node7: { k3s_version: ${OLD} }\n  vars:\n    fleet_role_enabled: true\n`;
+  const inventory = `${INVENTORY.replace('  vars:\n', agents)}${SETTING}    k3s_version: ${OLD}\n`;
+  const session = await Session.start(inventory, exampleHosts({ agents: 4 }));
+  onTestFinished(() => session.close());
+  session.edit(`-    k3s_version: ${OLD}\n+    k3s_version: ${NEW}\n`);
+  const screen = await session.run('plan --json');
+  const [{ steps }] = JSON.parse(screen.slice(screen.indexOf('\n{'))).clusters;
+  const recorded = steps.filter(({ action }) => action === 'record-maintenance').map(({ host }) => host);
+  expect(recorded).toEqual([1, 1, 2, 3, 4, 5, 6].map((number) => `node${number}`));
+});

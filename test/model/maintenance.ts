@@ -160,6 +160,7 @@ export class MaintainedFleet {
     const k3sVersion: Host['k3sVersion'] = { text: this.declared, variable: 'k3s_version', file: null, line: null };
     const desired = {
       ...plain,
+      cluster: { ...plain.cluster, hosts: plain.cluster.hosts.map((host) => ({ ...host, k3sVersion })) },
       hosts: plain.hosts.map((entry) => ({ ...entry, host: { ...entry.host, k3sVersion } })),
     };
     const input = { desired, preview: false, baseCommit: APPLIED.commit, changes: [], notes: [] };

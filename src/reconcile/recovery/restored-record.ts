@@ -13,7 +13,7 @@ export async function replaceRestoredRecord(facts: Facts, cluster: ClusterApi): 
   const { apiServers, record } = members;
   // The restore may be the way back from an upgrade whose version is still declared. No merge may repeat that upgrade.
   const outdated = record !== null && upgradesOnApply(facts) ? facts.hosts.filter(runsOlderVersion) : [];
-  const haltedUpgrade = outdated.length > 0 ? formatTarget(outdated) : undefined;
+  const haltedUpgrade = outdated.length > 0 ? formatTarget(outdated.map(({ host }) => host)) : undefined;
   // A restart or an upgrade that was in progress at the time of the snapshot no longer describes the hosts.
   if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
     const ended = await cluster.recordMaintenance(apiServers, null, haltedUpgrade);

@@ -1,3 +1,4 @@
+import type { Host } from '../../fleet/fleet.js';
 import { isOlderThan, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
@@ -31,8 +32,8 @@ export function runsNewerVersion({ node, host, entry }: HostFacts): boolean {
 }
 
 /** The versions that the inventory declares for these hosts, as the cluster stores them. */
-export function formatTarget(hosts: readonly HostFacts[]): string {
-  return [...new Set(hosts.map(({ host }) => host.k3sVersion?.text))].sort().join(', ');
+export function formatTarget(hosts: readonly Host[]): string {
+  return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
 
 /** Whether a version is one of those that the cluster has stored, however either is spelt. */

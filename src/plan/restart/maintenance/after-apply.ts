@@ -63,7 +63,7 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
   }
   const [first] = halted;
   if (first === undefined) return [];
-  const cause = `The upgrade to ${formatTarget(halted)} was given up, so an apply does not install that release.`;
+  const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
   const message = `${cause} Declare ${spellForInventory(first.host, first.node?.version ?? '')} again or a later release. To try it again instead, run ${quoteCommands(UPGRADE)}.`;
   return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
 }

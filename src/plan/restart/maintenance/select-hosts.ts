@@ -82,12 +82,23 @@ export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
   return isAway && currentMaintenance(facts)?.active?.host !== host.name;
 }
 
+const targetOfCluster = memoize(({ hosts }: Cluster) => formatTarget(hosts));
+
+/**
+ * The versions that an upgrade of the `named` host, or of all hosts, installs. Like `stillListed`, this reads the
+ * inventory: a subset that lacks the only agent with another version would otherwise seem to have a new target.
+ */
+function findTarget({ state }: Facts, named: string | null): string {
+  const { cluster } = state.desired;
+  return named === null ? targetOfCluster(cluster) : formatTarget(cluster.hosts.filter(({ name }) => name === named));
+}
+
 /** The fields of the record that identify an invocation. */
 export function buildInvocation(
   facts: Facts,
   { mode, host, usesCommand }: Pick<MaintenanceRequest, 'mode' | 'host' | 'usesCommand'>,
 ): Pick<MaintenanceRecord, 'mode' | 'host' | 'target' | 'usesCommand'> {
-  const target = COMMANDS[mode].upgrades ? formatTarget(listCoveredHosts(facts.hosts, host)) : null;
+  const target = COMMANDS[mode].upgrades ? findTarget(facts, host) : null;
   return { mode, host, usesCommand, target };
 }
 
@@ -112,6 +123,6 @@ export function retargetsRecord(
 ): boolean {
   const { mode, host, target } = buildInvocation(facts, request);
   if (request.usesCommand || record.usesCommand) return false;
-  const isExact = listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
-  return mode === record.mode && host === record.host && target !== record.target && isExact;
+  if (mode !== record.mode || host !== record.host || target === record.target) return false;
+  return listCoveredHosts(facts.hosts, host).every((each) => targetVersionOf(each) !== null);
 }

@@ -39,6 +39,6 @@ async function planObserved(assessment: Assessment, clients: Clients): Promise<C
 
 /** Plans from the inventory alone. */
 export function planOffline(context: CommandContext): RunReport {
-  const plans = context.inputs.map((input) => planApplyAndUpgrade(input, context.intent, null));
+  const plans = context.inputs.map((input) => planApplyAndUpgrade(input, context.intent));
   return { ...createReport(context, plans), isFinished: true };
 }

@@ -6,7 +6,7 @@
 // one that has reported nothing in all that time is lost.
 
 import type { Logger } from '../messages/logger.js';
-import type { ClusterPlan } from '../plan/plan.js';
+import { type ClusterPlan, hasBegunSteps } from '../plan/plan.js';
 import type { RunReport } from '../report/run-report.js';
 import { describeApiError, type GitHub } from './client.js';
 import { shortHash } from './hashes.js';
@@ -36,7 +36,7 @@ export function markProgress(report: RunReport): string | null {
 
 /** A mark for each cluster in which the run has begun a step. */
 export function markChangedClusters({ plan }: RunReport): readonly string[] {
-  return plan.clusters.filter(({ steps }) => steps.some(({ state }) => state !== 'to-come')).map(markOf);
+  return plan.clusters.filter(hasBegunSteps).map(markOf);
 }
 
 /** The name is hashed, because it could end the comment. */

@@ -145,6 +145,11 @@ export function remedyOf(...actions: readonly RemedyAction[]): Remedy {
   return { actions };
 }
 
+/** Compares the actions, and not the fallbacks. */
+export function isSameRemedy(one: Remedy = MANUAL, other: Remedy = MANUAL): boolean {
+  return JSON.stringify(one.actions) === JSON.stringify(other.actions);
+}
+
 export function rejoin(host: string): FleetRoleCommand {
   return { kind: 'rejoin', host };
 }

@@ -25,10 +25,10 @@ import { asUpgradeAfterApply, isUpgradeDue } from './restart/maintenance/after-a
 // For example, a commit moves a server from n3 to n4 and raises the version. Its plan has the steps of the move, and
 // then those that upgrade the servers n1, n2 and n4, and the agents n3 and n5.
 
-/** `makePlan`, followed by the upgrade that would end the apply. */
-export function planApplyAndUpgrade(input: PlanInput, intent: Intent, observed: Observation | null): ClusterPlan {
-  const apply = makePlan(input, intent, observed);
-  return joinPlans(apply, forecastUpgrade(input, intent, observed, apply));
+/** The offline plan of an apply, followed by the upgrade that would end it. */
+export function planApplyAndUpgrade(input: PlanInput, intent: Intent): ClusterPlan {
+  const apply = makePlan(input, intent, null);
+  return joinPlans(apply, forecastUpgrade(input, intent, null, apply));
 }
 
 /** The upgrade after `apply`, with the results of the checks that need no host. Null if none would follow. */

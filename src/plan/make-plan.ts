@@ -2,6 +2,7 @@ import { causeAtHost } from '../fleet/diff/causes.js';
 import type { Change } from '../fleet/diff/change.js';
 import { withoutRolloutAdvice } from '../fleet/diff/playbook-effects.js';
 import type { Note, Refusal } from '../operations/refusal.js';
+import { isSameRemedy } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
 import { NOT_RUN } from '../preflight/check.js';
 import { checkClientEndpoints } from '../preflight/client-endpoints.js';
@@ -121,8 +122,7 @@ function isSameCondition(note: Note, refusal: Refusal): boolean {
   if (note.code !== refusal.code) return false;
   if (note.code === 'runs-on-node') return true;
   // A refusal that an unfinished upgrade causes has the advice of its note, and may add a reason of its own.
-  if (note.code === 'maintenance-pending' && JSON.stringify(note.remedy) === JSON.stringify(refusal.remedy))
-    return true;
+  if (note.code === 'maintenance-pending' && isSameRemedy(note.remedy, refusal.remedy)) return true;
   return note.message === refusal.message || (note.code === 'taken-out' && note.hosts[0] === refusal.causedBy);
 }
 

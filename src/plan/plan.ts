@@ -75,6 +75,10 @@ export interface Plan {
   readonly clusters: readonly ClusterPlan[];
 }
 
+export function hasBegunSteps({ steps }: ClusterPlan): boolean {
+  return steps.some(({ state }) => state !== 'to-come');
+}
+
 /** The number of further server failures that etcd tolerates after a step; negative if quorum is lost. */
 export function toleranceOf({ after, healthy }: Voters): number {
   return healthy - quorumOf(after.length);

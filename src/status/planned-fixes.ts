@@ -9,7 +9,7 @@
 import { createHostProblemCheck } from '../diagnosis/views/status.js';
 import { type Advice, advise, withCause, withFallback } from '../operations/advice.js';
 import { noticeAsAdvice, type Refusal } from '../operations/refusal.js';
-import { APPLY, isWritingCommand, MANUAL, type Remedy } from '../operations/remedy.js';
+import { APPLY, isSameRemedy, isWritingCommand, type Remedy } from '../operations/remedy.js';
 import { findRootRefusal, hasRepair, type NextApply } from '../plan/next-apply/plan-next-apply.js';
 import type { HostFacts } from '../state/host-facts.js';
 import type { Fault } from './fault.js';
@@ -78,10 +78,6 @@ export function withEachFixOnce(problems: readonly Fault[]): readonly Fault[] {
     const { symptom: _, ...standalone } = problem;
     return standalone;
   });
-}
-
-function isSameRemedy(one: Remedy = MANUAL, other: Remedy = MANUAL): boolean {
-  return JSON.stringify(one.actions) === JSON.stringify(other.actions);
 }
 
 /** In an outage, an apply starts the stopped servers itself, so it replaces a fix that only starts those servers. */

@@ -8,7 +8,7 @@
 import { COMMANDS, type Mode } from '../../operations/command-properties.js';
 import { APPLY, MANUAL, remedyOf } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
-import type { ClusterPlan } from '../../plan/plan.js';
+import { type ClusterPlan, hasBegunSteps } from '../../plan/plan.js';
 import { type Assessment, factsOf, planAssessed } from '../../reconcile/assess/assess.js';
 import type { Clients } from '../../reconcile/clients.js';
 import type { ApplyResult } from '../../reconcile/executor/apply-options.js';
@@ -158,8 +158,8 @@ function stopsLaterClusters(run: FleetRun, assessment: Assessment, { plan, failu
 }
 
 /** This run has started a step in the cluster, or an earlier run of the same commit has. */
-function hasBegunChanges(assessment: Assessment, { steps }: ClusterPlan): boolean {
-  if (steps.some(({ state }) => state !== 'to-come')) return true;
+function hasBegunChanges(assessment: Assessment, plan: ClusterPlan): boolean {
+  if (hasBegunSteps(plan)) return true;
   const { record } = factsOf(assessment).members;
   return record?.pending?.commits.includes(assessment.intent.head) === true;
 }

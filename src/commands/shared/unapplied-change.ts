@@ -34,7 +34,7 @@ export async function findUnappliedChange(
 
   // The pull request's own plan previews a disabled cluster, so this one must too, or they could not be compared.
   const inputs = planInputs(fleets.head, await fleets.at(last.applied), { preview: true });
-  const sinceApplied = inputs.map((input) => planApplyAndUpgrade(input, intent, null));
+  const sinceApplied = inputs.map((input) => planApplyAndUpgrade(input, intent));
   if (sinceApplied.some((plan) => plan.base === null)) return null;
   const retried = findOtherWork(sinceApplied, report.plan.clusters);
   const isReverted = findOtherWork(report.plan.clusters, sinceApplied).length > 0;

@@ -1,6 +1,6 @@
 import type { Note } from '../../operations/refusal.js';
 import { MANUAL } from '../../operations/remedy.js';
-import type { ClusterPlan } from '../plan.js';
+import { type ClusterPlan, hasBegunSteps } from '../plan.js';
 import { joinImpacts } from './impact.js';
 import { isAboutVersions } from './running-versions.js';
 
@@ -35,8 +35,7 @@ export function joinPlans(apply: ClusterPlan, planned: ClusterPlan | null): Clus
 function joinNotes(apply: ClusterPlan, upgrade: ClusterPlan): readonly Note[] {
   const isProgress = ({ code }: Note): boolean => code === 'maintenance-pending';
   // The apply's note on an unfinished upgrade predates the second run, whose own is needed only if that run has failed.
-  const hasStopped =
-    upgrade.steps.some(({ state }) => state !== 'to-come') && !upgrade.refusals.some(({ defers }) => defers);
+  const hasStopped = hasBegunSteps(upgrade) && !upgrade.refusals.some(({ defers }) => defers);
   const all = [
     ...apply.notes.filter((note) => !isProgress(note)),
     ...upgrade.notes.filter((note) => hasStopped || !isProgress(note)),

@@ -6,7 +6,7 @@
 
 import { COMMANDS } from '../../operations/command-properties.js';
 import { hasGoal } from '../../plan/outline/goals.js';
-import type { ClusterPlan } from '../../plan/plan.js';
+import { type ClusterPlan, hasBegunSteps } from '../../plan/plan.js';
 import { isBlocked } from '../../preflight/check.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
@@ -52,10 +52,6 @@ export function summarizeApply(report: RunReport, plan: ClusterPlan, findings: F
   const rule = RULES.find(({ when }) => when(report, plan));
   if (rule !== undefined) return rule.summarize(report, plan, findings);
   return summarizePlanned(report, plan, findings);
-}
-
-function hasBegunSteps({ steps }: ClusterPlan): boolean {
-  return steps.some(({ state }) => state !== 'to-come');
 }
 
 /** The run was stopped by `require-reviewed-plan` before its first step. */

@@ -2,7 +2,7 @@
 
 import { commandFor } from '../../messages/option-names.js';
 import { changesRoles } from '../../plan/outline/goals.js';
-import type { ClusterPlan } from '../../plan/plan.js';
+import { type ClusterPlan, hasBegunSteps } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import { formatList } from '../../text/lists.js';
 import { count, sentence } from '../../text/sentences.js';
@@ -57,7 +57,7 @@ export function hasEndedMaintenance(steps: readonly PlannedStep[]): boolean {
 
 /** Whether an apply has gone on to its upgrade. If that stops, the same command may not continue it. */
 export function hasBegunUpgrade({ parts }: ClusterPlan): boolean {
-  return parts?.upgrade.steps.some(({ state }) => state !== 'to-come') === true;
+  return parts !== undefined && hasBegunSteps(parts.upgrade);
 }
 
 /**

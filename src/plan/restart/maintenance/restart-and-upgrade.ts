@@ -282,7 +282,6 @@ function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
     // This step waits for nothing, and only discards the baseline.
     actions.push({ action: 'await-workloads', ifUnready: 'skips' });
   }
-  const halts = record.target;
-  actions.push(halts === null ? { action: 'end-maintenance' } : { action: 'end-maintenance', halts });
+  actions.push({ action: 'end-maintenance', halts: record.target ?? undefined });
   return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

@@ -160,5 +160,5 @@ export function joinVariablesOf({ sources, tool }: Host): { readonly address: st
 
 /** Whether the variable is set for the group `all`. */
 export function isGlobal(variable: Variable | undefined): boolean {
-  return /^group all$|(?:^|\/)group_vars\/all(?:[./]|$)/.test(variable?.source ?? '');
+  return variable?.group === 'all';
 }

@@ -26,6 +26,8 @@ export interface Variable extends SourceLocation {
   readonly written: Value;
   /** The origin for display: `host mini-1`, `group all` or the path of a variables file. */
   readonly source: string;
+  /** The group from which the host inherits it; null if the host has it itself. */
+  readonly group: string | null;
   /**
    * No message may quote the value: it was decrypted, or contains a credential. For a resolved variable, that includes
    * everything that its templates use.
@@ -34,8 +36,8 @@ export interface Variable extends SourceLocation {
 }
 
 /** Whether a host has the variable itself, rather than from a group. */
-export function isOwn({ source }: Variable): boolean {
-  return /^host |(?:^|\/)host_vars\//.test(source);
+export function isOwn({ group }: Variable): boolean {
+  return group === null;
 }
 
 /** The text of a confidential variable that was resolved, and so may reach a report. */
@@ -222,11 +224,11 @@ export class Inventory {
   valuesOf(host: string, name: string): readonly Variable[] {
     if (!this.defines(name)) return NO_VALUES;
     const values: Variable[] = [];
-    for (const { source, variables } of this.#layers.of(host)) {
+    for (const { source, group, variables } of this.#layers.of(host)) {
       const found = variables.get(name);
       if (found === undefined) continue;
       const { value: written, file, line } = found;
-      values.push({ name, written, source, file, line, isConfidential: this.#checkConfidential(found) });
+      values.push({ name, written, source, group, file, line, isConfidential: this.#checkConfidential(found) });
       this.#recordRepetition(found, variables);
     }
     return values;

@@ -10,15 +10,20 @@ import type { Group, Groups } from './groups.js';
 import { joinPath } from './paths.js';
 import { hasSopsName, variablesFiles } from './variables-files.js';
 
+interface OwnedLayer extends Layer {
+  /** Null for a host's own variables. */
+  readonly group: string | null;
+}
+
 /** Reads variables files on first use, so that an error in the file of an unrelated host does not matter. */
 export class VariableLayers {
   readonly #groups: Groups;
   readonly #reader: CommitReader;
   readonly #folders: readonly string[];
   readonly #variablesFiles: ReadonlyMap<string, readonly string[]>;
-  readonly #byHost = new Map<string, readonly Layer[]>();
+  readonly #byHost = new Map<string, readonly OwnedLayer[]>();
   /** Cached by a host's direct groups, because hosts in the same groups inherit the same variables. */
-  readonly #byGroups = new Map<string, readonly Layer[]>();
+  readonly #byGroups = new Map<string, readonly OwnedLayer[]>();
 
   /** `folders` are the directories whose `group_vars` and `host_vars` apply, lowest precedence first. */
   constructor(groups: Groups, reader: CommitReader, folders: readonly string[]) {
@@ -29,7 +34,7 @@ export class VariableLayers {
   }
 
   /** Highest precedence first. */
-  of(host: string): readonly Layer[] {
+  of(host: string): readonly OwnedLayer[] {
     const known = this.#byHost.get(host);
     if (known !== undefined) return known;
     const inherited = this.#inheritedBy(host);
@@ -39,12 +44,12 @@ export class VariableLayers {
   }
 
   /** The layers that apply to this host only. */
-  ownOf(host: string): readonly Layer[] {
+  ownOf(host: string): readonly OwnedLayer[] {
     const variables = this.#groups.hosts.get(host) ?? new Map();
-    return [...this.#readFiles('host_vars', [host]), { source: `host ${host}`, variables, problem: null }];
+    return [...this.#readFiles('host_vars', [host]), { source: `host ${host}`, group: null, variables, problem: null }];
   }
 
-  #inheritedBy(host: string): readonly Layer[] {
+  #inheritedBy(host: string): readonly OwnedLayer[] {
     const key = JSON.stringify(this.#groups.directGroupsOf(host));
     const known = this.#byGroups.get(key);
     if (known !== undefined) return known;
@@ -52,21 +57,25 @@ export class VariableLayers {
     const names = chain.map(({ name }) => name);
     const inline = [this.#groups.get('all') as Group, ...chain]
       .reverse()
-      .map(({ name, variables }): Layer => ({ source: `group ${name}`, variables, problem: null }));
+      .map(({ name, variables }): OwnedLayer => ({ source: `group ${name}`, group: name, variables, problem: null }));
     const layers = [...this.#readFiles('group_vars', names), ...this.#readFiles('group_vars', ['all']), ...inline];
     this.#byGroups.set(key, layers);
     return layers;
   }
 
   /** The files of these groups or hosts, highest precedence first. A later directory wins, and then a later name. */
-  #readFiles(kind: 'group_vars' | 'host_vars', names: readonly string[]): readonly Layer[] {
+  #readFiles(kind: 'group_vars' | 'host_vars', names: readonly string[]): readonly OwnedLayer[] {
     if (this.#variablesFiles.size === 0) return [];
     const paths = this.#folders.flatMap((folder) => {
       const within = joinPath(folder, kind);
-      const files = names.flatMap((name) => this.#variablesFiles.get(joinPath(within, name)) ?? []);
+      const files = names.flatMap((name) =>
+        (this.#variablesFiles.get(joinPath(within, name)) ?? []).map((path) => ({ name, path })),
+      );
       // The SOPS plugin runs after the built-in one has read the files of all groups.
-      return files.sort((a, b) => Number(hasSopsName(a)) - Number(hasSopsName(b)));
+      return files.sort((a, b) => Number(hasSopsName(a.path)) - Number(hasSopsName(b.path)));
     });
-    return paths.reverse().map((path) => this.#reader.variablesIn(path));
+    return paths
+      .reverse()
+      .map(({ name, path }) => ({ ...this.#reader.variablesIn(path), group: kind === 'group_vars' ? name : null }));
   }
 }

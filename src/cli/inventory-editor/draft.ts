@@ -127,14 +127,14 @@ export class Draft {
       this.blockers.add('The edited inventory would be unreadable, as when a YAML alias comes before its anchor.');
   }
 
-  /** A variable's `source` is `host NAME` or `group NAME` in an inventory file, and else the path of its file. */
   #reassign(host: string, variable: Variable, value: Value | undefined): void {
-    const { name, source, file } = variable;
-    if (source === `host ${host}`) {
+    const { name, source, group, file } = variable;
+    const isInVariablesFile = source === file;
+    if (!isInVariablesFile && group === null) {
       this.#assignInEntry(host, variable, name, value);
       return;
     }
-    const owner = source === file ? null : { group: source.slice('group '.length) };
+    const owner = isInVariablesFile || group === null ? null : { group };
     this.edit(file, (text, format) => format.assign(text, owner, name, value));
   }
 

@@ -12,7 +12,7 @@ import { formatList } from '../../text/lists.js';
 import { isCredentialName } from '../../text/secret-names.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
-import { generalRoleOf, groupOf } from './role-groups.js';
+import { generalRoleOf, groupOfFile } from './role-groups.js';
 import { isRoleVariable } from './role-variables.js';
 import { changedIgnoredFiles } from './unread-files.js';
 
@@ -43,7 +43,7 @@ async function keepVariable(draft: Draft, host: string, name: string): Promise<v
   if (before === null) {
     // The host gains the variable. It has used a default so far, so there is no value to copy.
     if (after === null || HARMLESS_TO_INHERIT.test(name)) return;
-    draft.blockers.add(`${host} would inherit ${name} from ${groupOf(after)}, which may be wrong for this machine.`);
+    draft.blockers.add(`${host} would inherit ${name} from ${after.group}, which may be wrong for this machine.`);
     draft.instructions.push(`Set ${name} for ${host} to the value that it uses now.`);
     return;
   }
@@ -120,12 +120,12 @@ function listInheritedOnlyIn(inventory: Inventory, other: Inventory, draft: Draf
   const inherited: string[] = [];
   for (const name of inventory.namesOf(host)) {
     if (MACHINE_VARIABLE.test(name) || isRoleVariable(name)) continue;
-    const [group = 'all'] = inventory.valuesOf(host, name).map(groupOf);
+    const group = inventory.valuesOf(host, name)[0]?.group ?? 'all';
     // The variables of a plain role group, such as `agents`, are meant to change with the role.
     if (!groupsInOther.has(group) && generalRoleOf(group) === null) inherited.push(`${name} of ${group}`);
   }
   for (const file of changedIgnoredFiles(draft, host)) {
-    const group = groupOf({ source: file }) ?? 'all';
+    const group = groupOfFile(file) ?? 'all';
     if (!groupsInOther.has(group)) inherited.push(`${file}, which git ignores and fleet-role does not read`);
   }
   return inherited;

@@ -6,7 +6,7 @@ import { parseRoleGroupName } from '../../fleet/discovery/group-names.js';
 import { findDiscoveredCounterpart } from '../../fleet/discovery/pinned-clusters.js';
 import { hasAutoAgents } from '../../fleet/discovery/pins.js';
 import type { Cluster, Role } from '../../fleet/fleet.js';
-import type { Inventory, Variable } from '../../inventory/inventory.js';
+import type { Inventory } from '../../inventory/inventory.js';
 import type { Move } from './request.js';
 import { ROLE_VARIABLES } from './role-variables.js';
 
@@ -68,7 +68,9 @@ function selectRoleGroups(
 ): readonly string[] {
   const pinned = pinnedGroups(inventory, cluster, role);
   const hostsWithRole = new Set(cluster.hosts.filter((each) => each.role === role).map(({ name }) => name));
-  const settingRoleVariable = ROLE_VARIABLES.flatMap((name) => inventory.valuesOf(host, name).map(groupOf));
+  const settingRoleVariable = ROLE_VARIABLES.flatMap((name) =>
+    inventory.valuesOf(host, name).map(({ group }) => group),
+  );
   const givesRole = (group: string): boolean => {
     if (pinned.includes(group)) return true;
     if (!settingRoleVariable.includes(group) && !repeatsRoleVariable(inventory, cluster, group, role)) return false;
@@ -94,7 +96,7 @@ export function generalRoleOf(group: string): Role | null {
   return name?.qualifier === '' ? name.role : null;
 }
 
-/** The group from which a variable is inherited: `gpu` for the source `group gpu` or `group_vars/gpu.yml`. */
-export function groupOf({ source }: Pick<Variable, 'source'>): string | undefined {
-  return /(?:^group |(?:^|\/)group_vars\/)([^/]+?)(?:(?:\.sops)?\.(?:ya?ml|json))?(?:\/|$)/.exec(source)?.[1];
+/** The group of a variables file that was not read: `gpu` for `group_vars/gpu.yml`. */
+export function groupOfFile(path: string): string | undefined {
+  return /(?:^|\/)group_vars\/([^/]+?)(?:(?:\.sops)?\.(?:ya?ml|json))?(?:\/|$)/.exec(path)?.[1];
 }

@@ -10,7 +10,7 @@ import { formatList } from '../../text/lists.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Move } from './request.js';
-import { groupOf } from './role-groups.js';
+import { groupOfFile } from './role-groups.js';
 
 /** @throws UserError if a moved host would gain or lose a file that could not be decrypted. */
 export function requireDecrypted({ before, after }: Draft, moved: readonly string[]): void {
@@ -50,7 +50,7 @@ export function changedIgnoredFiles({ before, after }: Draft, host: string): rea
   const isInGroup = ({ groups }: Inventory, group: string | undefined): boolean =>
     groups.chainOf(host).some(({ name }) => name === group);
   return before.ignored.filter((file) => {
-    const group = groupOf({ source: file });
+    const group = groupOfFile(file);
     return isInGroup(before.inventory, group) !== isInGroup(after.inventory, group);
   });
 }

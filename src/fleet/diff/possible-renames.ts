@@ -46,7 +46,7 @@ function listOwnValues(inventory: Inventory, host: string): ReadonlySet<Value> {
   const own = inventory
     .namesOf(host)
     .flatMap((name) => inventory.valuesOf(host, name)[0] ?? [])
-    .filter(({ source }) => source === `host ${host}` || source.includes('host_vars/'));
+    .filter(({ group }) => group === null);
   return new Set(own.map(({ written }) => written));
 }
 

@@ -58,9 +58,7 @@ export function likelyCollectionGroups(inventory: Inventory): readonly string[] 
       .namesOf(host)
       .filter((each) => each.startsWith(PREFIX))
       .flatMap((each) => inventory.valuesOf(host, each));
-    return sources.some(
-      ({ source }) => source === `group ${name}` || /group_vars\/([^/.]+)/.exec(source)?.[1] === name,
-    );
+    return sources.some(({ group }) => group === name);
   };
   const likely = using.some(setsVariables) ? using.filter(setsVariables) : using;
   const parents = new Set(likely.flatMap((name) => [...groups.ancestorsOf(name)]));

@@ -16,7 +16,7 @@ export function groupsListedAsHosts(inventory: Inventory, { name, members }: Dis
     // A machine may have a group of its own, as in `[nas]` with the host `nas`.
     if (groups.get(host) === undefined || groups.hostsOf(host).has(host)) return [];
     const addresses = ['ansible_host', 'ansible_ssh_host'].flatMap((variable) => inventory.valuesOf(host, variable));
-    if (addresses.some(({ source }) => source === `host ${host}` || source.includes('host_vars/'))) return [];
+    if (addresses.some(({ group }) => group === null)) return [];
     const parent = groups.directGroupsOf(host).find((group) => groups.get(group)?.hosts.get(host) === location);
     const fix = /\.(?:ya?ml|json)$/.test(location.file ?? '') ? 'children instead of hosts' : `[${parent}:children]`;
     const message = `${host} is a group, but ${parent} lists it as a host. List it under ${fix}. If it is a machine, give it an ansible_host.`;

@@ -5,7 +5,6 @@ import type { Logger } from '../messages/logger.js';
 import { COMMANDS } from '../operations/command-properties.js';
 import { type Block, textBlocks } from '../report/block.js';
 import { describeFirstError } from '../report/commands/status.js';
-import { statusToTerminal } from '../report/commands/status-terminal.js';
 import { buildDocument, formatTitle } from '../report/document.js';
 import { fitTitle } from '../report/fit-title.js';
 import { buildAnnotations } from '../report/formats/annotations.js';
@@ -127,14 +126,14 @@ function logReport(report: RunReport, blocks: readonly Block[], hasFailed: boole
   const { logger, loggedBlocks } = destinations;
   const isFolded = isOnRunner() && loggedBlocks === undefined && report.explanation === null;
   if (isFolded) logger.group('Full report');
-  logBlocks(report, loggedBlocks?.(report) ?? withCodeReference(blocks), destinations);
+  logBlocks(loggedBlocks?.(report) ?? withCodeReference(blocks), destinations);
   if (isFolded) logger.group(null);
-  if (isFolded) logBlocks(report, buildLogEnding(report), destinations);
+  if (isFolded) logBlocks(buildLogEnding(report), destinations);
   if (hasFailed && isOnRunner()) logger.error(titleOf(report));
 }
 
-function logBlocks({ status }: RunReport, blocks: readonly Block[], { terminal, logger }: Destinations): void {
-  const text = status === undefined ? toTerminal(blocks, terminal) : statusToTerminal(blocks, terminal);
+function logBlocks(blocks: readonly Block[], { terminal, logger }: Destinations): void {
+  const text = toTerminal(blocks, terminal);
   // The text is already sanitized, and the logger would escape its colour codes.
   if (terminal.colours) process.stdout.write(`${text}\n`);
   else logger.info(text);

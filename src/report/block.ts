@@ -45,6 +45,8 @@ export interface TableBlock {
   readonly title: string;
   /** Markdown collapses a table unless this is set. */
   readonly isExpanded?: boolean;
+  /** A terminal omits the title. */
+  readonly hidesTitle?: boolean;
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
   /** The indexes of the rows that Markdown keeps first if it has to shorten the table. */

@@ -6,7 +6,7 @@ import type { Host, Role } from '../../src/fleet/fleet.js';
 import { compose as runtime } from '../../src/hosts/compose/runtime.js';
 import { type Connection, createConnector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
-import { statusToTerminal } from '../../src/report/commands/status-terminal.js';
+import { toTerminal } from '../../src/report/formats/terminal.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
 import { fleetOf } from '../helpers/inventory.js';
@@ -179,7 +179,7 @@ test('what an earlier release left is never guessed at, and the advised commands
     { names: ['db'], isDuplicate: true },
   ]);
   const items = [{ code: null, text: 'Run:', commands: value.map((each) => ({ host: 'n1', command: each.command })) }];
-  const printed = statusToTerminal([{ kind: 'list', title: 'Warnings', items }], { columns: 80, colours: false });
+  const printed = toTerminal([{ kind: 'list', title: 'Warnings', items }], { columns: 80, colours: false });
   await command('sh', ['-ec', printed.slice(printed.indexOf('# on n1'))]);
   expect(await node.files('server')).toBe("storage/-it's a/f:only\nstorage/db/f:second\n");
   expect(await node.inside('server', 'stat -c %u storage/-*')).toBe('999\n');

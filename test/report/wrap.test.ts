@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { statusToTerminal } from '../../src/report/commands/status-terminal.js';
 import { wrap } from '../../src/report/formats/paragraph.js';
+import { toTerminal } from '../../src/report/formats/terminal.js';
 
 test('a quoted command stays on one line, so that it can be pasted', () => {
   const command = '"cd ~/.github-runner && docker compose build k3s"';
@@ -18,7 +18,5 @@ test.each([
   'hostnamectl set-hostname mini-3 && systemctl restart k3s-agent',
 ])('a status does not break "%s" in a sentence', (command) => {
   const items = [{ code: null, text: `If that is so, run "${command}" on n1.` }];
-  expect(statusToTerminal([{ kind: 'list', title: 'Errors', items }], { columns: 30, colours: false })).toContain(
-    command,
-  );
+  expect(toTerminal([{ kind: 'list', title: 'Errors', items }], { columns: 30, colours: false })).toContain(command);
 });

@@ -11,9 +11,9 @@ import { localRun } from '../../github/events.js';
 import { terminalOptions } from '../../github/logger.js';
 import { UserError } from '../../messages/errors.js';
 import type { Assessment } from '../../reconcile/assess/assess.js';
-import { statusToTerminal } from '../../report/commands/status-terminal.js';
 import { buildDocument } from '../../report/document.js';
 import { withCodeReference } from '../../report/formats/code-reference.js';
+import { toTerminal } from '../../report/formats/terminal.js';
 import { listJoinUrls } from '../../report/sections/topology.js';
 import { formatList } from '../../text/lists.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
@@ -79,7 +79,7 @@ async function compareWithCluster(context: CommandContext, offeredAddress: strin
   const report = await withConfidentialOutput({ ...context, io }, (hiding) =>
     status(hiding, (each) => assessments.push(each)),
   );
-  print(statusToTerminal(withCodeReference(buildDocument(report)), terminalOptions()));
+  print(toTerminal(withCodeReference(buildDocument(report)), terminalOptions()));
   if (report.status?.healthy !== true) {
     throw new UserError(
       'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',

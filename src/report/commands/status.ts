@@ -89,8 +89,9 @@ function toItem({ code, message, commands, remedy }: StatusProblem): Item {
 
 function readingBlocks(cluster: ClusterStatus): readonly Block[] {
   if (cluster.hosts.length === 0 || isUnobserved(cluster)) return [];
+  const rows = cluster.hosts.map(formatHostRow);
   return [
-    { kind: 'table', title: 'Hosts', isExpanded: true, head: HOST_COLUMNS, rows: cluster.hosts.map(formatHostRow) },
+    { kind: 'table', title: 'Hosts', isExpanded: true, hidesTitle: true, head: HOST_COLUMNS, rows },
     { kind: 'text', lines: describeReadings(cluster) },
   ];
 }

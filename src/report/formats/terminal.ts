@@ -40,6 +40,7 @@ function renderBlock(block: Block, isFirstBlock: boolean, options: TerminalOptio
       return [applyStyle(block.title, BOLD, options), ...items];
     }
     case 'table':
+      if (block.hidesTitle) return renderTable(block, options);
       return [applyStyle(block.title, BOLD, options), ...renderTable(block, options)];
   }
 }
@@ -84,7 +85,7 @@ function fitColumns({ head, rows }: TableBlock, terminalWidth: number): readonly
   const widestWidth = Math.max(...widths);
   const widest = widths.indexOf(widestWidth);
   const available = terminalWidth - (sumWithGaps(widths) - widestWidth);
-  const wrappedWidth = Math.max(MIN_WRAPPED_COLUMN_WIDTH, Math.min(widestWidth, available));
+  const wrappedWidth = Math.min(widestWidth, Math.max(MIN_WRAPPED_COLUMN_WIDTH, available));
   widths[widest] = wrappedWidth;
 
   // No gap follows the last column.

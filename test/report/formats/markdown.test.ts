@@ -1,7 +1,6 @@
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import type { Block } from '../../../src/report/block.js';
-import { statusToTerminal } from '../../../src/report/commands/status-terminal.js';
 import { buildDocument, formatTitle } from '../../../src/report/document.js';
 import { escapeInvisible } from '../../../src/report/formats/escape.js';
 import { LIMITS, toMarkdown } from '../../../src/report/formats/markdown.js';
@@ -75,7 +74,7 @@ test("a local command after a host's command has a heading of its own", () => {
     { host: null, command: 'fleet-role apply' },
   ];
   const blocks: readonly Block[] = [{ kind: 'list', title: 'Errors', items: [{ code: null, text: 'Run:', commands }] }];
-  for (const text of [toMarkdown(blocks, 1_000, null), statusToTerminal(blocks, { columns: 80, colours: false })])
+  for (const text of [toMarkdown(blocks, 1_000, null), toTerminal(blocks, { columns: 80, colours: false })])
     expect
       .soft(text.replace(/\n +/g, '\n').replace('```sh\n', ''))
       .toContain(

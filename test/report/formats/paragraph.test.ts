@@ -5,7 +5,6 @@ import { setFrontEnd } from '../../../src/messages/option-names.js';
 import { MODES } from '../../../src/operations/command-properties.js';
 import { shellWords } from '../../../src/operations/remedy.js';
 import type { Block, Item } from '../../../src/report/block.js';
-import { statusToTerminal } from '../../../src/report/commands/status-terminal.js';
 import { wrapCommand } from '../../../src/report/formats/command-lines.js';
 import { findCommand } from '../../../src/report/formats/find-commands.js';
 import { toMarkdown } from '../../../src/report/formats/markdown.js';
@@ -42,7 +41,7 @@ test('a long command leaves its sentence only if the remedy has it', () => {
   const screenOf = (item: Item): string => {
     const list: Block = { kind: 'list', title: 'Refused', items: [item] };
     const options = { columns: 80, colours: false };
-    return `${toTerminal([{ kind: 'text', lines: [item] }, list], options)}\n${statusToTerminal([list], options)}`;
+    return `${toTerminal([{ kind: 'text', lines: [item] }, list], options)}\n${toTerminal([list], options)}`;
   };
   const remedy = { actions: [], fallback: [{ kind: 'start', host: 'n1', role: 'server', command }] } as const;
   const blocks = commandBlocks(screenOf({ code: 'a', text, remedy }), 'docker');

@@ -106,7 +106,7 @@ const byName = new Intl.Collator('en', { numeric: true });
 function findVoters(state: ClusterState): { readonly names: readonly string[]; readonly healthy: number } | null {
   const { members } = new Facts(state);
   // The identity is the UID of kube-system, so it is known only while the cluster's API responds.
-  if (members.identity === null) return null;
+  if (!members.isApiUp) return null;
   // A cluster on SQLite has no etcd. Its only server has just responded, so it counts as one healthy voter.
   if (members.isSqlite) return { names: members.apiServers.map(({ name }) => name), healthy: 1 };
   // If no host of the inventory is the bootstrap server, the hosts join servers that the inventory does not describe.

@@ -46,6 +46,6 @@ export function mustBeAdoptedAsItRuns({ members, isAdopted }: Facts): boolean {
  * joining an odd number of voters would make it even, which no valid inventory matches.
  */
 export function joinsAfterAdoption({ members, isAdopted }: Facts, host: HostFacts): boolean {
-  if (isAdopted || members.identity === null || members.recoveries.lastReset !== null) return false;
+  if (isAdopted || !members.isApiUp || members.recoveries.lastReset !== null) return false;
   return members.isSqlite || (host.member === 'none' && members.voters.length % 2 === 1);
 }

@@ -273,8 +273,7 @@ export class HostFacts {
     // The probe needs a working kubectl, and a k3s that has finished starting.
     if (server.kubectlError !== undefined || !this.isSteady) return null;
     // While no API server responds, only an etcd leader shows that the cluster may be working.
-    const isApiDown = this.#members.identity === null;
-    const mayBeWorking = isApiDown ? server.hasEtcdLeader : this.#looksLikeWorkingServer;
+    const mayBeWorking = this.#members.isApiUp ? this.#looksLikeWorkingServer : server.hasEtcdLeader;
     return mayBeWorking ? server.ready.why : null;
   }
 

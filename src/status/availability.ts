@@ -34,7 +34,7 @@ export function checkAvailability(facts: Facts, readings: ClusterReadings, evide
   const ordinaryRefusals = refusals.filter(({ situation }) => !situation);
   const blockers = [...supersededNotes(facts), ...ordinaryRefusals].map(errorFromNotice);
   if (refusals.some(({ situation }) => situation === 'slow-api')) return blockers;
-  const isAvailable = readings.quorum === true && facts.members.identity !== null;
+  const isAvailable = readings.quorum === true && facts.members.isApiUp;
   // Beside an available cluster, each server of a second cluster has an error of its own.
   if (isAvailable) return blockers.filter(({ code }) => code !== 'two-identities');
   if (blockersExplainOutage(facts, readings, blockers)) return blockers;

@@ -59,7 +59,7 @@ export function listStayingAgents(facts: Facts): readonly HostFacts[] {
 
 /** The running agents to check, with those that the inventory marks as eligible first. */
 export function agentsToCheck(facts: Facts): readonly HostFacts[] {
-  if (facts.members.identity === null) return [];
+  if (!facts.members.isApiUp) return [];
   return listStayingAgents(facts)
     .filter((host) => isRunning(host))
     .toSorted((a, b) => Number(b.host.eligible === true) - Number(a.host.eligible === true))

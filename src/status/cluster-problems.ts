@@ -41,8 +41,7 @@ export function findClusterProblems(
 
 function checkLock({ members }: Facts, readings: ClusterReadings, { lock }: StatusEvidence): readonly Fault[] {
   // The cluster's identity is read from its API. While that is down, the outage is the only error to report.
-  const isApiUp = members.identity !== null;
-  if (lock.kind === 'unknown' && isApiUp) {
+  if (lock.kind === 'unknown' && members.isApiUp) {
     const message =
       `The cluster lock could not be read: ${lock.why}. ` +
       'Check that "kubectl get leases --namespace=kube-system" works on a server.';

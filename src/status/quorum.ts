@@ -19,7 +19,7 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
 
   // If the hosts have conflicting datastores, it is unknown which of them belong to this cluster.
   const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
-  if (members.identity === null && hasConflict) return null;
+  if (!members.isApiUp && hasConflict) return null;
 
   // etcd's own metrics say whether a member sees a leader.
   const { expected, possible } = estimateMembership(facts);

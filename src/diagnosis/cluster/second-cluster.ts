@@ -34,7 +34,7 @@ function explain(facts: Facts): Finding {
   const { members, state, hosts } = facts;
   // These hosts serve an API that is not known to be the managed cluster's.
   const responding = hosts.filter((host) => members.servesForeignCluster(host.name));
-  if (members.identity !== null) return explainForeignServers(facts, responding);
+  if (members.isApiUp) return explainForeignServers(facts, responding);
   if (members.conflictingDatastores.length === 0) return explainDisagreeingServers(facts, responding);
   const { name } = state.desired.cluster;
   return {

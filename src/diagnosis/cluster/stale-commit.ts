@@ -18,7 +18,7 @@ type AppliedCommit = NonNullable<Intent['appliedCommit']>;
 
 export const staleCommit: ClusterDetector = ({ members, state, hosts }) => {
   const { intent, observed, desired } = state;
-  if (!observed.isLive || members.identity === null || intent.allowRollback) return [];
+  if (!observed.isLive || !members.isApiUp || intent.allowRollback) return [];
   if (!isCommitStale(intent)) {
     // A run that has drained a node finishes its change, which leaves the next run less to repair than stopping would.
     if (intent.supersession === undefined || hosts.some((host) => host.did('drain'))) return [];

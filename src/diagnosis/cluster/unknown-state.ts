@@ -43,7 +43,7 @@ function explainSplitServer(host: HostFacts, flag: SplitFlag): Finding {
 export const kubectlFailed: ClusterDetector = ({ members, state, hosts }) => {
   // A server that is joining, or has lost its datastore, has no kubeconfig yet.
   const needsKubectl = (host: HostFacts): boolean =>
-    members.identity === null || (host.member === 'voter' && host.hasEtcdDatastore && !host.needsRejoin);
+    !members.isApiUp || (host.member === 'voter' && host.hasEtcdDatastore && !host.needsRejoin);
   return hosts.filter(needsKubectl).flatMap(({ name }) => {
     const error = state.observed.servers.get(name)?.kubectlError;
     if (error === undefined) return [];
@@ -86,7 +86,7 @@ export const membersUntrusted: ClusterDetector = (facts) => {
 
 /** Drains are derived from the Node list, so none can be planned without it. */
 export const nodesUnknown: ClusterDetector = ({ members, state, hosts }) => {
-  if (members.identity === null || members.nodes !== null) return [];
+  if (!members.isApiUp || members.nodes !== null) return [];
   const failed = [...state.observed.servers.values()].map(({ nodes }) => nodes).find((each) => each.kind === 'unknown');
   const cause = `No server of ${state.desired.cluster.name} returned the list of Nodes (${failed?.why}).`;
   const fix =

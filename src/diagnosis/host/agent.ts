@@ -12,7 +12,7 @@ import { finding, type HostDetector } from '../finding.js';
 
 /** Whether an apply can correct the agent's configuration. That needs the host and the cluster's API. */
 function isRepairableAgent({ members }: Facts, { desiredRole, current }: HostFacts): boolean {
-  return desiredRole === 'agent' && current !== null && members.identity !== null;
+  return desiredRole === 'agent' && current !== null && members.isApiUp;
 }
 
 function isFailedAgent(facts: Facts, host: HostFacts): boolean {

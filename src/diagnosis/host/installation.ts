@@ -76,7 +76,7 @@ function adviseInstallingServer(facts: Facts, host: HostFacts): Advice {
     ? 'would bootstrap a second cluster'
     : 'could start a second cluster or join etcd unchecked';
   const warning = `Do not run your playbook yet: it ${risk} there.`;
-  if (facts.members.identity === null) return advise(`${warning} Restore the cluster's API first.`);
+  if (!facts.members.isApiUp) return advise(`${warning} Restore the cluster's API first.`);
   if (isFenced(facts, host)) return adviseInstallingBehindFence(host);
   if (canFenceBeforeInstallation(facts, host))
     return advise(`${warning} To fence the host and get the next step, run:`, APPLY);

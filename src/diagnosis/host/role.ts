@@ -72,7 +72,7 @@ function explainWrongRole(facts: Facts, host: HostFacts, actualRole: Role, evide
 /** The first apply only adopts a cluster as it runs. With a few exceptions, only later ones change roles. */
 function canApplyChangeRole(facts: Facts, host: HostFacts, actualRole: Role): boolean {
   // Without the API, the record of the adoption cannot be read, but only an adopted host has a role file.
-  const isAdopted = facts.members.identity === null ? host.current?.roleFile != null : facts.isAdopted;
+  const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
   if (isAdopted || facts.members.recoveries.lastReset !== null) return true;
   // Even the first apply stops an agent next to a working server. It also adds a server to an even number of them,
   // because no valid inventory matches that number.
@@ -84,7 +84,7 @@ function canApplyChangeRole(facts: Facts, host: HostFacts, actualRole: Role): bo
  * the host as a server would not make it work either, so the advice is to stop it.
  */
 export function adviseUnjoinedServer({ members }: Facts, host: HostFacts): Advice | null {
-  const hasNotJoined = host.member === 'none' || (members.isSqlite && members.identity !== null);
+  const hasNotJoined = host.member === 'none' || (members.isSqlite && members.isApiUp);
   if (host.desiredRole !== 'agent' || !host.isUp('server') || !hasNotJoined || host.isOnSqlite) return null;
   return advise('That server has not joined the cluster. To stop it, run:', stopServer(host));
 }
@@ -106,7 +106,7 @@ function isFailedServer({ members }: Facts, host: HostFacts): boolean {
 export const notMember: HostDetector = (facts, host) => {
   const { members } = facts;
   // A SQLite cluster has one server. If that responds, a server on any other host belongs to a second cluster.
-  const isOutsideSqlite = members.isSqlite && (members.identity !== null || !host.isUp('server'));
+  const isOutsideSqlite = members.isSqlite && (members.isApiUp || !host.isUp('server'));
   if (!isFailedServer(facts, host) || !(host.member === 'none' || isOutsideSqlite)) return null;
   const cause = `${host.name} is declared as a server, but is not an etcd member.`;
   if (joinsAfterAdoption(facts, host)) {

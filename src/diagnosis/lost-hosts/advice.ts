@@ -37,8 +37,7 @@ export interface GiveUpAdvice {
 export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
   const actions = [reconnect(host)];
   // While the API is down, the advice on the outage covers lost servers, so there is nothing to say here.
-  const isApiDown = facts.members.identity === null;
-  if (isApiDown) return { text: '', remedy: { actions, fallback: [STATUS] }, shown: [] };
+  if (!facts.members.isApiUp) return { text: '', remedy: { actions, fallback: [STATUS] }, shown: [] };
 
   const giveUp = chooseHowToGiveUp(facts, host);
   return { text: giveUp.text, remedy: { actions, fallback: giveUp.actions }, shown: listSafeToPrint(giveUp) };

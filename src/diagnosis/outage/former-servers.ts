@@ -15,7 +15,7 @@ import { declareRole } from '../advice/manual-actions.js';
 export function listFormerServers(facts: Facts): readonly HostFacts[] {
   const { members, hosts } = facts;
   const knownServers = members.isSqlite ? findSqliteServers(facts) : estimateMembership(facts).certain;
-  if (members.identity !== null || knownServers.length > 0) return [];
+  if (members.isApiUp || knownServers.length > 0) return [];
   const displaced = hosts.filter(({ current }) => current !== null && isDisplacedServer(current));
   // k3s never migrates from etcd back to SQLite, so if the cluster has used etcd, no SQLite datastore is its own.
   const onEtcd = displaced.filter((host) => host.hasEtcdDatastore);
@@ -57,7 +57,7 @@ export function adviseFormerServers(facts: Facts): Advice | null {
  */
 export function listsNoServer(facts: Facts): boolean {
   const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
-  if (facts.members.identity !== null || hasSupersededDatastore) return false;
+  if (facts.members.isApiUp || hasSupersededDatastore) return false;
   // A server that the edit demotes may merely be unreachable.
   return !estimateMembership(facts).possible.some(hasSignOfServer) && listFormerServers(facts).length === 0;
 }

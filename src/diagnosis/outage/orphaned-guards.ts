@@ -17,7 +17,7 @@ import { adviseRebuild } from './recovery-source.js';
  */
 export function listHostsWithOrphanedGuards(facts: Facts): readonly HostFacts[] {
   const { hosts, members } = facts;
-  const anyApiResponds = members.identity !== null || members.foreignClusters.length > 0;
+  const anyApiResponds = members.isApiUp || members.foreignClusters.length > 0;
   if (anyApiResponds) return [];
   const { possible } = estimateMembership(facts);
   if (possible.length === 0 || !possible.every(isObserved) || hosts.some((host) => host.hasServerData)) return [];

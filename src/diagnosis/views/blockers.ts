@@ -132,7 +132,7 @@ interface ClusterBlocker extends ClusterRow {
 /** A rejoin of one of a second cluster's servers is the way to end that cluster. */
 function rejoinsForeignServer(facts: Facts): boolean {
   const target = facts.host(rejoinTarget(facts.state.intent) ?? '');
-  if (target === undefined || facts.members.identity === null) return false;
+  if (target === undefined || !facts.members.isApiUp) return false;
   return facts.members.servesForeignCluster(target.name) || target.did('stop-service');
 }
 

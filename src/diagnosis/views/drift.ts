@@ -97,7 +97,7 @@ export function rateDrift(facts: Facts, findings: Findings): DriftRating {
   const isCheckRefused = refusals.some((refusal) => refusal.situation !== undefined);
   if (isCheckRefused && !failedVoters?.down) return rating('unknown');
 
-  if (differs && facts.members.identity === null) return rateWithoutApi(facts, findings);
+  if (differs && !facts.members.isApiUp) return rateWithoutApi(facts, findings);
   if (differs && failedVoters !== null) return rateFailedVoters(failedVoters);
   if (notes.some(isUnapplied)) return rating('error', situation ? null : 'A committed change has not been applied.');
   if (differs) return rating('error');

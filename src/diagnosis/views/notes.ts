@@ -37,7 +37,7 @@ const isEnabled = ({ state }: Facts): boolean => state.desired.cluster.isEnabled
 const CLUSTER_NOTES: PartialClusterView<ClusterRow & { readonly code: NoteCode }> = {
   'inactive-guards': {
     code: 'guards-not-in-force',
-    applies: (facts) => isEnabled(facts) && facts.members.identity !== null,
+    applies: (facts) => isEnabled(facts) && facts.members.isApiUp,
   },
   // A run with a rollout lists these restarts as steps, so it needs no note.
   'pending-rollout': {

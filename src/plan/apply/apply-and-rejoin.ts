@@ -98,7 +98,7 @@ function planBlocked(facts: Facts): NextSteps | null {
     const isOutage = blockers.every(({ code }) => OUTAGE_CODES.includes(code));
     return { steps: isOutage ? restoreQuorum(facts) : [], refused: blockers };
   }
-  return facts.members.identity === null ? stop(checkClusterExists(facts)) : null;
+  return facts.members.isApiUp ? null : stop(checkClusterExists(facts));
 }
 
 /** Once no step remains, a refused run lifts its fences, and any other checks the end state of the `verified` hosts. */

@@ -10,7 +10,7 @@ import { step } from '../host-plan.js';
 
 /** Fences such hosts if their cluster responds. Nothing runs on them, so this needs no preflight check. */
 export function planFencesBeforeInstallation(facts: Facts): readonly Step[] {
-  if (facts.members.identity === null) return [];
+  if (!facts.members.isApiUp) return [];
   const why = 'k3s must not start when the provisioning tool installs it.';
   const uninstalled = facts.hosts.filter(
     (host) => isUnprovisionedServer(host) && canFenceBeforeInstallation(facts, host),

@@ -17,7 +17,7 @@ import { step } from '../host-plan.js';
 export function restoreQuorum(facts: Facts): readonly Step[] {
   // While an API responds, even that of a second cluster, nothing is started. The API of a superseded server, whose
   // datastore dates from before a recovery, does not count.
-  if (facts.members.foreignClusters.length > 0 || facts.members.identity !== null) return [];
+  if (facts.members.foreignClusters.length > 0 || facts.members.isApiUp) return [];
   const { certain } = estimateMembership(facts);
   const advised = votersToStart(facts);
   const isSafeVoter = (host: HostFacts): boolean => {

@@ -28,7 +28,7 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
  * One note for each group of hosts whose URLs have the same outcome. `variable` is the one that declares the address.
  */
 function observedUrlNotes(facts: Facts, variable: string): readonly Note[] {
-  if (facts.members.identity === null) return [];
+  if (!facts.members.isApiUp) return [];
   const notes: Note[] = [];
   for (const [outcome, group] of Map.groupBy(facts.hosts, (host) => describeOutcome(facts, host, variable))) {
     if (outcome === null) continue;

@@ -51,7 +51,7 @@ export function withoutServer({ members, state }: Facts, host: HostFacts, respon
   // The only server's answers are kept, because that server restarts with the same cluster state, except in a recovery.
   const servesSqlite = members.isSqlite && members.apiServers.some(({ name }) => name === host.name);
   const isOnlyServer = responses.size === 1 || servesSqlite;
-  if (isOnlyServer && members.identity !== null && state.intent.recovery === undefined) return responses;
+  if (isOnlyServer && members.isApiUp && state.intent.recovery === undefined) return responses;
   return new Map([...responses].filter(([name]) => name !== host.name));
 }
 

@@ -113,7 +113,7 @@ export function afterServerStart(facts: Facts, host: HostFacts): Effect {
 /** The host is the survivor of a recovery, and no other server has joined it yet. */
 function isOnlyRecoveredServer({ state, members, hosts }: Facts, host: HostFacts): boolean {
   const { intent } = state;
-  if (intent.recovery?.abandons !== false || intent.host !== host.name || members.identity !== null) return false;
+  if (intent.recovery?.abandons !== false || intent.host !== host.name || members.isApiUp) return false;
   return !hosts.some((other) => other !== host && other.hasEtcdDatastore && members.recoveries.isCurrent(other.name));
 }
 

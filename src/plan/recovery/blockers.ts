@@ -85,7 +85,7 @@ function checkSuperseded(facts: Facts): readonly Refusal[] {
     const fix = 'Apply once with fleet_role_enabled: true, which fences these servers, before you turn fleet-role off.';
     return [refuse(fix, { kind: 'enable' }, APPLY)];
   }
-  if (oldServers.size === 0 || members.identity !== null) return [];
+  if (oldServers.size === 0 || members.isApiUp) return [];
   const actions = [...hosts.filter(({ name }) => oldServers.has(name)).map(stopServer), STATUS];
   const fix = `Only the old cluster responds. Stop k3s on ${names.join(', ')}, which takes the old cluster's API down. Then find out what the recovered servers need: ${quoteCommands(...actions)}.`;
   const refusal = refuse(fix, ...actions);

@@ -40,7 +40,7 @@ const checkNoConflictingDatastores: ResetCheck = (facts) => findClusterBlockers(
  * change in progress instead, which no valid inventory matches.
  */
 const checkCommitFitsHosts: ResetCheck = ({ hosts, members }, _survivor, { snapshot }) => {
-  if (snapshot === null || members.identity !== null) return [];
+  if (snapshot === null || members.isApiUp) return [];
   const isServer = (host: HostFacts): boolean =>
     host.hasEtcdDatastore && !host.isSuperseded && host.runningRole !== 'agent' && host.current?.roleFile !== 'agent';
   const undeclared = hosts.filter((host) => host.desiredRole === 'agent' && isServer(host));

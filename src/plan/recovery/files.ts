@@ -35,7 +35,7 @@ function planRecord({ members }: Facts, host: HostFacts, lastReset: RecoveryReco
     lastReset.member ?? members.voters.find((each) => members.hostOf(each) === lastReset.host)?.name ?? null;
 
   const mayHaveOldDatastore = !host.isHealthyVoter && (host.hasServerData || host.isUp('server'));
-  const isRecordOfOtherCluster = members.identity !== null && identity !== members.identity;
+  const isRecordOfOtherCluster = members.isApiUp && identity !== members.identity;
   if (mayHaveOldDatastore || isRecordOfOtherCluster || host.desiredRole === 'nobody') return [];
 
   const own = host.recovery.record;

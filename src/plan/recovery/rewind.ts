@@ -21,7 +21,7 @@ import { type ResetCheck, refuseReset } from './refusals.js';
 export function isAboutToRewind({ members, state }: Facts): boolean {
   const request = state.intent.recovery;
   if (request === undefined || !request.rewinds || request.abandons) return false;
-  return members.identity !== null && members.recoveries.lastReset?.id !== request.id;
+  return members.isApiUp && members.recoveries.lastReset?.id !== request.id;
 }
 
 export const checkRewind: ResetCheck = (facts, survivor) => {

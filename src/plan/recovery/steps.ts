@@ -38,7 +38,7 @@ import { checkSurvivorAccess } from './survivor-checks.js';
 export function recoveryId({ members, hosts, state }: Facts, snapshot: string | null, now: number): number {
   const { pending, lastReset } = members.recoveries;
   // If a recovery was killed while it removed its markers, the cluster responds and some markers remain.
-  const remaining = members.identity === null ? [] : hosts.flatMap(({ recovery }) => recovery.marker ?? []);
+  const remaining = members.isApiUp ? hosts.flatMap(({ recovery }) => recovery.marker ?? []) : [];
   const own = [...pending, ...remaining].find((each) => each.host === state.intent.host && each.snapshot === snapshot);
   return own?.id ?? Math.max(now, (lastReset?.id ?? 0) + 1);
 }
@@ -113,7 +113,7 @@ function planControlPlane(
       step(survivor, { action: 'record-recovery', record }, why),
     ]);
   }
-  return facts.members.identity === null ? planStart(facts, survivor) : planRebuild(facts, survivor);
+  return facts.members.isApiUp ? planRebuild(facts, survivor) : planStart(facts, survivor);
 }
 
 /** The content of this recovery's markers, and of its record after the reset. */

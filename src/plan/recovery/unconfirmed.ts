@@ -48,7 +48,7 @@ interface Alternative {
 
 function describeCause(facts: Facts, withFiles: readonly HostFacts[], { id, host: survivor }: RecoveryRecord): string {
   const hasStoppedServer = facts.hosts.some((host) => host.hasEtcdDatastore && host.runningRole === null);
-  const isOutage = hasStoppedServer && facts.members.identity === null;
+  const isOutage = hasStoppedServer && !facts.members.isApiUp;
   const warning = isOutage ? ' Until that is settled, no stopped server is safe to start.' : '';
   const has = withFiles.length === 1 ? 'has' : 'have';
   return `${listNames(namesOf(withFiles))} ${has} the files of a recovery from ${survivor} at ${formatTime(id)}, but no server confirms it.${warning}`;

@@ -72,7 +72,7 @@ export function clusterBlockers(facts: Facts): readonly Refusal[] {
  * outage, the servers that have a datastore are started regardless.
  */
 function checkNames(facts: Facts): readonly Refusal[] {
-  if (facts.members.identity === null) return [];
+  if (!facts.members.isApiUp) return [];
   return [...facts.nodeMapping.conflicts.keys()].flatMap((name) => {
     const host = facts.host(name);
     return (host && identityBlocker(facts, host)) ?? [];
@@ -83,7 +83,7 @@ function checkNames(facts: Facts): readonly Refusal[] {
 export function blockersBesidesOutage(facts: Facts): readonly Refusal[] {
   // A status reports each host that is mistaken for another by itself, and the other checks would only be misled.
   if (checkNames(facts).length > 0) return [];
-  if (facts.members.identity === null) return runUntilRefused(facts, SERVER_CHECKS);
+  if (!facts.members.isApiUp) return runUntilRefused(facts, SERVER_CHECKS);
   // A stale commit leaves a cluster healthy, so it must not hide a member list that cannot be trusted.
   return runUntilRefused(facts, [...SERVER_CHECKS, diagnosed('lists'), ...CHANGE_CHECKS]);
 }
@@ -107,7 +107,7 @@ function checkUnseenHosts(facts: Facts): readonly Refusal[] {
 /** If no API server responds, says why: the servers are not listed or could not be observed, or etcd has lost quorum. */
 function checkApi(facts: Facts): readonly Refusal[] {
   const { hosts, members, state } = facts;
-  if (!state.observed.isLive || members.identity !== null) return [];
+  if (!state.observed.isLive || members.isApiUp) return [];
   const expectedVoters = estimateMembership(facts).expected;
   const unobserved = hosts.filter((host) => {
     if (host.observation === null) return false;

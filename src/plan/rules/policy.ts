@@ -9,7 +9,7 @@ import { isGivenUp } from '../../state/lost-hosts/absence.js';
 export function checkPolicies(facts: Facts): readonly Refusal[] {
   const { state, hosts, members } = facts;
   if (state.intent.review === undefined && !state.intent.skipGuards) return [];
-  if (!state.observed.isLive || members.identity === null) return [];
+  if (!state.observed.isLive || !members.isApiUp) return [];
   return hosts
     .filter(changesRoleOrMembership)
     .flatMap((host) => checkReviewed(facts, host) ?? checkGuardsActive(facts, host) ?? []);

@@ -155,7 +155,7 @@ async function planAgain({ view, observer, outcome }: ClusterRun, batch: readonl
  * it is unclear which cluster is the managed one. The executor treats both cases as an API that is down.
  */
 function hasUsableApi({ members }: Facts): boolean {
-  return members.identity !== null;
+  return members.isApiUp;
 }
 
 /** Whether any host may get a further step. */

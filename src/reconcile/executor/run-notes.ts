@@ -54,7 +54,7 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
 
   const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
   const before = view.start.facts.host(upgraded?.host ?? '');
-  if (before !== undefined && facts.members.identity === null) notes.push(manualWayBackNote(before));
+  if (before !== undefined && !facts.members.isApiUp) notes.push(manualWayBackNote(before));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.
   steps.replaceRemainingNotes(

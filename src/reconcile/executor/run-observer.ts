@@ -146,7 +146,7 @@ export class RunObserver {
     // Planning blocks the process, which for a very large cluster can look like a sleep. That must not outdate its basis.
     if (!this.#hasReusedHosts && !reusedAnswers?.keepsHealth) this.#noteCompletion();
     this.#answers.noteObservation(reusedAnswers);
-    if (this.#lacksBase && this.#view.facts().members.identity !== null) await this.#assessAfterOutage();
+    if (this.#lacksBase && this.#view.facts().members.isApiUp) await this.#assessAfterOutage();
   }
 
   /** Observes everything, and also compares the commits again. */
@@ -164,7 +164,7 @@ export class RunObserver {
     await this.#assessAgain();
     this.#view.resetStart();
     // An API that has only just come back may fail once more.
-    this.#lacksBase = this.#view.facts().members.identity === null;
+    this.#lacksBase = !this.#view.facts().members.isApiUp;
   }
 
   /** Whether the batch has drained an agent that is to replace a dead server. */

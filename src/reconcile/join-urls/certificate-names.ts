@@ -20,7 +20,7 @@ export async function observeCertificateNames(
   cluster: ClusterApi,
 ): Promise<Observation['certificateNames']> {
   const names = new Map([...(facts.state.observed.certificateNames ?? [])].filter(([, has]) => has.kind === 'known'));
-  if (facts.members.identity === null) return names;
+  if (!facts.members.isApiUp) return names;
   for (const url of facts.joinUrls.listUnverified()) {
     const name = nameIn(url);
     if (!names.has(name)) names.set(name, await verify(facts, url, cluster));

@@ -62,7 +62,7 @@ export async function observeEndpoints(
   );
 
   // A replaced URL never comes back, so a brief outage must not count. Without the API, no URL is replaced.
-  const attempts = facts.members.identity === null ? 1 : ENDPOINT_ATTEMPTS;
+  const attempts = facts.members.isApiUp ? ENDPOINT_ATTEMPTS : 1;
   const isNotSilent = ({ answers }: UrlProbe): boolean => valueOr(answers, true);
   const retries = { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until: isNotSilent };
   await Promise.all(

@@ -59,7 +59,7 @@ export function isFullyBlocked({ preflight }: ClusterPlan): boolean {
  */
 export async function runPreflight(scope: Scope, clients: Clients, { builds = false } = {}): Promise<Preflight> {
   // While the API is down, the plan only has steps that restore it.
-  if (scope.facts.members.identity === null) return NOT_RUN;
+  if (!scope.facts.members.isApiUp) return NOT_RUN;
   const maintenanceResults = checkNodeOperation(scope);
   // An upgrade that is blocked already stages no release, unless it goes on to repair the node that has failed.
   const isRefused = isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });

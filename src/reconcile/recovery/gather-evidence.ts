@@ -45,7 +45,7 @@ export async function assessRecovery(
   // The evidence matters only while the reset is still to come.
   const precedesReset = !options.abandons && facts.members.recoveries.lastReset?.id !== id;
   let request: RecoveryRequest = { ...options, id, evidence: NO_EVIDENCE };
-  if (precedesReset && facts.members.identity === null) {
+  if (precedesReset && !facts.members.isApiUp) {
     request = { ...request, evidence: await inspectOutage(facts, options, clients) };
   } else if (precedesReset && options.rewinds) {
     const nonMembers = namesOf(facts.hosts.filter((host) => isListedWithoutMember(facts, host)));

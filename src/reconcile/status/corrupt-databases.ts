@@ -17,7 +17,7 @@ export async function detectCorruptDatabases(
   datastores: StatusEvidence['datastores'],
   clients: Clients,
 ): Promise<StatusEvidence['datastores']> {
-  const isOutage = facts.members.identity === null;
+  const isOutage = !facts.members.isApiUp;
   if (!isOutage || facts.members.recoveries.pending.length > 0) return datastores;
   const marked = new Map(datastores);
   await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {

@@ -110,6 +110,6 @@ async function readLeftoverVolumes(
 
 /** Null while the API is down. */
 function readWorkloads({ members }: Facts, { cluster }: Clients): Promise<Workloads> | null {
-  if (members.identity === null || members.apiServers.length === 0) return null;
+  if (!members.isApiUp || members.apiServers.length === 0) return null;
   return cluster.observeWorkloads(members.apiServers);
 }

@@ -84,6 +84,11 @@ export class Members {
     return `${missing.name} serves the API as node ${missing.nodeName}, but the members are ${names.join(', ')}`;
   }
 
+  /** A server that is known to belong to the managed cluster responds. The API of a foreign cluster does not count. */
+  get isApiUp(): boolean {
+    return this.identity !== null;
+  }
+
   /** The hosts that serve the API, and so have a member, although no member has their node name. */
   get misnamedServers(): readonly Host[] {
     const isListed = ({ nodeName }: Host): boolean => this.all.some((member) => member.nodeName === nodeName);
@@ -127,7 +132,7 @@ export class Members {
   }
 
   stateOf(host: Host): MemberState {
-    if (this.identity === null || this.untrustedReason !== null || this.isSqlite) return 'unknown';
+    if (!this.isApiUp || this.untrustedReason !== null || this.isSqlite) return 'unknown';
     const member = this.memberOf(host);
     // A host without a container does not show its node name. Its address can prove a membership, but not rule one out.
     if (member === null) return host.nodeName === null ? 'unknown' : 'none';

@@ -131,7 +131,7 @@ function chooseTreatment(facts: Facts, host: HostFacts, reason: Absence['reason'
 /** For a host that has left the inventory. */
 function mayRemoveWithoutContact({ members }: Facts, host: HostFacts, isLost: boolean): boolean {
   // A cluster that responds on SQLite has no etcd members at all.
-  const isRespondingSqlite = members.isSqlite && members.identity !== null;
+  const isRespondingSqlite = members.isSqlite && members.isApiUp;
   const hasNoMember = host.member === 'none' || isRespondingSqlite;
   // Without the operator's word that the host is lost, the cluster must show that nothing runs there.
   if (!isLost) return hasNoMember && !host.node?.ready;

@@ -34,7 +34,7 @@ export function nodeOperationBlockers(facts: Facts): readonly Refusal[] {
 function checkCluster(facts: Facts): readonly Refusal[] {
   const blockers = clusterBlockers(facts);
   if (blockers.length > 0) return blockers;
-  return facts.members.identity === null ? checkClusterExists(facts) : checkAdopted(facts);
+  return facts.members.isApiUp ? checkAdopted(facts) : checkClusterExists(facts);
 }
 
 function checkAdopted({ isAdopted, hosts, state }: Facts): readonly Refusal[] {

@@ -1,6 +1,7 @@
 // Which `group_vars` and `host_vars` files Ansible would read for an inventory. It looks beside the inventory and beside
 // the playbook, so the playbook's directory has to be found too.
 
+import type { Groups } from './groups.js';
 import { type Entries, folderOf, type InventorySource, isExample, joinPath, NOT_SEARCHED } from './paths.js';
 
 /** A file whose own name suggests an inventory, wherever it is. */
@@ -115,12 +116,54 @@ function detectPlaybookFolder(
  * NAME.sops.yml or NAME.sops.json, and files with those endings in the directory NAME.
  */
 export function variablesFiles(paths: Iterable<string>): ReadonlyMap<string, readonly string[]> {
+  return new Map([...groupByTarget(paths)].map(([target, own]) => [target, selectReadFiles(own)]));
+}
+
+/** A variables file that Ansible does not read, because it finds another one for the same target first. */
+export interface HiddenFile {
+  readonly file: string;
+  readonly target: string;
+  /** The file that hides it, or the directory with a final slash. */
+  readonly hiddenBy: string;
+}
+
+/** For example, `group_vars/all.yml` is hidden as soon as the directory `group_vars/all/` has any file. */
+export function findHiddenFiles(paths: Iterable<string>): readonly HiddenFile[] {
+  return [...groupByTarget(paths)].flatMap(([target, own]) => {
+    const [first, ...others] = EXTENSIONS.flatMap((each) => own.find(({ extension }) => extension === each) ?? []);
+    if (first === undefined) return [];
+    const hiddenBy = first.within === '' ? first.path : `${target}${first.extension}/`;
+    return others.map(({ path }) => ({ file: path, target, hiddenBy }));
+  });
+}
+
+/** The hosts that get the variables of a target, such as `prod/group_vars/server`. */
+export function hostsOfTarget(target: string, groups: Groups): readonly string[] {
+  const [kind, name = ''] = target.split('/').slice(-2);
+  if (kind === 'host_vars') return groups.hosts.has(name) ? [name] : [];
+  return groups.get(name) === undefined ? [] : groups.namesOf(name);
+}
+
+/**
+ * Drops the files in `group_vars` and `host_vars` that change no host's variables, such as Finder's `.DS_Store`, an
+ * editor's backup or a README. Even such a file counts if its directory hides another file.
+ */
+export function withoutIgnoredFiles(paths: readonly string[], groups: Groups): readonly string[] {
+  const applying = [...variablesFiles(paths)].filter(([target]) => hostsOfTarget(target, groups).length > 0);
+  const read = new Set(applying.flatMap(([, files]) => files));
+  const contested = new Set(findHiddenFiles(paths).map(({ target }) => target));
+  return paths.filter((path) => {
+    const target = VARIABLES_FILE.exec(path)?.[1];
+    return target === undefined || read.has(path) || contested.has(target);
+  });
+}
+
+function groupByTarget(paths: Iterable<string>): ReadonlyMap<string, readonly VariablesPath[]> {
   const files = [...paths].sort().flatMap((path) => {
     const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
     return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
   });
-  const byTarget = Map.groupBy(files, ({ target }) => target);
-  return new Map([...byTarget].map(([target, own]) => [target, selectReadFiles(own)]));
+  return Map.groupBy(files, ({ target }) => target);
 }
 
 /** A path below `group_vars` or `host_vars`, as `VARIABLES_FILE` splits it. */
@@ -138,7 +181,7 @@ function selectReadFiles(files: readonly VariablesPath[]): readonly string[] {
       .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
       .map(({ path }) => path);
   };
-  const builtIn = withFirstExtension(['', '.yml', '.yaml', '.json']);
+  const builtIn = withFirstExtension(EXTENSIONS);
   return [
     ...builtIn.filter((path) => !hasSopsName(path)),
     ...withFirstExtension(SOPS_EXTENSIONS),
@@ -150,6 +193,8 @@ function selectReadFiles(files: readonly VariablesPath[]): readonly string[] {
 const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
 /** Ansible skips hidden files, other extensions, and subdirectories that have an extension. */
 const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;
+/** In the order in which Ansible tries them. */
+export const EXTENSIONS = ['', '.yml', '.yaml', '.json'];
 const SOPS_EXTENSIONS = ['.sops.yaml', '.sops.yml', '.sops.json'];
 
 export function hasSopsName(path: string): boolean {

@@ -12,6 +12,7 @@ import { CommitError, type Repository } from '../git/repository.js';
 import type { BaseSpec } from '../github/events.js';
 import type { Inventory } from '../inventory/inventory.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
+import { withoutIgnoredFiles } from '../inventory/variables-files.js';
 import { type Base, NO_BASE } from '../plan/inputs/plan-inputs.js';
 import type { Settings } from '../settings/settings.js';
 import { resolveBase } from './base-commit.js';
@@ -165,8 +166,7 @@ async function listUncommittedFiles(
   if (!repository.hasWorkTree) return [];
   const { files } = await readWorkTree(repository, settings);
   const local = await reader.read(files, head.fleet.inventory);
-  const changed = changedFiles([...head.paths, ...local.paths], head.files, files);
-  return withoutLineEndingChanges(changed, head.files, files);
+  return withoutLineEndingChanges(listEditedFiles(head, local), head.files, files);
 }
 
 /** The head's fleet with the problems and warnings that depend on an earlier commit. */
@@ -189,5 +189,9 @@ function checkAgainstBase(base: FleetAtCommit | null, head: FleetAtCommit, setti
 }
 
 function listEditedFiles(base: FleetAtCommit | null, head: FleetAtCommit): readonly string[] {
-  return base === null ? [] : changedFiles([...head.paths, ...base.paths], base.files, head.files);
+  if (base === null) return [];
+  const relevant = [base, head].flatMap(({ paths, inventory }) =>
+    inventory === null ? paths : withoutIgnoredFiles(paths, inventory.groups),
+  );
+  return changedFiles(relevant, base.files, head.files);
 }

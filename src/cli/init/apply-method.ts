@@ -5,7 +5,7 @@ import { editBlocks } from '../inventory-editor/edit-diff.js';
 import type { Project } from '../inventory-editor/project.js';
 import { say, show } from '../print.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
-import { choicesIn, isGenerated } from './existing-workflow.js';
+import { choicesIn, isGenerated, withEarlierSelection } from './existing-workflow.js';
 import { planAccess } from './logins.js';
 import { nextSteps } from './next-steps.js';
 import { ownAction, PLACEHOLDER_ACTION } from './own-action.js';
@@ -49,7 +49,7 @@ export async function applyThroughWorkflow(
         `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`,
     );
   return {
-    workflowEdit: await planWorkflowEdit(session, spec, names),
+    workflowEdit: await planWorkflowEdit(session, project, spec, names),
     nextSteps(paths) {
       // The user may have kept their own workflow, so the steps follow the file that is on disk by then.
       const actual = { ...spec, ...readChoicesOnDisk() };
@@ -61,6 +61,7 @@ export async function applyThroughWorkflow(
 /** Shows and returns the edit of the workflow. A file with the user's own changes is replaced only on request. */
 async function planWorkflowEdit(
   { checkout, options, questions }: InitSession,
+  project: Project,
   spec: WorkflowSpec,
   names: Names,
 ): Promise<FileEdit | null> {
@@ -71,7 +72,8 @@ async function planWorkflowEdit(
   const edit = { path: names.path, before: checkout.read(names.path), after: renderWorkflow(spec, names) };
   if (edit.before === edit.after) return null;
   show(editBlocks(edit));
-  const isOurs = edit.before === null || isGenerated(edit.before, spec, names);
+  const isOurs =
+    edit.before === null || isGenerated(edit.before, withEarlierSelection(spec, edit.before, project, names), names);
   if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${names.path}?`, false))) return edit;
   say(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
   return null;

@@ -5,7 +5,7 @@ import { join, quote } from 'shlex';
 import type { Cluster } from '../../fleet/fleet.js';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/tools/collection-override.js';
 import { normalizePath } from '../../inventory/paths.js';
-import { filesToRead } from '../../inventory/variables-files.js';
+import { filesToRead, withoutIgnoredFiles } from '../../inventory/variables-files.js';
 import { locationOf } from '../../messages/problem.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
@@ -56,7 +56,7 @@ export interface Commit {
  * @param reader what will read the commit, as the start of a sentence, such as `The workflow`.
  */
 export function planCommit(project: Project, paths: readonly string[], reader: string): Commit {
-  const { checkout, source, files, inputs } = project;
+  const { checkout, source, files, inputs, inventory } = project;
   const changed = checkout.uncommitted();
   const changedAlready = [...paths, ...source.files].filter((path) => changed.has(path));
   const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
@@ -64,7 +64,7 @@ export function planCommit(project: Project, paths: readonly string[], reader: s
 
   // Other uncommitted variables files may hold passwords, so no command adds them.
   const playbookDir = inputs.playbookDir == null ? null : normalizePath(inputs.playbookDir);
-  const otherFiles = filesToRead(files.entries, [source], playbookDir).filter(
+  const otherFiles = withoutIgnoredFiles(filesToRead(files.entries, [source], playbookDir), inventory.groups).filter(
     (path) => changed.has(path) && !toCommit.includes(path),
   );
   const checks: Step[] = [];

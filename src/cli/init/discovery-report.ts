@@ -10,10 +10,15 @@ import type { Project } from '../inventory-editor/project.js';
 /**
  * What discovery found. Lists are never shortened, because the user is about to pin them.
  * @param offersEndpoint whether init will offer to declare the shared API address, so that no warning about it is due.
+ * @param others the paths of the other inventories that have a k3s cluster.
  */
-export function discoveryBlocks(project: Project, offersEndpoint = false): readonly Block[] {
+export function discoveryBlocks(
+  project: Project,
+  offersEndpoint = false,
+  others: readonly string[] = [],
+): readonly Block[] {
   const paragraphs = [
-    describeInventory(project),
+    describeInventory(project, others),
     ...project.fleet.clusters.map((cluster) => describeCluster(cluster, offersEndpoint)),
   ];
   return paragraphs.map((lines) => ({ kind: 'text', lines }));
@@ -21,10 +26,11 @@ export function discoveryBlocks(project: Project, offersEndpoint = false): reado
 
 type Lines = Extract<Block, { readonly kind: 'text' }>['lines'];
 
-function describeInventory({ fleet, inventory, source, ignored }: Project): Lines {
+function describeInventory({ fleet, inventory, source, ignored }: Project, others: readonly string[]): Lines {
   const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
   const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
+  if (others.length > 0) lines.push(`Other inventories with a k3s cluster (select one with -i): ${listAll(others)}`);
   if (ignored.length > 0) {
     lines.push(
       `Warning: git ignores ${listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,

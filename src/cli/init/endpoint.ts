@@ -23,8 +23,8 @@ export function declarableAddress({ fleet, checkout, inventory, ignored }: Proje
 }
 
 /**
- * Offers to declare the address, and returns the value to write. Without a terminal, the offer is accepted: an apply
- * tests a new join URL before it writes one.
+ * Returns the value to write, if a node was seen to join through the address or the user says so. The variable alone
+ * proves nothing: many playbooks give the address only to clients, and join the nodes through the first server.
  * @param joinUrls those that the nodes use, or null if the hosts were not contacted.
  */
 export async function offerEndpoint(
@@ -38,13 +38,14 @@ export async function offerEndpoint(
   };
   if (joinUrls !== null && !joinUrls.some((url) => parseJoinUrl(url)?.host === address))
     return decline(`No node joins through ${address}. `);
+  const isObserved = joinUrls !== null;
   if (questions !== null) {
     const question = `Do the nodes join through ${address} (${variable})? If so, init sets ${ENDPOINT}.`;
-    return (await questions.confirm(question, true)) ? endpoint : decline('');
+    return (await questions.confirm(question, isObserved)) ? endpoint : decline('');
   }
-  if (joinUrls === null)
-    say(
-      `init sets ${ENDPOINT}, because the nodes seem to join through ${address} (${variable}). If they do not, set the variable to "". Otherwise the first apply will point the nodes to that address.`,
-    );
-  return endpoint;
+  if (isObserved) return endpoint;
+  say(
+    `It is unknown whether the nodes join through ${address} (${variable}), so ${ENDPOINT} stays unset, and plans will warn about that. To find out, run init again with --observe.`,
+  );
+  return null;
 }

@@ -7,6 +7,7 @@ import { inventoryAt } from '../../inventory/paths.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Network } from './network.js';
 import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
+import { triggerPaths } from './trigger-paths.js';
 import {
   type Job,
   PASSWORD_SECRETS,
@@ -18,12 +19,15 @@ import {
 } from './workflow.js';
 import { DEFAULT_NAMES, type Names, namesFor } from './workflow-names.js';
 
-/** A further inventory gets its own workflow, key and secrets, so that the first keeps working. */
-export function chooseNames({ checkout, files, source }: Project, overwrite: boolean): Names {
+/**
+ * A further inventory gets its own workflow, key and secrets, so that the first keeps working.
+ * @param mistaken the inventory that this one replaces, and whose workflow it takes over.
+ */
+export function chooseNames({ checkout, files, source }: Project, overwrite: boolean, mistaken?: string): Names {
   const ownNames = namesFor(source.path);
   if (checkout.read(ownNames.path) !== null) return ownNames;
   const servedPath = readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
-  const served = servedPath === '' ? null : inventoryAt(files.entries, servedPath);
+  const served = servedPath === '' || servedPath === mistaken ? null : inventoryAt(files.entries, servedPath);
   const servesOtherInventory = served?.files.every((file) => !source.files.includes(file));
   return servesOtherInventory && !overwrite ? ownNames : DEFAULT_NAMES;
 }
@@ -59,6 +63,19 @@ export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boo
   // The form is as a release wrote it, so only the other lines can have been edited.
   const withoutForm = (each: string): string => each.replace(FORM_LINES, '');
   return candidates.map(withoutForm).includes(withoutForm(text));
+}
+
+/**
+ * The workflow that init would have written for the inventory, playbook directory and clusters that `text` selects, so
+ * that a second init can correct those. It is `spec` itself if that would drop one of them.
+ */
+export function withEarlierSelection(spec: WorkflowSpec, text: string, project: Project, names: Names): WorkflowSpec {
+  const { ownStep } = readJob(text, 'plan');
+  const inputs = Object.fromEntries(Object.keys(spec.inputs).map((name) => [name, ownStep('with', name)]));
+  const source = inputs.inventory ? inventoryAt(project.files.entries, inputs.inventory) : null;
+  if (source === null || Object.keys(inputs).some((name) => inputs[name] && !spec.inputs[name])) return spec;
+  const earlier = { ...project, source, inputs: { ...project.inputs, playbookDir: inputs['playbook-dir'] || null } };
+  return { ...spec, inputs, paths: triggerPaths(earlier, names.path) };
 }
 
 /** The choices in a workflow that init wrote earlier. Empty for any other text. */

@@ -10,6 +10,7 @@ import { audienceOf } from '../../commands/shared/io.js';
 import { Confidential } from '../../loading/secrets/confidential.js';
 import { UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
+import type { Block } from '../../report/block.js';
 import { withCodeReference } from '../../report/formats/code-reference.js';
 import { readSettings } from '../../settings/settings.js';
 import { formatList } from '../../text/lists.js';
@@ -28,10 +29,11 @@ import { hostsToLeaveOut } from './doubted-hosts.js';
 import { declarableAddress, offerEndpoint } from './endpoint.js';
 import { chooseNames } from './existing-workflow.js';
 import { withInventoryConfig } from './logins.js';
+import { findOtherInventories, planCorrection, selectionBlocks } from './other-inventories.js';
 import { createQuestions } from './questions.js';
 import type { InitSession } from './session.js';
 import { upgradeBlocks } from './upgrade-advice.js';
-import { planVariables } from './variables.js';
+import { planVariables, protectCommittedPins } from './variables.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
 /** Returns the exit code. */
@@ -52,14 +54,19 @@ async function setUpRepository(initial: InitSession): Promise<void> {
 
   // 1. Discover the clusters in the inventory, and show them.
   const discovered = await readWorkspaceProject(initial);
+  const others = await findOtherInventories(initial, discovered);
+  const correction = await planCorrection(initial, discovered, others);
   const leftOut = await hostsToLeaveOut(discovered, questions);
   const project = withoutHosts(discovered, leftOut);
   const session = withSshDefaults(initial, project);
-  const workflowNames = options.workflow === 'false' ? null : chooseNames(project, Boolean(options.overwrite));
+  const workflowNames =
+    options.workflow === 'false' ? null : chooseNames(project, Boolean(options.overwrite), correction?.inventory);
   const sharedAddress = declarableAddress(project);
-  showDiscovery(session, project, workflowNames, sharedAddress !== undefined);
+  const otherPaths = others.map(({ location }) => location.path);
+  showDiscovery(session, project, workflowNames, discoveryBlocks(project, sharedAddress !== undefined, otherPaths));
 
   // 2. Draft the variables that enable fleet-role and pin the groups.
+  await protectCommittedPins(project, session.repository);
   let variablesEdit = await planVariables(project, leftOut);
 
   // 3. If the user agrees, compare the inventory with the running clusters.
@@ -77,12 +84,15 @@ async function setUpRepository(initial: InitSession): Promise<void> {
     workflowNames === null
       ? applyFromTerminal(session, project)
       : await applyThroughWorkflow(session, project, workflowNames, givenChoices);
-  if (variablesEdit !== null) show(editBlocks(variablesEdit));
+  if (correction !== null) say(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
+  const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);
+  for (const edit of inventoryEdits) show(editBlocks(edit));
+  show(await selectionBlocks(project, others, inventoryEdits));
   if (settings.dryRun) return say('This was a dry run. Nothing was written.');
 
   // 6. Write the files, and print what the user has to do next.
   const aboutUpgrades = await upgradeBlocks(project);
-  const edits = [method.workflowEdit, variablesEdit].filter((edit) => edit !== null);
+  const edits = [method.workflowEdit, ...inventoryEdits].filter((edit) => edit !== null);
   await confirmAndWrite(session, edits);
   show(method.nextSteps([...filesWithVariables(project), ...edits.map(({ path }) => path)]));
   show(aboutUpgrades);
@@ -107,10 +117,10 @@ function showDiscovery(
   { io, checkout }: InitSession,
   project: Project,
   workflowNames: Names | null,
-  offersEndpoint: boolean,
+  blocks: readonly Block[],
 ): void {
   const confidential = new Confidential(audienceOf(io)).add(project);
-  show(withCodeReference(confidential.hide(discoveryBlocks(project, offersEndpoint))));
+  show(withCodeReference(confidential.hide(blocks)));
   if (workflowNames === null || workflowNames === DEFAULT_NAMES) return;
   if (checkout.read(workflowNames.path) === null)
     say(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);

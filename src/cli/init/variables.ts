@@ -14,14 +14,16 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/tools/collection-override.js';
 import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/tools/collection-settings.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
+import type { Repository } from '../../git/repository.js';
 import { findDumps } from '../../inventory/dumps.js';
 import type { Variable } from '../../inventory/inventory.js';
 import type { Value, ValueMap } from '../../inventory/value.js';
 import { UserError } from '../../messages/errors.js';
+import { formatList } from '../../text/lists.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
-import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
-import { type Project, topologyOf } from '../inventory-editor/project.js';
+import { filesWithVariables, findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
+import { type Project, readCommitted, topologyOf, withoutGroupOptions } from '../inventory-editor/project.js';
 import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
@@ -41,11 +43,37 @@ export async function planVariables(
   if (Object.keys(variables).length === 0) return null;
 
   const draft = await Draft.open(project);
+  if (PINS in variables) await removePins(draft);
   // A new endpoint is meant to change the join URLs.
   const keepsJoinUrls = endpoint === null;
   const isSet = await setForAll(draft, variables, (edited) => keepsTopology(project, edited, keepsJoinUrls));
-  if (!isSet) throw new UserError(await describeManualEdit(draft, variables));
+  // Old pins in another file than the new ones were placed there by the user, and not by init.
+  if (!isSet || draft.edits.length > 1) throw new UserError(await describeManualEdit(draft, variables));
   return draft.edits[0] ?? null;
+}
+
+/** Makes way for the pins with which a second init corrects the first. */
+async function removePins(draft: Draft): Promise<void> {
+  const host = allHosts(draft.before.fleet)[0]?.name ?? '';
+  const [pins] = draft.before.inventory.valuesOf(host, PINS);
+  if (pins !== undefined) await draft.remove(host, pins);
+}
+
+/**
+ * Group options replace the pins of an earlier init. Committed pins may have been applied, though. The apply that init
+ * advises would then remove the hosts that the options omit, or change their roles.
+ * @throws UserError unless every host of the committed pins keeps its role.
+ */
+export async function protectCommittedPins(project: Project, repository: Repository): Promise<void> {
+  if (!project.inventory.defines(PINS) || proposePins(project.inventory, project.inputs).kind !== 'proposed') return;
+  const committed = await readCommitted(project, repository);
+  if (!committed.inventory?.defines(PINS)) return;
+  const roles = new Map(allHosts(project.fleet).map(({ name, role }) => [name, role]));
+  const changed = allHosts(committed.fleet).flatMap(({ name, role }) => (roles.get(name) === role ? [] : name));
+  if (changed.length === 0) return;
+  throw new UserError(
+    `These groups would remove ${formatList(changed)} from the cluster or assign another role, and the committed ${PINS} may have been applied. Nothing was written. If you mean that, delete ${PINS} from ${formatList(filesWithVariables(project))}, and run this init again.`,
+  );
 }
 
 function chooseVariables(project: Project, leftOut: readonly string[], endpoint: string | null): ValueMap {
@@ -148,7 +176,7 @@ export function disablingVariables({ fleet, inventory }: Project): readonly Vari
 
 /** Whether the edited tree has the same hosts and roles when it is read as in the workflow, without group options. */
 async function keepsTopology(project: Project, { files }: Project, withJoinUrls: boolean): Promise<boolean> {
-  const inputs = { ...project.inputs, serverGroups: [], agentGroups: [], layout: 'auto' } as const;
+  const inputs = withoutGroupOptions(project.inputs);
   const { fleet, inventory } = await readFleet(files, inputs, null);
   return (
     inventory !== null &&

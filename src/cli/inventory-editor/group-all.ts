@@ -50,7 +50,7 @@ function addsOnly(before: Project, { inventory }: Project, names: readonly strin
 }
 
 /** The files that already set fleet-role's variables. */
-export function filesWithVariables(project: Project): readonly string[] {
+export function filesWithVariables(project: Pick<Project, 'fleet' | 'inventory'>): readonly string[] {
   const assignments = allHosts(project.fleet).flatMap(({ name: host }) =>
     [ENABLED, PINS].flatMap((name) => project.inventory.valuesOf(host, name)),
   );

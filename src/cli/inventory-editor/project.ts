@@ -3,6 +3,7 @@
 
 import type { Fleet } from '../../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../../fleet/read-fleet.js';
+import type { Repository } from '../../git/repository.js';
 import type { Inventory } from '../../inventory/inventory.js';
 import { type CommitFiles, type InventorySource, inventoryAt, normalizePath } from '../../inventory/paths.js';
 import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
@@ -118,6 +119,16 @@ async function findMergedSource(
   const { configured } = searchRounds(files.entries, await files.read(configPaths(files.entries)));
   if (inputs.inventory !== null) return undefined;
   return configured.find((each) => each.path === first.path && each.files.length > first.files.length);
+}
+
+/** The inputs of a later run, which finds the roles through the pins. */
+export function withoutGroupOptions(inputs: FindInputs): FindInputs {
+  return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
+}
+
+/** All clusters of the project's inventory, as the last commit has them. */
+export async function readCommitted({ files, inputs }: Project, repository: Repository): Promise<ReadFleet> {
+  return readFleet(await repository.files(files.commit), { ...withoutGroupOptions(inputs), clusterGroups: [] }, null);
 }
 
 /** The project as it will be read once a pin leaves these hosts out. */

@@ -1,6 +1,7 @@
 // Chooses the file in host_vars or group_vars for a new variable.
 
 import { folderOf, joinPath } from '../../inventory/paths.js';
+import { EXTENSIONS } from '../../inventory/variables-files.js';
 import type { Checkout } from './checkout.js';
 import type { WhyGenerated } from './generated-files.js';
 import type { Project } from './project.js';
@@ -10,7 +11,7 @@ import type { Project } from './project.js';
  * another ending could therefore hide the existing one, which this returns. It may be a directory.
  */
 export function findExistingVariables(checkout: Checkout, pathWithoutEnding: string): string | undefined {
-  const paths = ['', '.yml', '.yaml', '.json'].map((ending) => pathWithoutEnding + ending);
+  const paths = EXTENSIONS.map((ending) => pathWithoutEnding + ending);
   return paths.find((path) => checkout.stat(path));
 }
 

@@ -15,16 +15,18 @@ import { pinnedCluster } from './pinned-clusters.js';
 import { AUTO } from './pins.js';
 
 export type PinProposal =
-  /** `value` is the value for `fleet_role_clusters`. */
+  /** `value` is the value for `fleet_role_clusters`. It replaces one that selects other hosts or roles. */
   | { readonly kind: 'proposed'; readonly value: ValueMap }
   | { readonly kind: 'pinned' }
   | { readonly kind: 'impossible'; readonly reason: string };
 
 /** The hosts that discovery counts as agents only because they are under the cluster's parent group. */
 export function doubtedHosts(inventory: Inventory, inputs: GroupInputs): readonly string[] {
+  const namedAgents = new Set(inputs.agentGroups.flatMap((group) => inventory.groups.namesOf(group)));
   return findClusters(inventory, inputs)
     .filter(({ isExplicit }) => !isExplicit)
-    .flatMap((cluster) => doubtedMembers(inventory, cluster).map(({ name }) => name));
+    .flatMap((cluster) => doubtedMembers(inventory, cluster).map(({ name }) => name))
+    .filter((name) => !namedAgents.has(name));
 }
 
 /**
@@ -41,7 +43,6 @@ export function proposePins(inventory: Inventory, inputs: GroupInputs, leftOut: 
   if (inventory.defines(PINS)) {
     const pinned = findClusters(inventory, { clusterGroups: [], serverGroups: [], agentGroups: [] });
     if (clusters.every(({ members }) => pinned.some((other) => hasMembers(other, members)))) return { kind: 'pinned' };
-    return impossible(`${PINS} already selects other hosts or roles. Edit that variable, or remove it and try again.`);
   }
   const entries: [string, ValueMap][] = [];
   for (const cluster of clusters) {

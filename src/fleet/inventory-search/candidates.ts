@@ -8,6 +8,7 @@ import { mayBeInventory } from '../../inventory/search-rounds.js';
 import type { SopsDecrypter } from '../../inventory/sops.js';
 import { filesToRead } from '../../inventory/variables-files.js';
 import { usesDeprecatedController } from '../deprecated.js';
+import { withHiddenFileProblems } from '../diff/hidden-variables.js';
 import type { GroupInputs } from '../discovery/find-clusters.js';
 import { isK3sName } from '../discovery/group-names.js';
 import type { Cluster } from '../fleet.js';
@@ -72,7 +73,12 @@ export async function scanSources(
     const declared = declareClusters(inventory, inputs);
     const hasClusters = declared.clusters.length > 0;
     const unread = hasClusters ? await unreadFiles(files, location, playbookDir, inventory, declared.clusters) : [];
-    const clusters = declared.clusters.map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }));
+    // Hidden files get a reader of their own, so that the inventory does not ask for the key to an encrypted one.
+    const ownPaths = hasClusters ? filesToRead(files.entries, [location], playbookDir) : [];
+    const hiddenReader = new CommitReader(contents, inputs.vaultPassword, ownPaths);
+    const clusters = declared.clusters
+      .map((each) => ({ ...each, warnings: [...each.warnings, ...unread] }))
+      .map((each) => withHiddenFileProblems(each, inventory.groups, hiddenReader));
     const candidate: Candidate = { location, inventory, paths, clusters, isCertain: declared.isCertain };
     if (hasClusters && !(areGuesses && isOtherYaml(candidate))) found.push(candidate);
     else if (inventory.problems.length > 0) broken ??= candidate;
@@ -132,7 +138,7 @@ function prefer(candidates: readonly Candidate[], test: (candidate: Candidate) =
  * A directory and each file in it can all be candidates. The directory replaces its files only if it has both servers
  * and agents, and no single file does.
  */
-function chooseDirectoryOrFiles(candidates: readonly Candidate[]): readonly Candidate[] {
+export function chooseDirectoryOrFiles(candidates: readonly Candidate[]): readonly Candidate[] {
   const hasAgents = ({ clusters, isCertain }: Candidate): boolean =>
     isCertain && clusters.some(({ hosts }) => hosts.some(({ role }) => role === 'agent'));
   const filesIn = ({ location }: Candidate): readonly Candidate[] =>

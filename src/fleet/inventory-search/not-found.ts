@@ -29,7 +29,7 @@ export function missingConfiguredInventory(path: string): NotFound {
   return { code: 'no-inventory', message, file: null };
 }
 
-export function ambiguousInventories(candidates: readonly Candidate[]): NotFound {
+export function ambiguousInventories(candidates: readonly Pick<Candidate, 'location' | 'clusters'>[]): NotFound {
   const lines = candidates.map(({ location, clusters }) => {
     const servers = clusters.flatMap((cluster) => cluster.servers).join(', ');
     return `"${bareOptionValue('inventory', location.path)}" (servers: ${servers === '' ? 'not readable' : servers})`;

@@ -17,6 +17,7 @@ import { ENABLED, PINS } from '../variables.js';
 import {
   bestCandidates,
   type Candidate,
+  chooseDirectoryOrFiles,
   hasReadableCluster,
   lacksGroup,
   type ReadInputs,
@@ -91,6 +92,12 @@ export async function searchForInventory(
   return { ...withWarnings(selected, warnings), paths: [...configs, ...selected.paths] };
 }
 
+/** Every real inventory with a k3s cluster, from all rounds. */
+export async function listInventories(files: CommitFiles, inputs: ReadInputs): Promise<readonly Candidate[]> {
+  const rounds = searchRounds(files.entries, await files.read(configPaths(files.entries)));
+  return new InventorySearch(files, inputs, rounds).list();
+}
+
 /** One search in one commit. */
 class InventorySearch {
   /** The results of the rounds that `select` has reached, in order. */
@@ -115,6 +122,14 @@ class InventorySearch {
     const enabled = await this.#findOnlyEnabled();
     if (enabled === null) return first;
     return isNotFound(first) || enabled.location.path !== first.location.path ? enabled : first;
+  }
+
+  async list(): Promise<readonly Candidate[]> {
+    const { found: configured } = await this.#scan('configured', this.#rounds.configured);
+    const known = configured.flatMap(({ location }) => location.files);
+    const searched = await this.#findAll(({ files }) => !files.some((file) => known.includes(file)));
+    const real = [...configured, ...chooseDirectoryOrFiles(searched)].filter((each) => !isExample(each.location.path));
+    return real.filter(hasReadableCluster);
   }
 
   /** Warns about each other inventory with a cluster that the edit touches, because this run ignores it. */
@@ -152,13 +167,22 @@ class InventorySearch {
         withoutPinnedGroups = first;
         continue;
       }
-      // A configured inventory that enables fleet-role is in use, whatever its name.
-      const isInUse = round === 'configured' && hasEnabledCluster(first);
-      if (isInUse || !isExample(first.location.path))
+      if (!isExample(first.location.path) || (round === 'configured' && (await this.#isExampleInUse(first))))
         return best.length > 1 ? ambiguousInventories(best) : this.#withStaticAlternatives(first);
       if (examples.length === 0) examples = best;
     }
     return withoutPinnedGroups ?? this.#fallBack(examples);
+  }
+
+  /**
+   * An example that ansible.cfg names is in use if it enables fleet-role. But after `init -i lab.ini`, the same
+   * group_vars enable the `lab.example.ini` beside it too, and that says nothing about the example.
+   */
+  async #isExampleInUse(example: Candidate): Promise<boolean> {
+    if (!hasEnabledCluster(example)) return false;
+    const real = await this.#findOnlyEnabled();
+    const enablingFile = findEnablingFile(example);
+    return real === null || enablingFile === null || enablingFile !== findEnablingFile(real);
   }
 
   /** An inventory with the deprecated controller variable is found where the release that it was written for looked. */
@@ -231,6 +255,10 @@ class InventorySearch {
   #scan(round: Round, sources: readonly InventorySource[]): Promise<ScanResult> {
     return scanSources(this.#files, this.#inputs, sources, round === 'others');
   }
+}
+
+function findEnablingFile({ clusters }: Candidate): string | null {
+  return clusters.find(({ isEnabled }) => isEnabled)?.hosts[0]?.sources.get(ENABLED)?.file ?? null;
 }
 
 /** A pin in shared variables also applies to an inventory of other machines, which has none of the pinned groups. */

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { offerEndpoint } from '../../../src/cli/init/endpoint.js';
 import { flat } from '../../commands/five-hosts.js';
 import { encrypt, HOSTS, repositoryWith, WITH_PASSWORD } from '../repository.js';
 
@@ -6,13 +7,12 @@ const INIT = 'init --no-workflow --no-observe';
 const VIP = 'kube_vip_address: 192.0.2.100\n';
 
 test.each([
-  ['all', VIP, '', '"{{ kube_vip_address }}"'],
-  ['all', VIP, ' --yes', '"{{ kube_vip_address }}"'],
-  ['server', VIP, '', '192.0.2.100'],
-  ['all', 'k3s_url: https://192.0.2.100:6443\n', '', '192.0.2.100'],
-])('init declares the shared address of the group %s: %j%s', async (group, text, options, value) => {
+  ['all', VIP, '"{{ kube_vip_address }}"'],
+  ['server', VIP, '192.0.2.100'],
+  ['all', 'k3s_url: https://192.0.2.100:6443\n', '192.0.2.100'],
+])('init declares the shared address of the group %s: %j', async (group, text, value) => {
   const { session, run, read } = await repositoryWith({ hosts: HOSTS, [`group_vars/${group}.yml`]: text });
-  expect(await run(INIT + options)).not.toContain('undeclared-endpoint');
+  expect(await run(INIT)).not.toContain('undeclared-endpoint');
   expect(read('group_vars/all.yml')).toContain(`\napi_endpoint: ${value}\n`);
   session.commit();
   expect(await run('plan')).not.toMatch(/warning/i);
@@ -21,6 +21,7 @@ test.each([
 
 test.each([
   ['the user declines', {}, INIT, 'no'],
+  ['it cannot ask, and has not observed', {}, `${INIT} --yes`, 'yes'],
   ['no node joins through it', {}, 'init --no-workflow --observe', 'yes'],
   ['a playbook uses api_endpoint', { 'roles/k3s/defaults/main.yml': 'api_endpoint: localhost\n' }, INIT, 'yes'],
   ['it has another port', { 'group_vars/all.yml': 'k3s_url: https://192.0.2.100:8443\n' }, INIT, 'yes'],
@@ -39,4 +40,14 @@ test('an empty api_endpoint ends the warning', async () => {
   expect(await run('plan')).toContain('[undeclared-endpoint]');
   write({ 'group_vars/all.yml': `${VIP}api_endpoint: ""\n` });
   expect(await run('plan')).not.toContain('[undeclared-endpoint]');
+});
+
+test('Enter and --yes declare the address only if a node was seen to join through it', async () => {
+  const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  onTestFinished(() => stdout.mockRestore());
+  const shared = { variable: 'api_vip', address: '192.0.2.100', endpoint: '{{ api_vip }}' };
+  for (const questions of [null, { confirm: async (_, suggested) => suggested }]) {
+    expect(await offerEndpoint(shared, null, questions)).toBeNull();
+    expect(await offerEndpoint(shared, ['', 'https://192.0.2.100:6443'], questions)).toBe('{{ api_vip }}');
+  }
 });

@@ -135,3 +135,16 @@ test('no file is written if another cannot be', async () => {
   expect(() => writeFiles(session.pathOf('.'), { first: '', 'inventory.yml/second': '' })).toThrow('Cannot write');
   expect(readdirSync(session.pathOf('.'))).toEqual(['.git', 'inventory.yml']);
 });
+
+test.each([
+  ['The public addresses are in another file\n# (generated/public.ini).', 0],
+  ['generated.ini has the public addresses.', 0],
+  ['haproxy.cfg.j2 reads the group server.', 0],
+  ['Copied from inventory.yml.template.', 0],
+  ['Terraform overwrites this file. Change templates/inventory.yml.tpl instead.', 1],
+  ['The source is inventory.tftpl.', 1],
+  ['Generated.', 1],
+])('with the opening comment %j, a move exits with %i', async (comment, exitCode) => {
+  const { run } = await start(`# ${comment}\n${INVENTORY}`);
+  expect(await run('move n3 n4', exitCode)).toContain(exitCode === 0 ? 'Wrote' : 'is generated');
+});

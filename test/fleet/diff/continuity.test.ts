@@ -116,7 +116,7 @@ test('a new variables directory that hides a file is named, once', async () => {
   const head = { ...base, 'group_vars/server/vault.yml': 'y: 1\n' };
   expect((await planEdit(base, head)).warning('unread-variables')).toMatchObject({
     file: 'group_vars/server.yml',
-    message: expect.stringContaining('Move it into group_vars/server/'),
+    message: expect.stringContaining('group_vars/server/ hides it. Move the file into that directory.'),
   });
   expect((await planEdit(head)).warningCodes).toEqual([]);
 });

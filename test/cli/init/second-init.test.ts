@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { encrypt, HOSTS, repositoryWith } from '../repository.js';
+
+const INIT = 'init --yes --no-observe';
+const WITH_GPU = `${HOSTS}[gpu]\nn6\n`;
+const YAML = 'server:\n  hosts:\n    n[1:3]:\nagent:\n  hosts:\n    n[4:5]:\ngpu:\n  hosts:\n    n6:\n';
+const LOCKED = { 'group_vars/all.yml': encrypt('a: 1\n') };
+
+test.each([
+  ['group_vars', { hosts: WITH_GPU }],
+  ['an INI inventory', { hosts: WITH_GPU, ...LOCKED }],
+  ['a YAML inventory', { 'hosts.yml': YAML, ...LOCKED }],
+  ['a file that discovery cannot read without them', { hosts: WITH_GPU.replace('server', 'big') }, 'big'],
+])('group options replace the uncommitted pins in %s', async (_, files, servers = 'server') => {
+  const { run } = await repositoryWith(files);
+  await run(`${INIT} --server-groups ${servers} --agent-groups agent`);
+  await run(`${INIT} --server-groups ${servers} --agent-groups gpu`);
+  expect(await run(INIT)).toMatch(/Agents: n6 .*No file needs to be written/);
+});
+
+test('committed pins may gain hosts, but lose one only after the user has deleted them', async () => {
+  const { session, run, write } = await repositoryWith({ hosts: WITH_GPU });
+  await run(INIT);
+  session.commit();
+  expect(await run(`${INIT} --agent-groups gpu`, 1)).toMatch(/remove n4 and n5.*from group_vars\/all.yml/);
+  expect(session.shell('git status --porcelain')).toBe('');
+  await run(`${INIT} --agent-groups agent,gpu`);
+  expect(await run(INIT)).toContain('Agents: n4, n5, n6 ');
+  write({ 'group_vars/all.yml': 'fleet_role_enabled: true\n' });
+  await run(`${INIT} --agent-groups gpu`);
+  expect(await run(INIT)).toContain('Agents: n6 ');
+});
+
+test('the workflow gains a playbook directory, and keeps it when init runs without one', async () => {
+  const { run, read } = await repositoryWith({ hosts: HOSTS, 'plays/site.yml': '- hosts: all\n' });
+  await run(INIT);
+  await run(`${INIT} --playbook-dir plays`);
+  await run(INIT);
+  expect(read('.github/workflows/fleet-role.yml')).toContain('playbook-dir: plays');
+});

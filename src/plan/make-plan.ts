@@ -12,7 +12,7 @@ import type { ClusterState, Intent } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
 import type { Observation } from '../state/observed/observation.js';
 import { rolloutScope } from '../state/restart/rollout.js';
-import { isNodeOperation, rejoinTarget } from '../state/run-kind.js';
+import { isNodeOperation, rejoinTarget, runOf } from '../state/run-kind.js';
 import { assumedDatastoreNotes } from './etcd/assumed-datastore.js';
 import { endsOutage } from './etcd/restore-quorum.js';
 import { assumeBase } from './inputs/offline-assumptions.js';
@@ -57,11 +57,14 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
   // The hosts stay on record until a run can record its commit.
   const forgets =
     forgottenHosts.length > 0 && !isNodeOperation(intent) && isConverged(end) && unguardedServers(end).length === 0;
+  const adopts = !isOffline && runOf(state).kind === 'apply' && facts.isKnownUnadopted && !input.preview;
+  const adoptionAwaits = adopts ? unguardedServers(end) : [];
   return {
     cluster: withRunningVersions(withoutRolloutAdvice({ ...cluster, warnings }, rollout), facts),
     preview: input.preview && steps.length > 0,
     mayAdopt: isOffline && isNewlyPinned && cluster.isEnabled === true,
     ...(rejoinHost?.isHealthyVoter && { healthyRejoinTarget: rejoinHost.name }),
+    ...(adoptionAwaits.length > 0 && { adoptionAwaits }),
     ...(forgets && { forgottenHosts }),
     base,
     ...buildPlanOutline(facts, listChanges(input, intent, scope, isOffline), steps),

@@ -35,6 +35,8 @@ export interface ClusterPlan {
    * see whether the hosts have guards, so it takes the newly named groups as a sign that this is the first apply.
    */
   readonly mayAdopt?: boolean;
+  /** Set if an apply cannot record the adoption: the servers whose guards are still not active after its steps. */
+  readonly adoptionAwaits?: readonly string[];
   /** Set if `fleet-role rejoin` names a healthy voter, which needs no step: the name of that host. */
   readonly healthyRejoinTarget?: string;
   /** Set if the run, once it succeeds, forgets removed hosts that are unreachable. That needs no step. */

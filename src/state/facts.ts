@@ -102,6 +102,12 @@ export class Facts {
   get isAdopted(): boolean {
     return this.members.record !== null;
   }
+
+  /** A server has answered that no apply is on record. A record that could not be read may well exist. */
+  get isKnownUnadopted(): boolean {
+    const { servers } = this.state.observed;
+    return !this.isAdopted && this.members.apiServers.some(({ name }) => servers.get(name)?.record.kind === 'known');
+  }
 }
 
 /** A state in which every host has its final node name, and the managed cluster as found with those names. */

@@ -1,5 +1,6 @@
 // The parts of the output of `move`.
 
+import type { Cluster } from '../../fleet/fleet.js';
 import { credentialIn } from '../../inventory/credentials.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import type { Block } from '../../report/block.js';
@@ -63,7 +64,14 @@ export function nothingToEdit({ from, to, cluster }: Move): readonly Block[] {
   const canReturn = !isLost && hostIn(cluster, from) !== undefined;
   return text(
     `Nothing to edit: ${to} already replaces ${isLost ? 'the lost server ' : ''}${from} in the inventory.`,
-    'If that is not applied yet, commit it, then merge it or run "fleet-role apply".',
+    cluster.isEnabled
+      ? 'If that is not applied yet, commit it, then merge it or run "fleet-role apply".'
+      : adviseAdoption(cluster),
     ...(canReturn ? [`For the opposite move, run ${quoteCommands({ kind: 'move', host: to, to: from })}.`] : []),
   );
+}
+
+/** What has to precede a move in a cluster that does not enable fleet-role. */
+export function adviseAdoption({ name }: Cluster): string {
+  return `fleet-role does not manage ${name} yet. "fleet-role init" and an adoption with the current roles must come first.`;
 }

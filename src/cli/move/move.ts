@@ -23,10 +23,10 @@ import type { GivenOptions } from '../given-options.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { readWorkspaceProject, type Workspace, withWorkspace, withWorkTree } from '../inventory-editor/workspace.js';
 import { show } from '../print.js';
-import { diffBlocks, manualEdit, nothingToEdit, text, warningBlocks } from './display.js';
+import { adviseAdoption, diffBlocks, manualEdit, nothingToEdit, text, warningBlocks } from './display.js';
 import { draftMove } from './draft-move.js';
 import { readHistory } from './history.js';
-import { nextCommands } from './next-commands.js';
+import { adoptionCommands, nextCommands } from './next-commands.js';
 import { referenceBlocks } from './references.js';
 import type { Request } from './request.js';
 import { resolveMove } from './request.js';
@@ -105,13 +105,16 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
     ...referenceBlocks(draft, move, showsPlan ? listFilesNamingFormerServer(report) : []),
   ];
   if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
-    showMasked(preview, text('This was a dry run. Nothing was written.'));
+    const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move.cluster)];
+    showMasked(preview, text('This was a dry run. Nothing was written.', ...prerequisite));
     return 0;
   }
 
   // 5. Write the edit, and print how to commit and apply it.
-  const applyCommand = `fleet-role apply ${given.forCommand('apply')}`.trimEnd();
-  const commands = nextCommands(draft, move, settings.branch, applyCommand);
+  const commandLine = (name: 'apply' | 'init'): string => `fleet-role ${name} ${given.forCommand(name)}`.trimEnd();
+  const commands = move.cluster.isEnabled
+    ? nextCommands(draft, move, settings.branch, commandLine('apply'))
+    : adoptionCommands(draft, move, commandLine('init'));
   checkout.write(draft.edits);
   showMasked(preview);
   // These commands need no masking: they have only committed paths, host names and the operator's own options.

@@ -6,7 +6,7 @@ import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Draft } from '../inventory-editor/draft.js';
 import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
-import { text } from './display.js';
+import { adviseAdoption, text } from './display.js';
 import type { Move } from './request.js';
 
 /**
@@ -34,6 +34,34 @@ export function nextCommands(
   if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}')) lines.push(checkout.gitCommand('push'));
   lines.push(applyCommand);
   return [...notes, commandBlock('Commit and apply:', lines)];
+}
+
+/**
+ * Replaces `nextCommands` in a cluster that does not enable fleet-role. An adoption needs an inventory that matches the
+ * running roles, so the edit has to be set aside until then.
+ */
+export function adoptionCommands({ before, edits }: Draft, { cluster }: Move, initCommand: string): readonly Block[] {
+  const { checkout } = before;
+  const written = edits.map(({ path }) => path);
+  const notes = text(
+    `Wrote ${formatList(written)}. Do not commit this edit or run your playbook with it.`,
+    adviseAdoption(cluster),
+  );
+  const afterwards = text('After the adoption, run this move again.');
+  // A stash would also take the operator's own edits, or a whole inventory that was never committed.
+  const uncommitted = checkout.uncommitted();
+  if (written.some((path) => uncommitted.has(path)))
+    return [
+      ...notes,
+      commandBlock('Undo the edit by hand, and follow the steps of init:', [initCommand]),
+      ...afterwards,
+    ];
+  const stash = checkout.gitCommand('stash', 'push', '--include-untracked', '--', ...asArguments(checkout, written));
+  return [
+    ...notes,
+    commandBlock('Set the edit aside, and follow the steps of init:', [stash, initCommand]),
+    ...afterwards,
+  ];
 }
 
 /** The plan covered the whole working tree, such as an earlier move, so the commit has to include those edits too. */
@@ -67,10 +95,15 @@ function commitSubject({ from, to, isLost, isDeclared }: Move, editedEarlier: re
   return `Replace the ${isLost ? 'lost ' : ''}server ${from} with ${to}`;
 }
 
-function commitCommands(checkout: Checkout, paths: readonly string[], subject: string): readonly string[] {
+/** The paths as `gitCommand` needs them. */
+function asArguments(checkout: Checkout, paths: readonly string[]): readonly string[] {
   const fromCurrentDirectory = (path: string): string =>
     checkout.containsWorkingDirectory ? relative('.', resolve(checkout.root, path)) : path;
-  const files = [...new Set(paths)].map(fromCurrentDirectory);
+  return [...new Set(paths)].map(fromCurrentDirectory);
+}
+
+function commitCommands(checkout: Checkout, paths: readonly string[], subject: string): readonly string[] {
+  const files = asArguments(checkout, paths);
   return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
 }
 

@@ -8,7 +8,7 @@ import { changesRole, confirmationKey, isDisruptive } from '../../operations/ste
 import { failed, OK } from '../../operations/step-result.js';
 import { workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
-import type { ClusterPlan } from '../../plan/plan.js';
+import { type ClusterPlan, unguardedServers } from '../../plan/plan.js';
 import { restoresApi } from '../../plan/plan-steps.js';
 import { type Assessment, factsOf } from '../../reconcile/assess/assess.js';
 import type { StepCheck } from '../../reconcile/executor/apply-options.js';
@@ -62,6 +62,7 @@ function hasNothingToRecord(assessment: Assessment): boolean {
   // Disabling fleet-role deletes the record. The relation is `none` once there is no record.
   if (!input.desired.cluster.isEnabled) return intent.relation === 'none';
   const facts = factsOf(assessment);
+  if (!facts.isAdopted && unguardedServers(facts.state).length > 0) return true;
   // A rejoin that leaves work to an apply does not record its commit.
   if (rejoinTarget(intent) !== null && !isConverged(facts.state)) return true;
   return intent.relation === 'same' && isSameWork(storedWork(facts), workAfterSuccess(facts, input.baseCommit));

@@ -8,6 +8,7 @@ import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
 import { parseJoinUrl } from '../join-urls.js';
 import { toolOf } from '../tools/tools.js';
+import { assignRoles } from '../topology/assign-roles.js';
 import { describeSideEffects, predictRoleSideEffects } from '../topology/role-edit.js';
 import { CONNECTION_VARIABLES, ENDPOINT_VARIABLES, PREFIX } from '../variables.js';
 import { bootstrapUrl, type CauseFinder, nameRemovedHost } from './causes.js';
@@ -92,8 +93,41 @@ function roleWarning(compared: ComparedClusters, host: Host): readonly Warning[]
   const before = pairs.get(host.name);
   if (before === undefined || before.role === host.role || finder.ownRoleEdit(before, host) !== null) return [];
   const cause = finder.ofRole(before, host);
-  const message = `${withFormerName(host, pairs)} becomes ${withArticle(host.role)} as a side effect: ${cause.reason}. ${keepRoleAdvice(compared, host, before.role)}`;
+  const limit = findDisplacingLimit(compared, host);
+  const reason =
+    limit === null ? cause.reason : `${cause.reason}, and the limit ${PREFIX}max_servers is ${limit.current}`;
+  const advice = limit?.needed
+    ? `To keep it a server, raise that limit to ${limit.needed}.`
+    : keepRoleAdvice(compared, host, before.role);
+  const message = `${withFormerName(host, pairs)} becomes ${withArticle(host.role)} as a side effect: ${reason}. ${advice}`;
   return [{ code: 'role-moved', message, ...locateInHead(cause, host), hosts: [host.name] }];
+}
+
+interface ServerLimit {
+  readonly current: number;
+  /** The limit that keeps every displaced server; null if that would promote another host too. */
+  readonly needed: number | null;
+}
+
+/**
+ * With `max_servers: 3`, promoting two agents demotes two servers. Null unless a higher limit would keep this host a
+ * server. Also null if the edit lowers the limit, which is then reported as the cause.
+ */
+function findDisplacingLimit({ base, head, pairs, finder }: ComparedClusters, host: Host): ServerLimit | null {
+  const { hosts, servers, settings } = head;
+  if (host.role !== 'agent' || settings === null || settings.maxServers < (base.settings?.maxServers ?? 0)) return null;
+  const isDisplaced = (each: Host): boolean => {
+    const before = pairs.get(each.name);
+    return before?.role === 'server' && each.role === 'agent' && finder.ownRoleEdit(before, each) === null;
+  };
+  const rolesWith = (maxServers: number): ReadonlyMap<string, Role> =>
+    assignRoles(hosts, { ...settings, maxServers }).roles;
+  if (rolesWith(hosts.length).get(host.name) !== 'server') return null;
+
+  const needed = servers.length + hosts.filter(isDisplaced).length;
+  const raised = rolesWith(needed);
+  const helpsToRaise = hosts.every((each) => raised.get(each.name) === (isDisplaced(each) ? 'server' : each.role));
+  return { current: settings.maxServers, needed: helpsToRaise ? needed : null };
 }
 
 /**

@@ -127,11 +127,9 @@ function forwardGoals(facts: Facts, changes: readonly Change[], steps: readonly 
 }
 
 function adoptionGoal(facts: Facts, changes: readonly Change[], steps: readonly PlannedStep[]): readonly ApplyGoal[] {
-  const { members, state, hosts } = facts;
+  const { state, hosts } = facts;
   if (!state.observed.isLive) return changes.some(({ kind }) => kind === 'controller-on') ? [ADOPTION] : [];
-  // A record that could not be read may well exist.
-  const isRecordRead = members.apiServers.some(({ name }) => state.observed.servers.get(name)?.record.kind === 'known');
-  if (facts.isAdopted || !isRecordRead || runOf(state).kind === 'rejoin') return [];
+  if (!facts.isKnownUnadopted || runOf(state).kind === 'rejoin') return [];
   // A slow API leaves the plan without steps, although the adoption is still to come.
   const hasWork = steps.length > 0 || hosts.some((host) => host.unknownReadiness !== null);
   if (!hasWork) return [];

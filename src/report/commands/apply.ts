@@ -17,7 +17,7 @@ import { describeHowToApply } from '../summary/how-to-apply.js';
 import { describeAvailability, describeDisruption } from '../summary/impact.js';
 import { comparesNothing, explainNoSteps, suggestDryRun } from '../summary/no-steps.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
-import { describePurpose } from '../summary/purpose.js';
+import { describePurpose, describeUnfinishedAdoption } from '../summary/purpose.js';
 import { describeStepsDespiteRefusals } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
@@ -125,10 +125,17 @@ function describeForgottenHosts(report: RunReport, { forgottenHosts: hosts }: Cl
 }
 
 function summarizeApplied(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
-  const applied = `Applied: ${describePurpose(withoutRefusedGoals(plan))}`;
+  const applied = describeApplied(withoutRefusedGoals(plan));
   // The first line becomes the report's title, so a refusal precedes the result, and a warning follows it.
   if (plan.refusals.length > 0) return { body: [...firstFinding, applied] };
   return { body: [applied, ...describeForgottenHosts(report, plan), ...firstFinding] };
+}
+
+function describeApplied(plan: ClusterPlan): string {
+  const unfinished = describeUnfinishedAdoption(plan);
+  if (unfinished === null) return `Applied: ${describePurpose(plan)}`;
+  const purpose = plan.purpose.filter(({ kind }) => kind !== 'adopt');
+  return purpose.length === 0 ? unfinished : `${unfinished} Applied: ${describePurpose({ ...plan, purpose })}`;
 }
 
 /** The summary of steps that this run only shows: in a plan, a dry run or a drift check. */
@@ -144,9 +151,12 @@ export function summarizePlanned(
   } else {
     body.push(describePurpose(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
     if (!report.plan.observed && affectsNodes(plan)) body.push(OFFLINE_NOTICE);
+    const unfinished = describeUnfinishedAdoption(plan);
+    if (unfinished !== null) body.push(`${unfinished} This plan does not activate them.`);
   }
   const closing = [describeHowToApply(report, plan)];
-  return plan.preview ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
+  // The command that shows a draft does write its edit, and says itself what has to come first.
+  return plan.preview && !report.isDraft ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }
 
 export function affectsNodes({ impact: { drained, restarted, stopped, started } }: ClusterPlan): boolean {

@@ -11,7 +11,7 @@ import { count } from '../../text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { describeTopology } from '../sections/topology.js';
 import { isHostNote } from '../select-findings.js';
-import { describePurpose } from './purpose.js';
+import { describePurpose, describeUnfinishedAdoption } from './purpose.js';
 
 /** Returns its explanation, or null if it does not apply. */
 type Reason = (report: RunReport, plan: ClusterPlan) => string | null;
@@ -24,6 +24,7 @@ const REASONS: readonly Reason[] = [
   explainSkippedDriftCheck,
   explainEncryptedEdit,
   explainUnmanagedHosts,
+  (_report, plan) => describeUnfinishedAdoption(plan),
   explainVersionChange,
   explainPossibleAdoption,
   explainNeedlessRejoin,

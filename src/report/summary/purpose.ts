@@ -92,6 +92,12 @@ function describeAdoption({ isResumed }: Goal, { cluster, purpose, changes }: Pl
   return purpose.some(changesRoles) ? `Adopt ${cluster.name}.` : `Adopt ${cluster.name} with its current roles.`;
 }
 
+/** Null unless the adoption stays unrecorded after the plan's steps. A note says how to activate the guards. */
+export function describeUnfinishedAdoption({ cluster, adoptionAwaits }: ClusterPlan): string | null {
+  if (adoptionAwaits === undefined) return null;
+  return `The adoption of ${cluster.name} is unfinished until the guards are active on ${formatList(adoptionAwaits)}.`;
+}
+
 function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal, cluster: string): string {
   if (hosts.length === 0) return `Finish the ${kind} of ${cluster}.`;
   const order = hosts.length > 1 ? ', in that order' : '';

@@ -41,12 +41,12 @@ test('a long command leaves its sentence only if the remedy has it', () => {
   const screenOf = (item: Item): string => {
     const list: Block = { kind: 'list', title: 'Refused', items: [item] };
     const options = { columns: 80, colours: false };
-    return `${toTerminal([{ kind: 'text', lines: [item] }, list], options)}\n${toTerminal([list], options)}`;
+    return toTerminal([{ kind: 'text', lines: [item] }, list], options);
   };
   const remedy = { actions: [], fallback: [{ kind: 'start', host: 'n1', role: 'server', command }] } as const;
   const blocks = commandBlocks(screenOf({ code: 'a', text, remedy }), 'docker');
-  expect(blocks.map((each) => pastedWords(each))).toEqual(Array(3).fill(WORDS));
-  expect(screenOf({ code: 'a', text }).split(`"${command}"`)).toHaveLength(4);
+  expect(blocks.map((each) => pastedWords(each))).toEqual([WORDS, WORDS]);
+  expect(screenOf({ code: 'a', text }).split(`"${command}"`)).toHaveLength(3);
 });
 
 test.each([

@@ -2,7 +2,7 @@
 // because ncc's TypeScript loader does not support TypeScript 7 (vercel/ncc#1336).
 // The npm script must not be named `build`: npm would then leave a dead link after a global install from git.
 import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, rmSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -11,9 +11,25 @@ const run = (name, ...args) => execFileSync(`node_modules/.bin/${name}`, args, {
 // Stale files from an earlier build must not be shipped.
 for (const folder of ['lib', 'dist']) rmSync(folder, { recursive: true, force: true });
 await import('./own-words.mjs');
-run('tsc');
+// Node.js would read the comments at every start.
+run('tsc', '--removeComments');
 // ncc's cache outlives the clone and can inject code from another commit that was built at the same path.
-run('ncc', 'build', 'lib/index.js', '--no-cache', '-o', 'dist', '--license', 'licenses.txt');
+run('ncc', 'build', 'lib/index.js', '--no-cache', '-o', 'dist');
+writeLicenses();
 for (const file of globSync('src/**/*.{sh,yml,conf,txt}')) cpSync(file, file.replace('src', 'dist'));
 // The example's Dockerfile needs the script beside it. A symbolic link would be left out of the npm package.
 cpSync('src/node/node-entrypoint.sh', 'examples/node/node-entrypoint.sh');
+
+/**
+ * Each dynamic import makes chunks of its own, and ncc's list of licences then misses the packages in some of them. The
+ * list therefore comes from a second bundle, which imports the same packages statically.
+ */
+function writeLicenses() {
+  const imported = globSync('lib/**/*.js')
+    .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/(?:^import [^']*|\bimport\()'([^']+)'/gm)])
+    .map(([, name]) => name);
+  const packages = [...new Set(imported)].filter((name) => !/^(?:\.|node:)/.test(name)).sort();
+  writeFileSync('lib/packages.js', packages.map((name, index) => `export * as p${index} from '${name}';\n`).join(''));
+  run('ncc', 'build', 'lib/packages.js', '--no-cache', '--quiet', '-o', 'lib/packages', '--license', 'licenses.txt');
+  cpSync('lib/packages/licenses.txt', 'dist/licenses.txt');
+}

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-import { runAction } from './action/main.js';
 import { runCli } from './cli/main.js';
 import { describeUnsupportedNodeJs } from './cli/node-version.js';
 import { processLogger } from './github/logger.js';
+import { loadToolkit } from './github/toolkit.js';
 
 // A lost runner closes these pipes. Ignore the write errors so that a step in progress on a host can finish.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
@@ -22,8 +22,10 @@ if (args.length > 0) {
 } else if (isAtTerminal()) {
   process.exitCode = await runCli(['--help']);
 } else if (unsupported === null) {
+  const { runAction } = await import('./action/main.js');
   process.exitCode = await runAction();
 } else {
+  await loadToolkit();
   processLogger().error(unsupported);
   process.exitCode = 1;
 }

@@ -31,7 +31,8 @@ const codeOf = (path: string) =>
   readFileSync(join(SRC, path), 'utf8')
     .replace(/^\s*\/\*[\s\S]*?\*\//gm, '')
     .replace(/(^|\s)\/\/.*$/gm, '$1');
-const importsOf = (path: string) => [...codeOf(path).matchAll(/\bfrom '([^']+)';/g)].map(([, name = '']) => name);
+const importsOf = (path: string) =>
+  [...codeOf(path).matchAll(/\bfrom '([^']+)';|\bimport\([^')]*'([^']+)'/g)].map(([, name, lazy]) => name ?? lazy);
 const dependenciesOf = (path: string) =>
   importsOf(path).flatMap((name) => (name.startsWith('.') ? join(dirname(path), name).replace(/\.js$/, '.ts') : []));
 

@@ -1,5 +1,5 @@
 import * as core from '@actions/core';
-import { invoke } from '../commands/shared/invoke.js';
+import { loadToolkit } from '../github/toolkit.js';
 import { actionFilesUrl, releaseFilesUrl, workflowUrls } from '../github/urls.js';
 import { setManualRoot } from '../messages/manual.js';
 import { APPLY_RUN, type CurrentWorkflow, setWorkflow } from '../messages/workflow-form.js';
@@ -9,6 +9,7 @@ import { STATE, saveState } from './state.js';
 
 /** Runs the Action's main step, or its post step if the main step has already run. Returns the exit code. */
 export async function runAction(): Promise<number> {
+  await loadToolkit();
   if (core.getState(STATE.mainRan) !== '') {
     await cleanUp();
     return 0;
@@ -17,6 +18,7 @@ export async function runAction(): Promise<number> {
   setManualRoot(actionFilesUrl(process.env) ?? releaseFilesUrl() ?? '');
   setWorkflow(readWorkflow());
   const secretFiles: string[] = [];
+  const { invoke } = await import('../commands/shared/invoke.js');
   return invoke({
     readInput: core.getInput,
     onSecretFiles(paths) {

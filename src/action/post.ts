@@ -1,6 +1,5 @@
 import * as core from '@actions/core';
 import { closeAbandonedCheckRun } from '../github/check-run.js';
-import { connectGitHub } from '../github/client.js';
 import { maskSecret, processLogger } from '../github/logger.js';
 import { messageOf } from '../messages/errors.js';
 import { listSecretInputs } from '../settings/settings.js';
@@ -19,6 +18,7 @@ export async function cleanUp(): Promise<void> {
     }
   }
   const checkRun = core.getState(STATE.checkRun);
-  if (checkRun !== '')
-    await closeAbandonedCheckRun(connectGitHub(core.getInput('token'), { logger }), JSON.parse(checkRun), logger);
+  if (checkRun === '') return;
+  const { connectGitHub } = await import('../github/client.js');
+  await closeAbandonedCheckRun(connectGitHub(core.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
 import type { Logger } from '../messages/logger.js';
 import { removeDirectory } from '../system/remove-directory.js';
 import type { Options } from './arguments.js';
@@ -14,10 +15,13 @@ interface Roles {
 }
 
 const BEFORE: Roles = { servers: ['node1', 'node2', 'node3'], agents: ['node4', 'node5'] };
-const AFTER: Roles = { servers: ['node1', 'node3', 'node4'], agents: ['node2', 'node5'] };
+const AFTER: Roles = { servers: ['node1', 'node2', 'node4'], agents: ['node3', 'node5'] };
 
-/** Calls `plan` with the inputs that plan the example edit, and returns its exit code. */
-export async function runDemo(plan: (inputs: Options) => Promise<number>, logger: Logger): Promise<number> {
+/** Returns the exit code. */
+export async function runDemo(
+  { terminal, ...output }: Pick<FrontEnd, 'finish' | 'terminal'>,
+  logger: Logger,
+): Promise<number> {
   const repository = mkdtempSync(join(tmpdir(), 'fleet-role-demo-'));
   try {
     git(repository, 'init', '--quiet');
@@ -30,7 +34,16 @@ export async function runDemo(plan: (inputs: Options) => Promise<number>, logger
     logger.info(`+ ${describeRoles(AFTER)}`);
 
     const groups = { 'server-groups': 'server', 'agent-groups': 'agent' };
-    return await plan({ mode: 'plan', repository, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups });
+    const inputs: Options = { mode: 'plan', repository, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups };
+    const exitCode = await invoke({
+      ...output,
+      readInput: (name) => inputs[name] ?? '',
+      // There is nothing to merge, and the report of a draft does not advise that.
+      terminal: terminal && { ...terminal, blocksOf: (report) => terminal.blocksOf({ ...report, isDraft: true }) },
+    });
+    logger.info('Try two of your own hosts, in the repository that holds your inventory:');
+    logger.info('  fleet-role move SERVER AGENT --dry-run');
+    return exitCode;
   } finally {
     await removeDirectory(repository);
   }

@@ -1,7 +1,8 @@
 import type { Logger } from '../messages/logger.js';
 import type { Annotation } from '../report/formats/annotations.js';
 import type { Verdict } from '../report/verdict.js';
-import { describeApiError, type GitHub, isDenied } from './client.js';
+import { describeApiError, isDenied } from './api-errors.js';
+import type { GitHub } from './client.js';
 import { listMarkedRuns, type MarkedRun } from './lost-runs.js';
 
 /** The content of a check run, already truncated to GitHub's limits. */

@@ -2,8 +2,7 @@ import { getOctokit } from '@actions/github';
 import { retry } from '@octokit/plugin-retry';
 import { throttling } from '@octokit/plugin-throttling';
 import type { Logger } from '../messages/logger.js';
-import { option } from '../messages/option-names.js';
-import { type ApiError, isRateLimit, RateLimitGate } from './rate-limit.js';
+import { RateLimitGate } from './rate-limit.js';
 
 /** An authenticated REST and GraphQL client that retries transient errors and respects rate limits. */
 export type GitHub = ReturnType<typeof getOctokit>;
@@ -66,19 +65,4 @@ function throwGraphqlError(response: ApiResponse, request: object): void {
     const status = GRAPHQL_STATUS.get(type);
     if (status !== undefined) throw Object.assign(new Error(message), { status, request, response });
   }
-}
-
-/** Whether the token may not make the request, so that sending it again is pointless. */
-export function isDenied(error: unknown): boolean {
-  return [401, 403, 404].includes((error as ApiError).status ?? 0) && !isRateLimit(error as ApiError);
-}
-
-/** Describes an API error and its fix. `permission` is the token permission that the request needs. */
-export function describeApiError(error: unknown, permission: string): string {
-  const detail = (error as ApiError).message ?? String(error);
-  if (isRateLimit(error as ApiError)) return `GitHub's rate limit was exceeded (${detail}). Retry later.`;
-  if (isDenied(error)) {
-    return `GitHub denied access (${detail}). Add "permissions: ${permission}" to the job and use github.token as the ${option('token')}. Pull requests from a fork get a read-only token.`;
-  }
-  return `${detail}.`;
 }

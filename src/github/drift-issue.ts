@@ -10,7 +10,8 @@ import { isWorse } from '../diagnosis/views/drift.js';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import { optionValue } from '../messages/option-names.js';
-import { describeApiError, type GitHub } from './client.js';
+import { describeApiError } from './api-errors.js';
+import type { GitHub } from './client.js';
 import { shortHash } from './hashes.js';
 
 export interface DriftIssueOptions {

@@ -1,20 +1,21 @@
-import * as core from '@actions/core';
+import type { AnnotationProperties } from '@actions/core';
 import type { Logger, LogLocation } from '../messages/logger.js';
 import { escapeForLog } from '../report/formats/escape.js';
 import { layOutWithoutWrapping } from '../report/formats/paragraph.js';
 import type { TerminalOptions } from '../report/formats/terminal.js';
+import { toolkit } from './toolkit.js';
 
 /** Logs with workflow commands. Messages are escaped so that they cannot inject commands. */
 export const runnerLogger: Logger = {
-  debug: (message) => core.debug(escapeForLog(message)),
-  info: (message) => core.info(escapeForLog(message)),
-  notice: (message, at) => core.notice(escapeForLog(message), propertiesOf(at)),
-  warning: (message, at) => core.warning(escapeForLog(message), propertiesOf(at)),
-  error: (message, at) => core.error(escapeForLog(message), propertiesOf(at)),
+  debug: (message) => toolkit().debug(escapeForLog(message)),
+  info: (message) => writeLine(escapeForLog(message)),
+  notice: (message, at) => toolkit().notice(escapeForLog(message), propertiesOf(at)),
+  warning: (message, at) => toolkit().warning(escapeForLog(message), propertiesOf(at)),
+  error: (message, at) => toolkit().error(escapeForLog(message), propertiesOf(at)),
   group(name) {
-    if (isGroupOpen) core.endGroup();
+    if (isGroupOpen) toolkit().endGroup();
     isGroupOpen = name !== null;
-    if (name !== null) core.startGroup(oneLine(name));
+    if (name !== null) toolkit().startGroup(oneLine(name));
   },
 };
 let isGroupOpen = false;
@@ -22,16 +23,20 @@ let isGroupOpen = false;
 /** Logs plain lines with a compiler-style `file:line:` prefix. */
 export const terminalLogger: Logger = {
   debug: (message) => {
-    if (core.isDebug()) process.stderr.write(`debug: ${escapeForLog(message)}\n`);
+    if (process.env.RUNNER_DEBUG === '1') process.stderr.write(`debug: ${escapeForLog(message)}\n`);
   },
-  info: (message) => core.info(escapeForLog(message)),
+  info: (message) => writeLine(escapeForLog(message)),
   notice: (message, at) => writeDiagnostic('notice', message, at),
   warning: (message, at) => writeDiagnostic('warning', message, at),
   error: (message, at) => writeDiagnostic('error', message, at),
   group(name) {
-    if (name !== null) core.info(oneLine(name));
+    if (name !== null) writeLine(oneLine(name));
   },
 };
+
+function writeLine(text: string): void {
+  process.stdout.write(`${text}\n`);
+}
 
 function writeDiagnostic(level: string, message: string, at?: LogLocation): void {
   const location = at === undefined ? '' : `${oneLine(at.file)}${at.line === null ? '' : `:${at.line}`}: `;
@@ -39,7 +44,7 @@ function writeDiagnostic(level: string, message: string, at?: LogLocation): void
   process.stderr.write(`${location}${level}: ${title}${layOutWithoutWrapping(message, terminalOptions().columns)}\n`);
 }
 
-function propertiesOf(at: LogLocation | undefined): core.AnnotationProperties {
+function propertiesOf(at: LogLocation | undefined): AnnotationProperties {
   if (at === undefined) return {};
   return {
     // `@actions/core` escapes the path. Sanitizing it here would make it refer to a different file.
@@ -63,7 +68,7 @@ export function processLogger(): Logger {
 
 /** Does nothing outside a runner, where the masking command would print the secret. */
 export function maskSecret(secret: string): void {
-  if (isOnRunner()) core.setSecret(secret);
+  if (isOnRunner()) toolkit().setSecret(secret);
 }
 
 export function terminalOptions(): TerminalOptions {

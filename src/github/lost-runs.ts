@@ -8,7 +8,8 @@
 import type { Logger } from '../messages/logger.js';
 import { type ClusterPlan, hasBegunSteps } from '../plan/plan.js';
 import type { RunReport } from '../report/run-report.js';
-import { describeApiError, type GitHub } from './client.js';
+import { describeApiError } from './api-errors.js';
+import type { GitHub } from './client.js';
 import { shortHash } from './hashes.js';
 
 /** The check runs of one name, commit and GitHub App. */

@@ -1,9 +1,9 @@
-import * as core from '@actions/core';
 import { messageOf } from '../messages/errors.js';
 import type { Logger } from '../messages/logger.js';
 import type { Annotation, AnnotationLevel } from '../report/formats/annotations.js';
 import type { Result } from '../report/verdict.js';
 import { count } from '../text/sentences.js';
+import { toolkit } from './toolkit.js';
 
 /** The runner's limit for one step. */
 const RUNNER_ANNOTATIONS_PER_LEVEL = 10;
@@ -34,6 +34,7 @@ export interface Outputs {
 /** Does nothing without GITHUB_OUTPUT, because `@actions/core` would print the outputs instead. */
 export function writeOutputs(outputs: Outputs): void {
   if (!process.env.GITHUB_OUTPUT) return;
+  const core = toolkit();
   core.setOutput('result', outputs.result);
   core.setOutput('changed', outputs.changed);
   core.setOutput('plan', outputs.plan ?? '');
@@ -57,7 +58,7 @@ export async function writeJobSummary(markdown: string, logger: Logger): Promise
   if (!process.env.GITHUB_STEP_SUMMARY) return;
   try {
     // A failed write leaves its text in the buffer.
-    await core.summary.emptyBuffer().addRaw(markdown).write();
+    await toolkit().summary.emptyBuffer().addRaw(markdown).write();
   } catch (error) {
     logger.notice(`Cannot write the job summary: ${messageOf(error)}`);
   }

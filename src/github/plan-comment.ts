@@ -1,5 +1,6 @@
 import type { Logger } from '../messages/logger.js';
-import { describeApiError, type GitHub, isDenied } from './client.js';
+import { describeApiError, isDenied } from './api-errors.js';
+import type { GitHub } from './client.js';
 
 export interface PlanCommentOptions {
   readonly github: GitHub;

@@ -5,7 +5,8 @@
 import { showsRoleChange } from '../operations/step-properties.js';
 import type { Plan } from '../plan/plan.js';
 import type { Review } from '../state/cluster-state.js';
-import { describeApiError, type GitHub } from './client.js';
+import { describeApiError } from './api-errors.js';
+import type { GitHub } from './client.js';
 import { digest } from './hashes.js';
 
 // A plan records its role changes in the `text` of its check run, which holds no user text. Later versions read

@@ -9,9 +9,10 @@ import { escapeProse } from '../report/formats/escape.js';
 import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
 import type { Settings } from '../settings/settings.js';
+import { describeApiError } from './api-errors.js';
 import { type ApplyOutcome, checkRunId, defaultCheckName, findApplyOutcome } from './apply-outcome.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
-import { connectGitHub, describeApiError } from './client.js';
+import { connectGitHub } from './client.js';
 import { type Drift, type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from './drift-issue.js';
 import type { RunContext } from './events.js';
 import { shortHash } from './hashes.js';
@@ -38,6 +39,11 @@ export interface Workflow {
   commentPlan(report: RunReport): Promise<void>;
   /** Replaces the plan in an existing comment, which no longer describes the pull request. */
   commentFailure(failure: Failure): Promise<void>;
+}
+
+/** The payload of the event that started the workflow. */
+export function readPayload(): typeof context.payload {
+  return context.payload;
 }
 
 /** Returns null outside a workflow or without a token. */

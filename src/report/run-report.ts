@@ -24,7 +24,7 @@ export interface RunReport {
   readonly repeat?: string;
   /** The head is the working tree, including uncommitted edits. */
   readonly isWorkTree: boolean;
-  /** Set by `move` for an edit that it has not written yet. It says how to apply the edit, so the summary does not. */
+  /** Set by `move` and `demo` for an edit that is not in the user's repository. They give the next step themselves. */
   readonly isDraft?: boolean;
   /** All inventory files are identical at the base and the head. */
   readonly sameInventory: boolean;

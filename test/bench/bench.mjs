@@ -98,6 +98,10 @@ function limit(what, value, maximum) {
 try {
   git('init', '--quiet');
   console.log('| Case | Wall time | CPU time | Peak memory |\n| --- | --- | --- | --- |');
+  const [node, help] = measure(
+    { title: 'Node.js alone', command: [process.execPath, '--print', '1'], expected: '1' },
+    { title: '`--help`', command: [process.execPath, bundle, '--help'], expected: 'Usage:' },
+  );
   const [small] = measure(plan('Move a server, 30 hosts', 30, [0, 1, 3]));
   measure(plan('Move a server, 500 hosts', 500, [0, 1, 3]));
   const [large, ansible] = measure(plan('Move a server, 1,000 hosts', 1000, [0, 1, 3]), {
@@ -112,6 +116,7 @@ try {
   );
   const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1));
   console.log();
+  limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 7);
   limit('Seconds for 30 hosts', small.seconds, 1.5);
   limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);

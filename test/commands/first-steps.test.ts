@@ -75,3 +75,12 @@ test('a status keeps the path of a snapshot on one line', async () => {
   const session = await unadopted({ prefix, inventory: INVENTORY.replace(/node(?=\d)/g, prefix) });
   expect(await session.run('status')).toMatch(/^\/var\/\S+\/etcd-snapshot-k3s-control-plane-\d-\d{10}$/m);
 });
+
+test('the demo ends with a trial that works without any set-up', async () => {
+  const session = await unadopted();
+  const demo = await session.run('demo');
+  expect(demo).not.toContain('Merge');
+  const [, trial] = /fleet-role (.*)$/.exec(demo);
+  expect(await session.run(trial.replace('SERVER AGENT', 'node3 node4'))).toContain('Promote node4');
+  expect(session.shell('git status --porcelain')).toBe('');
+});

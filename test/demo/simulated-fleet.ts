@@ -1,6 +1,7 @@
 import type { Clients } from '../../src/reconcile/clients.js';
 import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
 import { advance, Simulation } from '../model/clients.js';
+import { crashLoop } from '../model/events.js';
 import { type State, votersOf } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
 
@@ -25,6 +26,11 @@ export class SimulatedFleet {
     const voters = votersOf(state, 0).map(({ host }) => host);
     const agents = Object.entries(state.machines).flatMap(([name, { agent }]) => (agent === 'runs' ? [name] : []));
     return `etcd voters: ${voters.join(', ')}; agents: ${agents.join(', ')}`;
+  }
+
+  /** From now on, k3s crashes whenever it starts as a server on this host. */
+  breakServer(host: string): void {
+    this.#simulation.state = crashLoop(this.#simulation.state, host, 'server');
   }
 
   /** The clients for a run that applies `target`. */

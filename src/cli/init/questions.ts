@@ -11,8 +11,7 @@ export interface Questions {
 
 /** Prompts on standard error. Each throws a UserError after Ctrl-C. */
 export async function createQuestions(): Promise<Questions> {
-  // Evaluated on demand, because the library would fail on an old Node.js before the version check.
-  const { confirm, select, text } = await import(/* webpackMode: "eager" */ '@clack/prompts');
+  const { confirm, select, text } = await import('@clack/prompts');
   const output = process.stderr;
   const options = (Object.keys(NETWORKS) as Network[]).map((value) => ({ value, label: NETWORKS[value] }));
   return {

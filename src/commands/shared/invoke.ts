@@ -1,5 +1,4 @@
 import { tmpdir } from 'node:os';
-import { context } from '@actions/github';
 import type { OpenCheckRun } from '../../github/check-run.js';
 import { type Payload, readEvent } from '../../github/events.js';
 import { isOnRunner, maskSecret, processLogger, terminalOptions } from '../../github/logger.js';
@@ -10,7 +9,7 @@ import {
   publishReport,
   publishSkipped,
 } from '../../github/publish.js';
-import { connectWorkflow, type Workflow } from '../../github/workflow.js';
+import type { Workflow } from '../../github/workflow.js';
 import { messageOf, UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
 import { messagesUrl } from '../../messages/manual.js';
@@ -49,7 +48,10 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   const logger = processLogger();
   const signal = handleInterrupts(logger);
   let workflow: Workflow | null = null;
-  const pullRequest = context.payload.pull_request?.number;
+  // The GitHub client is slow to load, and only a workflow run has a use for it.
+  const github = process.env.GITHUB_EVENT_NAME ? await import('../../github/workflow.js') : null;
+  const payload = github?.readPayload() ?? {};
+  const pullRequest = payload.pull_request?.number;
   const destinations = (): Destinations => ({
     checkRun: workflow?.checkRun ?? null,
     loggedBlocks: terminal?.blocksOf,
@@ -61,12 +63,12 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   try {
     const settings = readSettings(readInput);
     for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
-    const event = readEvent(process.env, context.payload as object as Payload, settings);
+    const event = readEvent(process.env, payload as object as Payload, settings);
     if (event.kind === 'nothing') {
       await publishSkipped(event.reason, destinations());
       return 0;
     }
-    workflow = connectWorkflow(settings, event, logger, signal, onCheckRun);
+    workflow = github?.connectWorkflow(settings, event, logger, signal, onCheckRun) ?? null;
     const checkRun = workflow?.checkRun ?? null;
     // Only commands that change hosts run long enough to need a check run in progress.
     if (changesHosts(event.mode) && !settings.dryRun) {

@@ -2,7 +2,7 @@ import { isLoopback } from '../../fleet/join-urls.js';
 import { withoutBrackets } from '../../fleet/topology/connection.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import { sha256 } from '../sha256.js';
-import { download } from './download.js';
+import type { DownloadOptions } from './download.js';
 
 const GITHUB_RELEASES = 'https://github.com/k3s-io/k3s/releases/download';
 
@@ -43,7 +43,7 @@ export function openReleases(base = GITHUB_RELEASES, signal?: AbortSignal): Rele
   const urlOf = (version: string, file: string): string => `${base}/${encodeURIComponent(version)}/${file}`;
 
   const fetchOnce = (url: string, maxBytes: number): Promise<Known<Buffer>> => {
-    const pending = downloads.get(url) ?? download(url, { maxBytes, signal });
+    const pending = downloads.get(url) ?? loadAndDownload(url, { maxBytes, signal });
     downloads.set(url, pending);
     return pending;
   };
@@ -72,4 +72,10 @@ export function openReleases(base = GITHUB_RELEASES, signal?: AbortSignal): Rele
       return unknown(`${url} does not match its checksum in sha256sum-${architecture}.txt`);
     },
   };
+}
+
+/** The HTTP client is slow to load, and most runs download nothing. */
+async function loadAndDownload(url: string, options: DownloadOptions): Promise<Known<Buffer>> {
+  const { download } = await import('./download.js');
+  return download(url, options);
 }

@@ -1,0 +1,57 @@
+// Prepares the terminal for a parsed command line, and dispatches to the command.
+
+import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
+import type { Logger } from '../messages/logger.js';
+import { setFrontEnd } from '../messages/option-names.js';
+import { planToJson } from '../report/formats/plan-json.js';
+import type { Options } from './arguments.js';
+import { runDemo } from './demo.js';
+import { prepareFrontEnd } from './front-end.js';
+import { givenOptions } from './given-options.js';
+import { createOutput, reserveStdout } from './output.js';
+
+/** The results that --detailed-exitcode reports with the exit code 2: changes, drift or an unhealthy status. */
+const RESULTS_WITH_EXIT_CODE_2: readonly string[] = ['planned', 'applied', 'drifted', 'unhealthy'];
+
+/** @param usesShortOption whether the inventory was given as `-i`, and not as `--inventory`. */
+export async function runCommand(options: Options, usesShortOption: boolean, logger: Logger): Promise<number> {
+  // Messages suggest commands, which must reach the same cluster: after `fleet-role status -i prod`, the suggestion is
+  // `fleet-role apply -i prod`. The options are known only after parsing, so this second call adds them to the setting.
+  const given = givenOptions(options, usesShortOption);
+  setFrontEnd('cli', given.forCommand);
+  const finish = createFinish(options);
+  const { confirm, terminal } = createOutput(options, logger, given.retry);
+
+  // The demo has its own repository, so it reads none of the operator's settings or passwords.
+  if (options.mode === 'demo') return runDemo({ finish, terminal }, logger);
+
+  // Resolves the paths and credentials, and may ask for passwords. A command reads its inputs from the result.
+  const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
+  switch (options.mode) {
+    case 'init': {
+      const { runInit } = await import('./init/init.js');
+      return runInit(options, context, logger);
+    }
+    case 'export': {
+      const { runExport } = await import('./export/export.js');
+      return runExport(options, context, logger);
+    }
+    case 'move': {
+      const { runMove } = await import('./move/move.js');
+      return runMove(options, { ...context, terminal }, given, logger);
+    }
+    default:
+      // The remaining commands, such as plan and apply, are shared with the Action. `invoke` runs them.
+      return invoke({ ...context, finish, terminal });
+  }
+}
+
+/** Returns what runs after the report is published: it prints the JSON of --json, and chooses the exit code. */
+function createFinish(options: Options): NonNullable<FrontEnd['finish']> {
+  const writeJson = options.json ? reserveStdout() : null;
+  return (report, { result, exitCode }) => {
+    writeJson?.(`${JSON.stringify(report.status ?? planToJson(report.plan), null, 2)}\n`);
+    if (options['detailed-exitcode'] && RESULTS_WITH_EXIT_CODE_2.includes(result)) return 2;
+    return exitCode;
+  };
+}

@@ -1,0 +1,45 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { root } from './docs/markdown.js';
+import { command } from './helpers/command.js';
+
+/** Makes Node.js print each module that it loads. */
+const TRACE = `import { registerHooks } from 'node:module';
+registerHooks({ load(url, context, next) { console.log(url); return next(url, context); } });`;
+
+const read = (file) => readFileSync(join(root, 'dist', file), 'utf8');
+/** The bundler marks the modules in a chunk with comments. */
+const packagesIn = (text) =>
+  [...text.matchAll(/MODULE: .*node_modules\/((?:@[^/]+\/)?[^/]+)/g)].map(([, name]) => name);
+
+async function codeLoadedBy(word) {
+  const trace = `--import=data:text/javascript,${encodeURIComponent(TRACE)}`;
+  const output = await command('env', [
+    '-i',
+    `PATH=${process.env.PATH}`,
+    process.execPath,
+    trace,
+    join(root, 'dist/index.js'),
+    word,
+  ]);
+  return [...output.matchAll(/^file:.*\/(.*index\.js)$/gm)].map(([, file]) => read(file)).join('');
+}
+
+test('the help loads no planner, and a plan in a terminal loads no HTTP client', async () => {
+  const [help, plan] = [await codeLoadedBy('--help'), await codeLoadedBy('demo')];
+  expect([help, plan].map((code) => code.includes('function makePlan('))).toEqual([false, true]);
+  expect(packagesIn(plan)).toContain('yaml');
+  expect(packagesIn(plan).filter((name) => /undici|@octokit|@actions\/(?:core|github)/.test(name))).toEqual([]);
+});
+
+test('the packages of every chunk have their licence in the bundle', () => {
+  const packages = new Set(
+    globSync('*.js', { cwd: join(root, 'dist') })
+      .map(read)
+      .flatMap(packagesIn),
+  );
+  const lines = read('licenses.txt').split('\n');
+  expect(packages).toContain('@actions/core');
+  expect([...packages].filter((name) => !lines.includes(name))).toEqual([]);
+});

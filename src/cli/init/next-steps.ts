@@ -22,7 +22,7 @@ import { headscalePolicySteps } from './headscale-steps.js';
 import { keyCommands } from './key-commands.js';
 import type { Access } from './logins.js';
 import { networkSteps } from './network-steps.js';
-import { PLACEHOLDER_ACTION } from './own-action.js';
+import { isUnpushed, PLACEHOLDER_ACTION } from './own-action.js';
 import { pinSteps, protectionSteps } from './security-steps.js';
 import { sopsSteps } from './sops-steps.js';
 import { applyCommand } from './terminal-steps.js';
@@ -48,7 +48,7 @@ export function nextSteps(
   steps.push(
     ...otherRemoteSteps(project, spec, repository),
     ...directorySteps(project),
-    ...placeholderSteps(spec, names),
+    actionStep(spec, names),
     ...pinSteps(workflow, names.path),
     ...sopsSteps(project, spec, names),
     ...composeFileSteps(project),
@@ -82,10 +82,20 @@ function otherRemoteSteps({ checkout }: Project, { branch }: WorkflowSpec, repos
   return [[text]];
 }
 
-function placeholderSteps({ action }: WorkflowSpec, { path }: Names): readonly Step[] {
-  if (action !== PLACEHOLDER_ACTION) return [];
-  const text = `Replace ${PLACEHOLDER_ACTION} in ${path} with fleet-role's repository and the full commit SHA of a release, or run init again with --action.`;
-  return [[text]];
+/** If GitHub cannot download the action, the job fails before fleet-role starts and could explain why. */
+function actionStep({ action }: WorkflowSpec, { path }: Names): Step {
+  const allowAccess = (repository: string): string =>
+    `If ${repository} is private, allow access under its Settings > Actions > General > Access. Only its owner's private repositories can then use it.`;
+  if (action === PLACEHOLDER_ACTION) {
+    return [
+      `Replace ${PLACEHOLDER_ACTION} in ${path} with fleet-role's repository on GitHub and the full SHA of any commit that has been pushed there, or run init again with --action. ${allowAccess('that repository')}`,
+    ];
+  }
+  const [repository = '', ref = ''] = action.split('@');
+  if (!isUnpushed(repository, ref)) return [allowAccess(repository)];
+  return [
+    `Push commit ${ref.slice(0, 12)} to ${repository}, or run init again with --action and any pushed commit. The workflow uses that commit, but your clone of fleet-role shows it on no branch of origin. ${allowAccess(repository)}`,
+  ];
 }
 
 /** The SSH user comes from this workstation's defaults. Ansible may find another in an encrypted file or a plugin. */

@@ -12,12 +12,24 @@ export function isActionReference(text: string): boolean {
 
 /** The `uses:` value for this copy of fleet-role: the commit of a clone or of a release's tarball, or else a tag. */
 export function ownAction(): string | null {
-  const installation = new Checkout(dirname(dirname(realpathSync(process.argv[1] ?? '.'))));
-  if (installation.stat('.git') && installation.stat('action.yml')) {
-    const origin = gitHubName(installation.git('remote', 'get-url', 'origin'));
-    const commit = installation.git('rev-parse', 'HEAD');
-    if (origin !== null && commit !== null) return `${origin}@${commit}`;
-  }
+  const clone = ownClone();
+  const commit = clone?.checkout.git('rev-parse', 'HEAD');
+  if (clone && commit) return `${clone.origin}@${commit}`;
   const release = ownRelease();
   return release && `${release.repository}@${release.ref}`;
+}
+
+/** Whether this copy is a clone of `repository` that has the commit, but knows of no branch there that contains it. */
+export function isUnpushed(repository: string, commit: string): boolean {
+  const clone = ownClone();
+  if (clone?.origin !== repository || !/^[0-9a-f]{40}$/.test(commit)) return false;
+  return clone.checkout.git('for-each-ref', '--contains', commit, 'refs/remotes/origin') === '';
+}
+
+/** Null unless this copy runs from a clone whose origin is on GitHub. */
+function ownClone(): { readonly checkout: Checkout; readonly origin: string } | null {
+  const checkout = new Checkout(dirname(dirname(realpathSync(process.argv[1] ?? '.'))));
+  if (!checkout.stat('.git') || !checkout.stat('action.yml')) return null;
+  const origin = gitHubName(checkout.git('remote', 'get-url', 'origin'));
+  return origin === null ? null : { checkout, origin };
 }

@@ -1,24 +1,39 @@
 // Conventional Commits determine the version. A release commits it with the changelog, tags vX.Y.Z, attaches the
 // tarball and moves the major tag.
 // Pass this file by absolute path, so that semantic-release resolves the plugins next to it.
+
+const repository = `${process.env.GITHUB_SERVER_URL}/${process.env.GITHUB_REPOSITORY}`;
+
+// GitHub rejects a description of more than 125,000 characters. The tag has been pushed by then, so a second run would
+// publish nothing.
+const releaseBodyTemplate = `<% if (nextRelease.notes.length <= 30000) { %><%= nextRelease.notes %>
+<% } else { %>The [changelog](${repository}/blob/<%= nextRelease.gitTag %>/CHANGELOG.md) lists the changes.
+<% } %>
+To pin a workflow to this release:
+
+~~~yaml
+- uses: ${process.env.GITHUB_REPOSITORY}@<%= nextRelease.gitHead %> # <%= nextRelease.gitTag %>
+~~~
+`;
+
 export default {
   branches: ['main'],
   // The default, `repository` in package.json, names the source of the last release, which a fork inherits.
-  repositoryUrl: `${process.env.GITHUB_SERVER_URL}/${process.env.GITHUB_REPOSITORY}.git`,
+  repositoryUrl: `${repository}.git`,
   // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
   tagFormat: 'v${version}',
   plugins: [
     ['@semantic-release/commit-analyzer', { preset: 'conventionalcommits' }],
-    ['@semantic-release/release-notes-generator', { preset: 'conventionalcommits' }],
+    ['./changes.mjs', { preset: 'conventionalcommits' }],
     '@semantic-release/changelog',
     // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
     ['@semantic-release/exec', { prepareCmd: 'bash .github/release/set-version.sh "${nextRelease.version}"' }],
     [
       '@semantic-release/git',
       {
-        assets: ['CHANGELOG.md', 'package.json', 'package-lock.json'],
+        assets: ['CHANGELOG.md', 'README.md', 'package.json', 'package-lock.json'],
         // biome-ignore lint/suspicious/noTemplateCurlyInString: semantic-release fills it in
-        message: 'chore(release): ${nextRelease.version} [skip ci]\n\n${nextRelease.notes}',
+        message: 'chore(release): ${nextRelease.version} [skip ci]',
       },
     ],
     ['@semantic-release/exec', { prepareCmd: 'bash .github/release/pack.sh' }],
@@ -27,6 +42,7 @@ export default {
       '@semantic-release/github',
       {
         assets: ['fleet-role-*.tgz'],
+        releaseBodyTemplate,
         successComment: false,
         failComment: false,
         failTitle: false,

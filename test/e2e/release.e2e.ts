@@ -8,16 +8,19 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { command } from '../helpers/command.js';
 import { runLoopbackOnly } from '../helpers/loopback-only.js';
+import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { ROOT, Workstation } from '../helpers/workstation.js';
 
 // Rehearses the last step of release.yml against a local remote.
 
 const TOOLS = '.github/release/node_modules';
 const REMOTE = 'https://github.example/octo/fleet-role.git';
+/** GitHub rejects a release whose description has more characters. */
+const BODY_LIMIT = 125_000;
 
 /** GitHub's endpoints for releases. As with immutable releases, only a draft accepts assets. */
 async function startReleaseApi() {
-  const releases: { tag_name: string; draft: boolean; assets: Record<string, Buffer> }[] = [];
+  const releases: { tag_name: string; body: string; draft: boolean; assets: Record<string, Buffer> }[] = [];
   const server = createServer(async (request, response) => {
     const { origin, pathname, searchParams } = new URL(request.url, `http://${request.headers.host}`);
     const body = await buffer(request);
@@ -27,6 +30,9 @@ async function startReleaseApi() {
     const release = releases[Number(/\d+/.exec(pathname)) - 1];
     if (route === 'GET') {
       return reply(200, { full_name: 'octo/fleet-role', clone_url: REMOTE, permissions: { push: true } });
+    }
+    if (!route.endsWith('/assets') && JSON.parse(String(body) || '{}').body?.length > BODY_LIMIT) {
+      return reply(422, { message: `body is too long (maximum is ${BODY_LIMIT} characters)` });
     }
     if (route === 'POST /releases') {
       const id = releases.push({ ...JSON.parse(String(body)), assets: {} });
@@ -42,14 +48,46 @@ async function startReleaseApi() {
   return { releases, port: server.address().port };
 }
 
-test('a release sets the version, moves the major tag and attaches a tarball that installs', async () => {
+/** Adds so many fixes to main that a list of them exceeds GitHub's limit. */
+async function addLongHistory(user: Workstation): Promise<void> {
+  const commits = Array.from({ length: 740 }, (_, index) => {
+    const message = `fix(plan): correct case ${index}, with a subject as long as the project's average`;
+    return `commit refs/heads/main\ncommitter test <test@example.org> now\ndata ${message.length}\n${message}\n`;
+  });
+  const input = `reset refs/heads/main\nfrom ${await user.git('rev-parse', 'HEAD')}\n${commits.join('')}`;
+  await command('git', ['-C', user.repository, 'fast-import', '--quiet', '--date-format=now'], { input });
+}
+
+test.each([
+  [['package-lock.json', 'dist/chunk.js'], 'patch'],
+  [['package-lock.json'], null],
+  [['dist/chunk.js'], null],
+])('without a fix or a feature, a change of %j gives the release type %s', async (paths, type) => {
+  const { analyzeCommits, generateNotes } = await import(join(ROOT, '.github/release/changes.mjs'));
+  const user = await Workstation.create();
+  onTestFinished(() => user.close());
+  const lastRelease = { gitHead: await user.commit({}) };
+  const gitHead = await user.commit(Object.fromEntries(paths.map((path) => [path, 'updated'])));
+  const context = {
+    cwd: user.repository,
+    options: { repositoryUrl: REMOTE },
+    commits: [{ hash: gitHead, message: 'build(deps): bump yaml' }],
+    lastRelease,
+    nextRelease: { version: '1.0.1' },
+  };
+  expect(analyzeCommits({}, context)).toBe(type);
+  const notes = await generateNotes({ preset: 'conventionalcommits' }, context);
+  expect(notes.includes('### Dependencies'), notes).toBe(type !== null);
+});
+
+test('a release of any length sets the version, moves the major tag and attaches a tarball that installs', async () => {
   expect(existsSync(join(ROOT, TOOLS)), 'run "npm ci --ignore-scripts --prefix .github/release"').toBe(true);
   const { releases, port } = await startReleaseApi();
   const user = await Workstation.create();
   onTestFinished(() => user.close());
   const { files } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'));
   const filter = (path: string) => path !== join(ROOT, TOOLS);
-  for (const path of [...files, 'package.json', 'package-lock.json', '.github']) {
+  for (const path of [...files, 'README.md', 'package.json', 'package-lock.json', '.github']) {
     await cp(join(ROOT, path), join(user.repository, path), { recursive: true, verbatimSymlinks: true, filter });
   }
   const remote = join(user.home, 'remote.git');
@@ -74,11 +112,7 @@ test('a release sets the version, moves the major tag and attaches a tarball tha
   }).map((pair) => pair.join('='));
   const step = ['env', '-i', '-C', user.repository, ...variables, 'bash', '-ec', jobs.release.steps.at(-1).run];
 
-  for (const [message, version] of [
-    ['feat: plan role changes', '1.0.0'],
-    ['fix: correct a message', '1.0.1'],
-  ]) {
-    await user.git('commit', '--allow-empty', '--message', message);
+  async function release(version: string) {
     await user.git('push', 'origin', 'main');
     const { code, stdout, stderr } = await runLoopbackOnly([{ host: '127.0.0.1', port }], step, { timeout: 600_000 });
     expect(code, stdout + stderr).toBe(0);
@@ -93,8 +127,31 @@ test('a release sets the version, moves the major tag and attaches a tarball tha
     await user.install(join(user.home, name));
     expect((await user.run(['--version'])).stdout).toBe(`${version}\n`);
     const packed = await command('tar', ['-xOf', join(user.home, name), 'package/package.json']);
-    expect(JSON.parse(packed).gitHead).toBe(await user.git('-C', remote, 'rev-parse', `v${version}^{commit}`));
+    const commit = await user.git('-C', remote, 'rev-parse', `v${version}^{commit}`);
+    expect(JSON.parse(packed).gitHead).toBe(commit);
+    const notes = releases.at(-1).body;
+    expect(notes).toContain(`uses: octo/fleet-role@${commit} # v${version}\n`);
+    const readme = await user.git('-C', remote, 'show', 'v1:README.md');
+    expect(new Set(readme.match(/(?<=uses: )\S+\/fleet-role@.*/g))).toEqual(new Set([`octo/fleet-role@v${version}`]));
+    // The other tests must get the same workflows from a released README.
+    expect(readmeWorkflows(readme)).toEqual(readmeWorkflows());
     // Each job has a new checkout.
     await user.git('clean', '--force', name);
+    return { notes, changelog: await user.git('-C', remote, 'show', 'v1:CHANGELOG.md') };
   }
+
+  await user.git('commit', '--message', 'feat: plan role changes');
+  await addLongHistory(user);
+  const first = await release('1.0.0');
+  for (const text of [first.notes, first.changelog]) {
+    expect(text).toContain('the first release');
+    expect(text).toContain('(https://github.example/octo/fleet-role/blob/v1.0.0/README.md)');
+    expect(text.length).toBeLessThan(1000);
+  }
+
+  await addLongHistory(user);
+  const second = await release('1.0.1');
+  expect(second.notes).toContain('https://github.example/octo/fleet-role/blob/v1.0.1/CHANGELOG.md');
+  expect(second.changelog.length).toBeGreaterThan(BODY_LIMIT);
+  expect(second.changelog).toContain(first.changelog);
 });

@@ -8,6 +8,7 @@ import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '../../src/operations/re
 import { CHECK_CODES } from '../../src/preflight/check.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { tryCommand } from '../helpers/command.js';
+import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { workflowProblems } from '../helpers/workflow-schema.js';
 import { Workstation } from '../helpers/workstation.js';
 import { anchorsOf, blocks, read, root } from './markdown.js';
@@ -17,6 +18,8 @@ import { anchorsOf, blocks, read, root } from './markdown.js';
 const readme = read('README.md');
 const pages = [
   'README.md',
+  '.github/CONTRIBUTING.md',
+  '.github/SECURITY.md',
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(md|json)$/.test(name))
     .map((name) => `docs/${name}`),
@@ -33,7 +36,7 @@ interface Step {
   readonly with?: Readonly<Record<string, string>>;
 }
 
-test.each(blocks('yaml', readme + read('docs/recovery.md')).filter((text) => /^jobs:/m.test(text)))(
+test.each([...readmeWorkflows(), ...blocks('yaml', read('docs/recovery.md'))].filter((text) => /^jobs:/m.test(text)))(
   'documented workflow %# is valid for GitHub and fleet-role',
   (text) => {
     expect(workflowProblems(text)).toEqual([]);

@@ -36,6 +36,11 @@ interface Workflow {
   readonly jobs: Readonly<Record<string, Job>>;
 }
 
+const EXTRA_PERMISSIONS: Readonly<Record<string, Job['permissions']>> = {
+  release: { contents: 'write' },
+  codeql: { actions: 'read', 'security-events': 'write' },
+};
+
 const files = readdirSync(folder).map((name) => `.github/workflows/${name}`);
 const scripts = ['.ci', '.github', 'src', 'examples'].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -71,7 +76,7 @@ describe('the workflows of this repository', () => {
       expect(workflow.permissions).toEqual({});
       expect(workflow.concurrency?.group).toMatch(/\S/);
       for (const [name, job] of Object.entries(workflow.jobs)) {
-        expect(job.permissions).toEqual({ contents: name === 'release' ? 'write' : 'read' });
+        expect(job.permissions).toEqual({ contents: 'read', ...EXTRA_PERMISSIONS[name] });
         // A reusable workflow sets its own timeouts.
         if (job.uses === undefined) expect(job['timeout-minutes']).toBeLessThanOrEqual(180);
       }
@@ -146,7 +151,7 @@ describe('a release', () => {
     const { default: config } = (await import(path)) as { default: { branches: string[]; plugins: unknown[] } };
     expect(config.branches).toEqual(['main']);
     for (const plugin of config.plugins.flatMap((one) => (Array.isArray(one) ? [one[0]] : [one]))) {
-      expect(Object.keys(devDependencies)).toContain(plugin);
+      expect([...Object.keys(devDependencies), './changes.mjs']).toContain(plugin);
     }
   });
 

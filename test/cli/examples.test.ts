@@ -21,7 +21,7 @@ test.each(commands.map((command) => [command.name(), command] as const))(
       .outputHelp();
     const [, section = ''] = help.split(/\n(?:Examples|Options):\n/);
     expect(section.split('\n').filter(({ length }) => length > 80)).toEqual([]);
-    const lines = section.replaceAll('\\\n', '').match(/^ +[^ #].*/gm) ?? [];
+    const lines = section.replaceAll('\\\n', '').match(/^ {4}.*/gm) ?? [];
     expect(lines).not.toEqual([]);
     for (const line of lines) {
       const [program, ...args] = split(line.replace(/ > \S+$/, ''));

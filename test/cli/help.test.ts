@@ -8,17 +8,19 @@ function printedBy(line: string): string {
   return write.mock.calls.map(([text]) => text).join('');
 }
 
-test('the help opens with the main job, groups the commands, and ends with the manual', () => {
+test('the help opens with init and the main job, groups the commands, and ends with the manual', () => {
   const help = printedBy('--help');
   expect(help.match(/^\w[^:\n]*(?=:)/gm)).toEqual([
     'Usage',
-    'To add, remove, promote or demote a node, edit the inventory and apply it',
+    'To start, set up the repository and follow the steps that this prints',
+    'For example, to swap the server node3 with the agent node4',
     'Everyday commands',
     'Maintenance commands',
     'Repair commands',
     'Setup commands',
     'Manual',
   ]);
+  expect(help.match(/(?<=^ +fleet-role )\w+/gm)).toEqual(['init', 'move', 'plan', 'apply']);
   expect(help.split('\n').filter(({ length }) => length > 80)).toEqual([]);
 });
 

@@ -106,7 +106,7 @@ test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () =
   const lines = [
     ...blocks('sh', readme)
       .join('')
-      .matchAll(/^fleet-role (.*?) +#/gm),
+      .matchAll(/^fleet-role (.*)/gm),
   ];
   expect(lines).toHaveLength(3);
   for (const [, words = ''] of lines) {

@@ -1,0 +1,1024 @@
+export const id = 205;
+export const ids = [205];
+export const modules = {
+
+/***/ 52337:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   F: () => (/* binding */ readAnsibleConfig),
+/* harmony export */   f: () => (/* binding */ isFile)
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79866);
+
+
+
+function readAnsibleConfig(starts, logger) {
+    const personalFiles = [(0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
+    const file = findConfigFile(starts, personalFiles, logger);
+    const values = parseConfig(file === undefined ? '' : (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(file, 'utf8'));
+    return (key, section = 'defaults') => {
+        const variable = `ANSIBLE_${key.toUpperCase()}`;
+        const override = process.env[variable];
+        if (override)
+            return { value: override, path: (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(override), source: variable, isTrusted: true };
+        const value = values.get(`${section}.${key}`);
+        if (!value || file === undefined)
+            return null;
+        const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(value.replace(/^\$(?:HOME|\{HOME\})(?=\/)/, '~'), (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(file));
+        return { value, path, source: `${key} in ${file}`, isTrusted: personalFiles.includes(file) };
+    };
+}
+function findConfigFile(starts, personalFiles, logger) {
+    const named = process.env.ANSIBLE_CONFIG ? (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(process.env.ANSIBLE_CONFIG) : null;
+    const namedFiles = named === null ? [] : [named, configIn(named)];
+    const projectFiles = new Set(starts.flatMap((start) => [start, ...(0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .pathToRoot */ .Zd)(start)]).map(configIn));
+    for (const path of [...namedFiles, ...projectFiles, ...personalFiles]) {
+        if (!isFile(path))
+            continue;
+        const isUnsafe = path !== named && projectFiles.has(path) && isWorldWritable((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
+        if (!isUnsafe)
+            return path;
+        logger.warning(`The credentials in ${path} are ignored because its directory is world-writable.`);
+    }
+    return undefined;
+}
+function isWorldWritable(directory) {
+    return ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(directory).mode & 0o002) !== 0;
+}
+function configIn(directory) {
+    return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, 'ansible.cfg');
+}
+function isFile(path) {
+    return (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).isFile();
+}
+function parseConfig(text) {
+    const values = new Map();
+    let section = '';
+    for (const line of text.split(/\r?\n/)) {
+        section = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? section;
+        const [, key, value = ''] = /^\s*(\w+)\s*[=:](.*)$/.exec(line.replace(/\s;.*/, '')) ?? [];
+        const unquoted = value.trim().replace(/^(["'])(.*)\1$/, '$2');
+        if (key !== undefined)
+            values.set(`${section}.${key.toLowerCase()}`, unquoted);
+    }
+    return values;
+}
+
+
+/***/ }),
+
+/***/ 77064:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   G0: () => (/* binding */ givenOptions),
+/* harmony export */   T2: () => (/* binding */ listPasswordPrompts),
+/* harmony export */   bI: () => (/* binding */ PATH_OPTIONS),
+/* harmony export */   su: () => (/* binding */ isRepeatable)
+/* harmony export */ });
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
+/* harmony import */ var _report_formats_escape_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98662);
+/* harmony import */ var _ansible_config_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52337);
+/* harmony import */ var _command_help_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(89871);
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79866);
+/* harmony import */ var _program_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52080);
+
+
+
+
+
+
+
+const UNLISTED = ['layout', 'server-group', 'agent-group', 'vault-password', 'token'];
+const REACHING = [..._command_help_js__WEBPACK_IMPORTED_MODULE_4__/* .GROUPS */ .f.Connection.split(' '), 'runner-selector'];
+const SELECTING = [..._command_help_js__WEBPACK_IMPORTED_MODULE_4__/* .GROUPS */ .f.Inventory.split(' '), ...REACHING].filter((name) => name !== 'base-ref');
+const NEVER_REPEATED = ['host', 'to', 'yes', 'confirm'];
+const PATH_OPTIONS = [
+    'ssh-config',
+    'ssh-private-key',
+    'ssh-known-hosts',
+    'vault-password-file',
+    'become-password-file',
+];
+const SECRETS = ['token', 'vault-password', 'command'];
+const PASSWORD_PROMPTS = [
+    { kind: 'vault', shortFlag: '-J', replaces: ['vault-password', 'vault-password-file'] },
+    { kind: 'become', shortFlag: '-K', replaces: ['become-password-file'] },
+];
+function givenOptions({ mode, ...options }, usesShortOption) {
+    const switches = (0,_program_js__WEBPACK_IMPORTED_MODULE_6__/* .switchNames */ .tT)();
+    const spell = (name, value) => {
+        if (!isRepeatable(name, value))
+            return PASSWORD_PROMPTS.filter(({ replaces }) => replaces.includes(name)).map(({ shortFlag }) => shortFlag);
+        if (switches.includes(name) && value === 'true')
+            return [`--${name}`];
+        if (switches.includes(name) && value === 'false')
+            return [`--no-${name}`];
+        if (/^[-=]/.test(value))
+            return [`--${name}=${value}`];
+        if (name === 'inventory' && usesShortOption)
+            return ['-i', value];
+        return [`--${name}`, value];
+    };
+    const given = Object.entries(options)
+        .filter(([name, value]) => value !== '' && !NEVER_REPEATED.includes(name))
+        .map(([name, value]) => ({ name, words: spell(name, value) }));
+    const isPlan = (0,_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .commandNamed */ .v)(mode)?.report === 'proposal';
+    const selecting = isPlan ? SELECTING.filter((name) => name !== 'ref') : SELECTING;
+    return {
+        forCommand(command) {
+            const accepted = [...(0,_program_js__WEBPACK_IMPORTED_MODULE_6__/* .optionsOf */ .cz)(command)];
+            if (command === 'move')
+                accepted.push(...REACHING);
+            const used = accepted.filter((name) => selecting.includes(name));
+            if (used.length === 0)
+                return '';
+            const repeated = given.filter(({ name }) => used.includes(name) || UNLISTED.includes(name));
+            return (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(repeated.flatMap(({ words }) => words));
+        },
+        retry: {
+            options: (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(given.flatMap(({ words }) => words)),
+            withheld: given.filter(({ words }) => words.length === 0).map(({ name }) => `--${name}`),
+        },
+    };
+}
+function listPasswordPrompts(options) {
+    const isWithheld = (name) => Boolean(options[name] && !isRepeatable(name, options[name]));
+    const flags = [];
+    for (const { kind, replaces } of PASSWORD_PROMPTS) {
+        const prompt = `ask-${kind}-pass`;
+        if (replaces.some(isWithheld) || options[prompt] === 'true')
+            flags.push(`--${prompt}`);
+    }
+    return flags;
+}
+const URL_WITH_CREDENTIALS = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i;
+const PIPE = /^\/(?:dev\/(?:fd\/|stdin)|proc\/)/;
+function isRepeatable(name, value) {
+    if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || (0,_report_formats_escape_js__WEBPACK_IMPORTED_MODULE_2__/* .escapeInvisible */ .ts)(value) !== value)
+        return false;
+    if (!PATH_OPTIONS.includes(name))
+        return true;
+    if (value === '/dev/null' || (name === 'ssh-config' && value === 'none'))
+        return true;
+    return !PIPE.test(value) && (0,_ansible_config_js__WEBPACK_IMPORTED_MODULE_3__/* .isFile */ .f)((0,_paths_js__WEBPACK_IMPORTED_MODULE_5__/* .absolutePath */ .Hi)(value));
+}
+
+
+/***/ }),
+
+/***/ 28256:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: () => (/* binding */ phaseView)
+/* harmony export */ });
+/* unused harmony export formatLiveText */
+/* harmony import */ var ora__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69814);
+/* harmony import */ var _commands_shared_progress_log_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89212);
+/* harmony import */ var _report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64496);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(61042);
+
+
+
+
+const MAX_COLUMNS = 72;
+const MAX_LIVE_LINES = 3;
+function phaseView(logger, stream = process.stderr) {
+    const isLive = stream.isTTY && stream.columns > 0 && process.env.TERM !== 'dumb' && !process.env.CI;
+    const { print, ...waits } = (0,_commands_shared_progress_log_js__WEBPACK_IMPORTED_MODULE_0__/* .createWaitLog */ .a)(logger, stream.columns);
+    let spinner;
+    const start = () => (0,ora__WEBPACK_IMPORTED_MODULE_2__/* ["default"] */ .Ay)({ stream, isEnabled: true, discardStdin: false, color: process.env.NO_COLOR ? false : 'cyan' });
+    const phaseEnd = (text, seconds, ok) => {
+        const duration = (0,_text_time_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(seconds);
+        const width = Math.min(MAX_COLUMNS, stream.columns || MAX_COLUMNS) - duration.length - 2;
+        spinner?.stop();
+        const label = `${ok ? '✔' : '✖'} ${text}`;
+        print(() => logger.info(`${label.padEnd(width)}  ${duration}`));
+    };
+    if (!isLive)
+        return { ...waits, phaseEnd };
+    return {
+        phaseEnd,
+        tick(activity) {
+            if (activity === null)
+                return void spinner?.stop();
+            spinner ??= start();
+            spinner.text = formatLiveText(activity, stream.columns);
+            if (!spinner.isSpinning)
+                spinner.start();
+        },
+    };
+}
+function formatLiveText({ text, time }, columns) {
+    const lines = (0,_report_formats_paragraph_js__WEBPACK_IMPORTED_MODULE_1__/* .wrap */ .LV)(text, columns - `⠋  …  ${time} `.length, '  ');
+    return `${lines.slice(0, MAX_LIVE_LINES).join('\n')}${lines.length > MAX_LIVE_LINES ? ' …' : ''}  ${time}`;
+}
+
+
+/***/ }),
+
+/***/ 59176:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  qw: () => (/* binding */ createOutput),
+  XX: () => (/* binding */ render),
+  S: () => (/* binding */ reserveStdout)
+});
+
+// EXTERNAL MODULE: ./lib/github/logger.js
+var github_logger = __webpack_require__(16067);
+// EXTERNAL MODULE: ./lib/operations/command-properties.js
+var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/report/document.js + 2 modules
+var report_document = __webpack_require__(4173);
+// EXTERNAL MODULE: ./lib/report/formats/code-reference.js
+var code_reference = __webpack_require__(81624);
+// EXTERNAL MODULE: ./lib/report/formats/escape.js
+var formats_escape = __webpack_require__(98662);
+// EXTERNAL MODULE: ./lib/report/formats/paragraph.js + 1 modules
+var paragraph = __webpack_require__(64496);
+// EXTERNAL MODULE: ./lib/report/formats/terminal.js + 1 modules
+var terminal = __webpack_require__(40254);
+// EXTERNAL MODULE: ./lib/plan/outline/goals.js
+var goals = __webpack_require__(76250);
+// EXTERNAL MODULE: ./lib/preflight/check.js
+var check = __webpack_require__(43719);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/text/sentences.js
+var sentences = __webpack_require__(69549);
+// EXTERNAL MODULE: ./lib/report/block.js
+var block = __webpack_require__(67015);
+// EXTERNAL MODULE: ./lib/report/commands/purge-keys.js
+var purge_keys = __webpack_require__(59351);
+// EXTERNAL MODULE: ./lib/report/commands/status.js
+var commands_status = __webpack_require__(84087);
+// EXTERNAL MODULE: ./lib/report/formats/legend.js
+var legend = __webpack_require__(84976);
+// EXTERNAL MODULE: ./lib/report/sections/causes.js
+var causes = __webpack_require__(20683);
+// EXTERNAL MODULE: ./lib/report/sections/node-diff.js
+var node_diff = __webpack_require__(9395);
+// EXTERNAL MODULE: ./lib/report/sections/preflight.js
+var preflight = __webpack_require__(35608);
+// EXTERNAL MODULE: ./lib/report/sections/timeline.js
+var sections_timeline = __webpack_require__(32588);
+// EXTERNAL MODULE: ./lib/report/select-findings.js
+var select_findings = __webpack_require__(66835);
+// EXTERNAL MODULE: ./lib/report/summary/impact.js
+var impact = __webpack_require__(55975);
+// EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
+var merge_notices = __webpack_require__(75409);
+// EXTERNAL MODULE: ./lib/report/summary/no-steps.js
+var no_steps = __webpack_require__(19604);
+// EXTERNAL MODULE: ./lib/report/summary/node-states.js
+var node_states = __webpack_require__(3672);
+// EXTERNAL MODULE: ./lib/report/summary/parts.js
+var parts = __webpack_require__(11951);
+// EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
+var summary_summary = __webpack_require__(71517);
+// EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
+var unfinished_run = __webpack_require__(91268);
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
+// EXTERNAL MODULE: ./lib/report/commands/drain-and-uncordon.js
+var drain_and_uncordon = __webpack_require__(68674);
+// EXTERNAL MODULE: ./lib/report/commands/restart-and-upgrade.js
+var restart_and_upgrade = __webpack_require__(24715);
+// EXTERNAL MODULE: ./lib/report/verdict.js
+var verdict = __webpack_require__(60975);
+;// CONCATENATED MODULE: ./lib/report/terminal-interruption.js
+
+
+
+
+
+
+
+
+
+function interruptionBlocks(report, host, retry) {
+    const { mode, clusters } = report.plan;
+    const failures = (0,select_findings/* listReportedFailures */.h0)(report);
+    const hasFailed = failures.length > 0;
+    const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
+    const lines = [
+        (0,unfinished_run/* describeStop */.Cw)(report, clusters),
+        ...failures.map(({ cause }) => (0,sentences/* sentence */.em)(cause)),
+        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? (0,restart_and_upgrade/* describeRestartedHosts */.f)(goal) : [])),
+        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? (0,drain_and_uncordon/* describeIncompleteDrain */.I)(goal) : [])),
+        ...clusters.flatMap(node_states/* describeNodesOutOfService */.xg),
+    ];
+    if (!(0,verdict/* executesSteps */.g)(report))
+        return (0,block/* textBlocks */.IH)(lines);
+    if ((0,unfinished_run/* hasEndedMaintenance */.YJ)(steps))
+        return (0,block/* textBlocks */.IH)([...lines, (0,unfinished_run/* describeNothingToResume */.Jt)()]);
+    if (clusters.some(unfinished_run/* hasBegunUpgrade */.IJ))
+        return (0,block/* textBlocks */.IH)([...lines, failures[0]?.fix ?? `To continue, run ${report.repeat}.`]);
+    const finalFailure = failures.find(({ isFinal }) => isFinal);
+    if (finalFailure !== undefined) {
+        if (finalFailure.fix !== null)
+            lines.push(finalFailure.fix);
+        return (0,block/* textBlocks */.IH)(lines);
+    }
+    const command = (0,remedy/* shellWords */.CH)(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);
+    return [...(0,block/* textBlocks */.IH)(lines), (0,block/* retryBlock */.c0)(hasFailed ? 'Fix the cause, then' : 'To continue,', command, retry)];
+}
+
+;// CONCATENATED MODULE: ./lib/report/terminal-report.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const MAX_NAMED_HOSTS = 10;
+function buildTerminalReport(report, options) {
+    const { clusters } = report.plan;
+    if (report.status !== undefined)
+        return (0,legend/* withLegend */.m)((0,commands_status/* statusBlocks */.Vc)(report.status, false), report.legend);
+    if (report.explanation !== null || clusters.length === 0)
+        return (0,report_document/* buildDocument */.a7)(report);
+    const { sections, unchanged } = (0,report_document/* buildClusterSections */.FH)(clusters, (plan) => buildSection(report, plan, options));
+    const introduction = (0,block/* textBlocks */.IH)([
+        ...(0,merge_notices/* listMergeNotices */.Q)(report).flat(),
+        ...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged),
+    ]);
+    const ending = (0,unfinished_run/* isInterrupted */.fT)(report) ? interruptionBlocks(report, options.host, options.retry) : [];
+    return (0,legend/* withLegend */.m)([...introduction, ...sections, ...ending], report.legend);
+}
+function buildSection(report, plan, options) {
+    if (!plan.cluster.valid) {
+        return [...(0,block/* textBlocks */.IH)([(0,summary_summary/* describeInvalidInventory */.z9)(plan)]), ...(0,block/* listBlocks */.ZV)('Errors', (0,select_findings/* selectFindings */.RN)(plan).errors)];
+    }
+    if ((0,unfinished_run/* isInterrupted */.fT)(report)) {
+        const { warningsAndNotes, toDo, refusals } = takeFindingBlocks(report, plan, [], options);
+        return [...warningsAndNotes, ...toDo, ...refusals];
+    }
+    const summary = (0,summary_summary/* summarizeWithoutFindings */.g$)(report, plan);
+    const lines = (0,parts/* joinSummary */.$)(summary);
+    const findings = takeFindingBlocks(report, plan, lines, options);
+    if (plan.situation !== undefined)
+        return layOutSituation(plan, plan.situation, lines, findings);
+    const hasStepsAhead = !(0,verdict/* executesSteps */.g)(report) && plan.steps.length > 0;
+    if (hasStepsAhead && presentsSteps(lines))
+        return layOutPlan(report, plan, summary, findings, options);
+    return layOutResult(report, plan, lines, findings, options);
+}
+function presentsSteps(summary) {
+    return summary.length > 1;
+}
+function takeFindingBlocks(report, plan, summary, options) {
+    const findings = (0,select_findings/* selectFindings */.RN)(plan);
+    const risks = (0,block/* omitShownItems */.TE)(takeUnshownItems(findings.risks, options), summary);
+    const warnings = takeUnshownItems([...findings.warnings, ...(0,preflight/* listPreflightWarnings */.Bc)(plan.preflight)], options);
+    const informativeNotes = takeUnshownItems(findings.remarks, options);
+    const hasCompleted = (0,verdict/* executesSteps */.g)(report) && !(0,unfinished_run/* isInterrupted */.fT)(report);
+    const toDoTitle = hasCompleted ? 'Next' : 'To do';
+    return {
+        warningsAndNotes: [...(0,block/* listBlocks */.ZV)('Warnings', [...risks, ...warnings]), ...(0,block/* listBlocks */.ZV)('Notes', informativeNotes)],
+        toDo: options.precedesRun ? [] : (0,block/* listBlocks */.ZV)(toDoTitle, findings.remedies),
+        refusals: (0,block/* listBlocks */.ZV)(findings.refusalLabel, findings.refusals),
+    };
+}
+function takeUnshownItems(items, options) {
+    return items.filter(({ text }) => !options.checkAndMarkShown(text));
+}
+function takeLeftoverKeyLines(plan, options) {
+    return takeUnshownItems((0,select_findings/* selectFindings */.RN)(plan).leftoverKeys, options).map(({ text }) => text);
+}
+function layOutSituation(plan, situation, summary, { warningsAndNotes, toDo, refusals }) {
+    const differences = listUnexplainedDifferences(plan, situation);
+    return [...(0,block/* listBlocks */.ZV)('Differences', differences), ...refusals, ...warningsAndNotes, ...toDo, ...(0,block/* textBlocks */.IH)(summary)];
+}
+function listUnexplainedDifferences({ base, changes }, situation) {
+    if (base === null)
+        return [];
+    if (situation.kind === 'interrupted')
+        return [];
+    const unexplained = changes.filter(({ kind, host }) => kind !== 'join-url' && !situation.hosts.includes(host));
+    return (0,causes/* listCauses */.N)(unexplained, base);
+}
+function layOutPlan(report, plan, summary, { warningsAndNotes, toDo, refusals }, options) {
+    const { closing = [], ...opening } = summary;
+    const overview = [...(0,parts/* joinSummary */.$)(opening), ...describeNewJoinUrls(plan), ...takeLeftoverKeyLines(plan, options)];
+    const timeline = isProposal(report) ? (0,sections_timeline/* timelineBlocks */.C)(plan) : [];
+    const repairs = plan.changes.filter(({ kind }) => kind === 'repaired');
+    const differences = plan.base === null ? [] : (0,causes/* listCauses */.N)(repairs, plan.base);
+    const preflightNotices = new Set(plan.preflight.results.flatMap(({ notice }) => notice ?? []));
+    const stepCount = [...preflightNotices, describeStepCount(plan, options)].join(' ');
+    const lastLines = options.precedesRun ? [stepCount] : [...describeGuessedGroups(report, plan), stepCount, ...closing];
+    return [
+        ...(0,block/* textBlocks */.IH)(overview),
+        ...(0,node_diff/* nodeDiffBlocks */.c)(plan, { withCounts: false }),
+        ...(0,purge_keys/* purgedPathBlocks */.T)(plan),
+        ...timeline,
+        ...(0,block/* listBlocks */.ZV)('Differences', differences),
+        ...warningsAndNotes,
+        ...toDo,
+        ...(0,block/* textBlocks */.IH)(lastLines),
+        ...refusals,
+    ];
+}
+function layOutResult(report, plan, summary, { warningsAndNotes, toDo, refusals }, options) {
+    const leftoverKeys = takeLeftoverKeyLines(plan, options);
+    const introduction = (0,verdict/* executesSteps */.g)(report) ? leftoverKeys : describeGuessedGroups(report, plan);
+    const lines = [...introduction, ...summary];
+    if (options.precedesRun && plan.steps.length > 0)
+        lines.push(describeStepCount(plan, options));
+    lines.push(...(0,node_states/* describeNodesOutOfService */.xg)(plan));
+    const actions = (0,goals/* hasGoal */.st)(plan, 'restart') ? [...refusals, ...toDo] : [...toDo, ...refusals];
+    return [...warningsAndNotes, ...(0,block/* textBlocks */.IH)(lines), ...actions];
+}
+function describeStepCount(plan, { precedesRun }) {
+    const stepCount = (0,sentences/* count */.U9)(plan.steps.length, 'step');
+    if (!precedesRun)
+        return `${stepCount}. --verbose lists them.`;
+    const lead = (0,check/* isBlocked */.lT)(plan.preflight) ? 'The whole plan has ' : '';
+    const duration = (0,impact/* formatTypicalDuration */.Eo)(plan.steps);
+    return `${lead}${stepCount} on ${formatHostsWithSteps(plan)}, about ${duration}. --verbose lists them.`;
+}
+function formatHostsWithSteps({ cluster, steps }) {
+    const hosts = new Set(steps.map(({ host }) => host));
+    const declared = cluster.hosts.map(({ name }) => name).filter((name) => hosts.has(name));
+    const isWholeCluster = hosts.size === cluster.hosts.length && declared.length === cluster.hosts.length;
+    if (isWholeCluster && hosts.size > MAX_NAMED_HOSTS)
+        return `all ${hosts.size} hosts`;
+    return (0,lists/* formatList */.ki)([...new Set([...declared, ...hosts])], hosts.size);
+}
+function describeNewJoinUrls({ impact }) {
+    if (impact.joinUrls.length === 0)
+        return [];
+    const byUrl = Map.groupBy(impact.joinUrls, ({ url, isAssumed }) => (isAssumed ? `${url} (assumed)` : url));
+    const phrases = [...byUrl].map(([url, group]) => `on ${(0,lists/* formatList */.ki)(group.map(({ host }) => host))} to ${url}`);
+    return [`Join URLs change ${phrases.join(', and ')}.`];
+}
+function isProposal({ plan }) {
+    return command_properties/* COMMANDS */.Lo[plan.mode].report === 'proposal';
+}
+function describeGuessedGroups(report, { cluster }) {
+    if (!isProposal(report) || cluster.hasExplicitGroups)
+        return [];
+    if (report.outside.length === 0)
+        return [cluster.discoverySummary];
+    return [`${cluster.discoverySummary} Other hosts: ${(0,lists/* formatList */.ki)(report.outside)}.`];
+}
+
+// EXTERNAL MODULE: ./lib/cli/live-progress.js
+var live_progress = __webpack_require__(28256);
+// EXTERNAL MODULE: ./lib/cli/prompt.js
+var cli_prompt = __webpack_require__(63550);
+;// CONCATENATED MODULE: ./lib/cli/output.js
+
+
+
+
+
+
+
+
+
+
+function reserveStdout() {
+    const write = process.stdout.write.bind(process.stdout);
+    process.stdout.write = (...args) => Reflect.apply(process.stderr.write, process.stderr, args);
+    return write;
+}
+function render(blocks) {
+    return (0,terminal/* toTerminal */.y)(blocks, (0,github_logger/* terminalOptions */.Z8)());
+}
+function createOutput(options, logger, retry) {
+    const isVerbose = options.verbose === 'true' || options.measure === 'true' || (0,github_logger/* isOnRunner */.qf)();
+    const reportOptions = { host: options.host ?? null, retry, checkAndMarkShown: createRepeatDetector() };
+    let isPreludeShown = false;
+    const renderPrelude = (report) => {
+        isPreludeShown = true;
+        const plan = { ...report, dryRun: true, isFinished: true };
+        const blocks = isVerbose ? (0,report_document/* buildDocument */.a7)(plan) : buildTerminalReport(plan, { ...reportOptions, precedesRun: true });
+        return `\n${render((0,code_reference/* withCodeReference */.T)(blocks, reportOptions.checkAndMarkShown))}\n`;
+    };
+    const confirm = async (report, question, signal, phrase) => {
+        process.stderr.write(renderPrelude(report));
+        return askToContinue(question, signal, phrase);
+    };
+    if (isVerbose)
+        return { confirm };
+    const view = (0,live_progress/* phaseView */.T)(logger);
+    let hasShownPhase = false;
+    const progress = {
+        ...view,
+        phaseEnd(...args) {
+            hasShownPhase = true;
+            view.phaseEnd?.(...args);
+        },
+        begin(report) {
+            if (isPreludeShown || command_properties/* COMMANDS */.Lo[report.plan.mode].run === 'recovery')
+                return;
+            view.tick(null);
+            process.stdout.write(`${renderPrelude(report)}\n`);
+        },
+    };
+    const blocksOf = (report) => {
+        if (hasShownPhase)
+            logger.info('');
+        return (0,code_reference/* withCodeReference */.T)(buildTerminalReport(report, reportOptions), reportOptions.checkAndMarkShown);
+    };
+    return { confirm, terminal: { progress, blocksOf } };
+}
+function createRepeatDetector() {
+    const seen = new Set();
+    return (text) => {
+        const isRepeat = seen.has(text);
+        seen.add(text);
+        return isRepeat;
+    };
+}
+async function askToContinue(question, signal, phrase) {
+    const lines = (0,paragraph/* layOutParagraph */.To)(question, (0,github_logger/* terminalOptions */.Z8)().columns, '');
+    const answer = await (0,cli_prompt/* ask */.k)(`\n${lines.join('\n')}\nType ${(0,formats_escape/* escapeInvisible */.ts)(phrase ?? 'yes')} to continue: `, { signal });
+    if (phrase === undefined)
+        return answer?.trim().toLowerCase() === 'yes';
+    return answer?.trim() === phrase;
+}
+
+
+/***/ }),
+
+/***/ 79866:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Hi: () => (/* binding */ absolutePath),
+/* harmony export */   LN: () => (/* binding */ resolvePaths),
+/* harmony export */   Zd: () => (/* binding */ pathToRoot)
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48161);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76760);
+/* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14853);
+
+
+
+
+
+function absolutePath(path, directory = process.cwd()) {
+    return (0,node_path__WEBPACK_IMPORTED_MODULE_2__.resolve)(directory, path.replace(/^~(?=\/|$)/, node_os__WEBPACK_IMPORTED_MODULE_1__.homedir));
+}
+function pathToRoot(path) {
+    if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(path, '.git')))
+        return [path];
+    const parents = path === (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) ? [] : pathToRoot((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path));
+    return parents.length === 0 ? [] : [path, ...parents];
+}
+function resolvePaths(options, repository, isShortOption, logger) {
+    const { isLocal, at } = (0,_git_location_js__WEBPACK_IMPORTED_MODULE_3__/* .locate */ .x)(repository || null, process.env);
+    if (!isLocal)
+        return {};
+    let root = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(at) === '.git' ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(at)) : undefined;
+    const resolved = {};
+    for (const name of ['inventory', 'playbook-dir']) {
+        const given = options[name];
+        if (!given)
+            continue;
+        const path = withRealParent(absolutePath(given));
+        if (isPlainRelative(given)) {
+            if (!(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path))
+                continue;
+            const isOutsideNamedRepository = repository !== '' && pathWithin(root, path) === null;
+            if (isOutsideNamedRepository)
+                continue;
+            const fromRoot = root === undefined ? path : (0,node_path__WEBPACK_IMPORTED_MODULE_2__.resolve)(root, given);
+            const isAmbiguous = fromRoot !== path && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(fromRoot);
+            const prefersCurrentDirectory = isShortOption && name === 'inventory';
+            if (isAmbiguous && !prefersCurrentDirectory) {
+                logger.warning(`--${name} ${given} selects ${fromRoot}. To select ${path}, pass its absolute path.`);
+                continue;
+            }
+        }
+        const rootOfPath = pathToRoot(path).at(-1);
+        const isInOtherRepository = rootOfPath !== undefined && rootOfPath !== root;
+        if (isInOtherRepository && name === 'inventory' && repository === '') {
+            root = rootOfPath;
+            resolved.repository = rootOfPath;
+        }
+        const inRepository = pathWithin(root, path);
+        if (inRepository === null) {
+            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`${path} is not in ${root ?? 'a git repository'}. fleet-role compares commits, so --${name} must be in the fleet repository.`);
+        }
+        resolved[name] = inRepository;
+    }
+    return resolved;
+}
+function isPlainRelative(path) {
+    return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.isAbsolute)(path) && !/^(?:~|\.\.)(?:\/|$)/.test(path);
+}
+function withRealParent(path) {
+    return (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path)) ? (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path)), (0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(path)) : path;
+}
+function pathWithin(root, path) {
+    if (root === undefined)
+        return null;
+    const names = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(root, path).split(node_path__WEBPACK_IMPORTED_MODULE_2__.sep);
+    return names[0] === '..' ? null : names.join('/') || '.';
+}
+
+
+/***/ }),
+
+/***/ 63550:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: () => (/* binding */ askPassword),
+/* harmony export */   k: () => (/* binding */ ask)
+/* harmony export */ });
+/* harmony import */ var node_readline__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80481);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14853);
+
+
+function ask(prompt, options) {
+    const { isSecret = false, signal } = options;
+    const lines = (0,node_readline__WEBPACK_IMPORTED_MODULE_0__.createInterface)({ input: process.stdin, terminal: isSecret, signal });
+    process.stderr.write(prompt);
+    return new Promise((resolve) => {
+        let answer = null;
+        lines.once('line', (line) => {
+            answer = line;
+            lines.close();
+        });
+        lines.on('error', () => lines.close());
+        lines.once('close', () => {
+            process.stderr.write('\n');
+            resolve(answer);
+        });
+    });
+}
+async function askPassword(label, fileOption) {
+    if (!process.stdin.isTTY)
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .UserError */ .yo(`Cannot ask for the ${label} without a terminal. Use ${fileOption}.`);
+    const password = await ask(`${label}: `, { isSecret: true });
+    if (password === null)
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .UserError */ .yo(`No ${label} was entered. Nothing was changed.`);
+    return password;
+}
+
+
+/***/ }),
+
+/***/ 52205:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  runCommand: () => (/* binding */ runCommand)
+});
+
+// EXTERNAL MODULE: ./lib/commands/shared/invoke.js + 1 modules
+var invoke = __webpack_require__(69097);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/report/formats/plan-json.js
+var plan_json = __webpack_require__(29081);
+// EXTERNAL MODULE: external "node:child_process"
+var external_node_child_process_ = __webpack_require__(31421);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: external "node:os"
+var external_node_os_ = __webpack_require__(48161);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./lib/system/remove-directory.js
+var remove_directory = __webpack_require__(26555);
+;// CONCATENATED MODULE: ./lib/cli/demo.js
+
+
+
+
+
+
+const BEFORE = { servers: ['node1', 'node2', 'node3'], agents: ['node4', 'node5'] };
+const AFTER = { servers: ['node1', 'node2', 'node4'], agents: ['node3', 'node5'] };
+async function runDemo({ terminal, ...output }, logger) {
+    const repository = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)((0,external_node_os_.tmpdir)(), 'fleet-role-demo-'));
+    try {
+        git(repository, 'init', '--quiet');
+        logger.info('This demo plans an edit of an example inventory. No host is contacted.');
+        commitInventory(repository, BEFORE);
+        logger.info(`- ${describeRoles(BEFORE)}`);
+        commitInventory(repository, AFTER);
+        logger.info(`+ ${describeRoles(AFTER)}`);
+        const groups = { 'server-groups': 'server', 'agent-groups': 'agent' };
+        const inputs = { mode: 'plan', repository, ref: 'HEAD', 'base-ref': 'HEAD~1', ...groups };
+        const exitCode = await (0,invoke.invoke)({
+            ...output,
+            readInput: (name) => inputs[name] ?? '',
+            terminal: terminal && { ...terminal, blocksOf: (report) => terminal.blocksOf({ ...report, isDraft: true }) },
+        });
+        logger.info('Try two of your own hosts, in the repository that holds your inventory:');
+        logger.info('  fleet-role move SERVER AGENT --dry-run');
+        return exitCode;
+    }
+    finally {
+        await (0,remove_directory/* removeDirectory */.q)(repository);
+    }
+}
+function commitInventory(repository, { servers, agents }) {
+    const groups = ['[server]', ...servers, '[agent]', ...agents];
+    const variables = ['[all:vars]', 'fleet_role_enabled=true', 'api_endpoint=node1'];
+    (0,external_node_fs_.writeFileSync)((0,external_node_path_.join)(repository, 'hosts.ini'), `${[...groups, ...variables].join('\n')}\n`);
+    git(repository, 'add', 'hosts.ini');
+    git(repository, 'commit', '--quiet', '--message', 'Edit the inventory');
+}
+function describeRoles({ servers, agents }) {
+    return `[server] ${servers.join(' ')}   [agent] ${agents.join(' ')}`;
+}
+function git(repository, ...args) {
+    const env = { PATH: process.env.PATH, GIT_CONFIG_GLOBAL: external_node_os_.devNull, GIT_CONFIG_NOSYSTEM: '1' };
+    const identity = ['-c', 'user.name=demo', '-c', 'user.email=demo@example.org'];
+    (0,external_node_child_process_.execFileSync)('git', [...identity, ...args], { cwd: repository, env, encoding: 'utf8' });
+}
+
+// EXTERNAL MODULE: ./lib/operations/command-properties.js
+var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/cli/ansible-config.js
+var ansible_config = __webpack_require__(52337);
+// EXTERNAL MODULE: ./lib/messages/errors.js
+var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/cli/paths.js
+var paths = __webpack_require__(79866);
+// EXTERNAL MODULE: ./lib/cli/prompt.js
+var cli_prompt = __webpack_require__(63550);
+;// CONCATENATED MODULE: ./lib/cli/passwords.js
+
+
+
+
+
+
+const KINDS = {
+    vault: { label: 'Vault password', askKey: 'ask_vault_pass', askSection: 'defaults' },
+    become: { label: 'sudo password', askKey: 'become_ask_pass', askSection: 'privilege_escalation' },
+};
+async function readPassword(kind, options, readInput, config, logger) {
+    const { label, askKey, askSection } = KINDS[kind];
+    const fileOption = `--${kind}-password-file`;
+    if (options[`ask-${kind}-pass`])
+        return { text: await (0,cli_prompt/* askPassword */.T)(label, fileOption) };
+    const file = options[`${kind}-password-file`];
+    if (file !== undefined)
+        return readPasswordFile((0,paths/* absolutePath */.Hi)(file), fileOption);
+    const given = readInput(`${kind}-password`);
+    if (given !== '')
+        return { text: given };
+    const configured = config(`${kind}_password_file`);
+    if (configured !== null) {
+        const { path, source, isTrusted } = configured;
+        const isHarmless = () => kind === 'vault' && !isProgram(path);
+        if ((0,ansible_config/* isFile */.f)(path) && (isTrusted || isHarmless()))
+            return readPasswordFile(path, source);
+        const reason = (0,ansible_config/* isFile */.f)(path) ? `If you trust it, pass ${fileOption} ${path}` : `There is no file ${path}`;
+        logger.warning(`${source} is ignored. ${reason}.`);
+    }
+    const asks = /^(?:true|yes|on|1)$/i.test(config(askKey, askSection)?.value ?? '');
+    return { text: asks && process.stdin.isTTY ? await (0,cli_prompt/* askPassword */.T)(label, fileOption) : '' };
+}
+function isProgram(path) {
+    return (0,ansible_config/* isFile */.f)(path) && ((0,external_node_fs_.statSync)(path).mode & 0o111) !== 0;
+}
+function readPasswordFile(path, source) {
+    let text;
+    try {
+        const content = (0,external_node_fs_.readFileSync)(path, 'utf8');
+        const isRunnable = isProgram(path) && (content.startsWith('#!') || content.includes('\0'));
+        text = isRunnable ? (0,external_node_child_process_.execFileSync)(path, { encoding: 'utf8', stdio: ['inherit', 'pipe', 'inherit'] }) : content;
+    }
+    catch (error) {
+        throw new errors/* UserError */.yo(`Cannot read a password from ${path}: ${(0,errors/* messageOf */.bD)(error)}. Check ${source}.`);
+    }
+    if (text.trim() === '')
+        throw new errors/* UserError */.yo(`The password from ${path} is empty. Check ${source}.`);
+    return { text: text.trim(), file: path };
+}
+
+// EXTERNAL MODULE: ./lib/cli/ssh-settings.js
+var ssh_settings = __webpack_require__(57200);
+;// CONCATENATED MODULE: ./lib/cli/front-end.js
+
+
+
+
+
+const SECRET_VARIABLES = {
+    token: 'FLEET_ROLE_TOKEN',
+    'vault-password': 'FLEET_ROLE_VAULT_PASSWORD',
+    'become-password': 'FLEET_ROLE_BECOME_PASSWORD',
+};
+async function prepareFrontEnd(options, usesShortOption, confirm, logger) {
+    const inputs = { ...takeSecretsFromEnvironment(), ...options };
+    const readInput = (name) => (inputs[name] ?? process.env[`INPUT_${name.toUpperCase()}`] ?? '').trim();
+    Object.assign(inputs, (0,paths/* resolvePaths */.LN)(options, readInput('repository'), usesShortOption, logger));
+    const isWorkflow = Boolean(process.env.GITHUB_EVENT_NAME);
+    const searchFrom = ['.', options.inventory ?? '.', readInput('repository')].map((path) => (0,paths/* absolutePath */.Hi)(path));
+    const config = isWorkflow ? () => null : (0,ansible_config/* readAnsibleConfig */.F)(searchFrom, logger);
+    const logsIn = mayLogIn(options, readInput);
+    const ssh = logsIn ? (0,ssh_settings/* readSshSettings */.u)(readInput, config) : { inputs: {} };
+    Object.assign(inputs, ssh.inputs);
+    const vault = await readPassword('vault', options, readInput, config, logger);
+    inputs['vault-password'] = vault.text;
+    if (logsIn) {
+        const become = await readPassword('become', options, readInput, config, logger);
+        inputs['become-password'] = become.text;
+    }
+    const isInteractive = !isWorkflow && process.stdin.isTTY === true;
+    let operator = { isInteractive, vaultPasswordFile: vault.file };
+    if (ssh.workstation !== undefined)
+        operator = { ...operator, workstation: ssh.workstation };
+    const asksToConfirm = !options.yes || (0,command_properties/* commandNamed */.v)(options.mode)?.isDestructive;
+    if (isInteractive && asksToConfirm)
+        operator = { ...operator, confirm };
+    return { readInput, operator };
+}
+function takeSecretsFromEnvironment() {
+    const secrets = {};
+    for (const [name, variable] of Object.entries(SECRET_VARIABLES)) {
+        const value = process.env[variable];
+        if (value)
+            secrets[name] = value;
+        delete process.env[variable];
+    }
+    return secrets;
+}
+function mayLogIn(options, readInput) {
+    if (options.mode === 'move' || options.mode === 'export')
+        return false;
+    const command = (0,command_properties/* commandNamed */.v)(options.mode);
+    if (command === undefined)
+        return true;
+    return (0,command_properties/* needsHosts */.TB)(command, /^true$/i.test(readInput('observe')));
+}
+
+// EXTERNAL MODULE: ./lib/cli/given-options.js
+var given_options = __webpack_require__(77064);
+// EXTERNAL MODULE: ./lib/cli/output.js + 2 modules
+var output = __webpack_require__(59176);
+;// CONCATENATED MODULE: ./lib/cli/run-command.js
+
+
+
+
+
+
+
+const RESULTS_WITH_EXIT_CODE_2 = ['planned', 'applied', 'drifted', 'unhealthy'];
+async function runCommand(options, usesShortOption, logger) {
+    const given = (0,given_options/* givenOptions */.G0)(options, usesShortOption);
+    (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
+    const finish = createFinish(options);
+    const { confirm, terminal } = (0,output/* createOutput */.qw)(options, logger, given.retry);
+    if (options.mode === 'demo')
+        return runDemo({ finish, terminal }, logger);
+    const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
+    switch (options.mode) {
+        case 'init': {
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(294)]).then(__webpack_require__.bind(__webpack_require__, 41294));
+            return runInit(options, context, logger);
+        }
+        case 'export': {
+            const { runExport } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(365)]).then(__webpack_require__.bind(__webpack_require__, 65365));
+            return runExport(options, context, logger);
+        }
+        case 'move': {
+            const { runMove } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(581)]).then(__webpack_require__.bind(__webpack_require__, 29581));
+            return runMove(options, { ...context, terminal }, given, logger);
+        }
+        default:
+            return (0,invoke.invoke)({ ...context, finish, terminal });
+    }
+}
+function createFinish(options) {
+    const writeJson = options.json ? (0,output/* reserveStdout */.S)() : null;
+    return (report, { result, exitCode }) => {
+        writeJson?.(`${JSON.stringify(report.status ?? (0,plan_json/* planToJson */.$)(report.plan), null, 2)}\n`);
+        if (options['detailed-exitcode'] && RESULTS_WITH_EXIT_CODE_2.includes(result))
+            return 2;
+        return exitCode;
+    };
+}
+
+
+/***/ }),
+
+/***/ 57200:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   u: () => (/* binding */ readSshSettings)
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var _fleet_topology_connection_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16010);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14853);
+/* harmony import */ var _ansible_config_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52337);
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79866);
+
+
+
+
+
+function readSshSettings(readInput, config) {
+    const keyPath = readPathInput(readInput, 'ssh-private-key', /PRIVATE KEY/);
+    const knownHostsPath = readPathInput(readInput, 'ssh-known-hosts', /\s/);
+    const knownHostsFile = (0,_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .absolutePath */ .Hi)('~/.ssh/known_hosts');
+    const isWorkflow = Boolean(process.env.GITHUB_EVENT_NAME);
+    const inputs = {};
+    const keyFile = keyPath !== null && !isWorkflow && (0,_ansible_config_js__WEBPACK_IMPORTED_MODULE_2__/* .isFile */ .f)(keyPath) ? keyPath : null;
+    if (keyPath !== null)
+        inputs['ssh-private-key'] = keyFile === null ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(keyPath, 'utf8') : '';
+    if (knownHostsPath !== null)
+        inputs['ssh-known-hosts'] = `#\n${(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(knownHostsPath, 'utf8')}`;
+    const usesConfig = readInput('ssh-config') !== 'none';
+    const configFile = usesConfig ? readPathInput(readInput, 'ssh-config') : null;
+    if (isWorkflow) {
+        if (configFile !== null)
+            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo('A workflow cannot use --ssh-config. Set the values in the inventory.');
+        if (readInput('ssh-known-hosts') === '' && (0,_ansible_config_js__WEBPACK_IMPORTED_MODULE_2__/* .isFile */ .f)(knownHostsFile)) {
+            inputs['ssh-known-hosts'] = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(knownHostsFile, 'utf8');
+        }
+        return { inputs };
+    }
+    const defaultConfigFiles = usesConfig ? [(0,_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .absolutePath */ .Hi)('~/.ssh/config'), '/etc/ssh/ssh_config'] : [];
+    return {
+        inputs,
+        workstation: {
+            configFiles: configFile === null ? defaultConfigFiles : [configFile],
+            knownHostsFile,
+            keyFile,
+            defaultKeyFile: config('private_key_file')?.path ?? null,
+            ...readDefaultUser(readInput, config),
+            defaultPort: readDefaultPort(config),
+        },
+    };
+}
+function readPathInput(readInput, name, content) {
+    const value = readInput(name);
+    if (value === '')
+        return null;
+    const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .absolutePath */ .Hi)(value);
+    if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && !(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).isDirectory())
+        return path;
+    if (content?.test(value))
+        return null;
+    throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`The file given as --${name} does not exist. Check the path.`);
+}
+function readDefaultUser(readInput, config) {
+    const given = readInput('ssh-user');
+    if (given !== '')
+        return { defaultUser: given, defaultUserError: undefined };
+    const user = config('remote_user');
+    if (user === null || (0,_fleet_topology_connection_js__WEBPACK_IMPORTED_MODULE_1__/* .isUserName */ .RO)(user.value))
+        return { defaultUser: user?.value ?? null, defaultUserError: undefined };
+    return { defaultUser: null, defaultUserError: describeInvalid(user, 'a plain user name') };
+}
+function readDefaultPort(config) {
+    const port = config('remote_port');
+    if (port === null)
+        return null;
+    if (/^[1-9]\d*$/.test(port.value) && Number(port.value) < 65_536)
+        return Number(port.value);
+    throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(describeInvalid(port, 'a port number'));
+}
+function describeInvalid({ source, value }, accepted) {
+    return `${source} is ${JSON.stringify(value)}. Set it to ${accepted}.`;
+}
+
+
+/***/ })
+
+};

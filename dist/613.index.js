@@ -1,0 +1,973 @@
+export const id = 613;
+export const ids = [613];
+export const modules = {
+
+/***/ 77957:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: () => (/* binding */ Checkout)
+/* harmony export */ });
+/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76760);
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95637);
+/* harmony import */ var _inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55383);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
+
+
+
+
+
+
+const REMOTE_URL = /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)(?::\d+\/|:\/?|(?<=:\/\/.*)\/)([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/;
+class Checkout {
+    root;
+    command;
+    constructor(root, command = 'init') {
+        this.command = command;
+        this.root = root;
+    }
+    git(...args) {
+        const { status, stdout } = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawnSync)('git', ['-c', 'core.fsmonitor=false', ...args], {
+            cwd: this.root,
+            encoding: 'utf8',
+            maxBuffer: Number.POSITIVE_INFINITY,
+        });
+        return status === 0 ? stdout.trim() : null;
+    }
+    get containsWorkingDirectory() {
+        return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(this.root, process.cwd()).startsWith('..');
+    }
+    gitCommand(...args) {
+        return (0,shlex__WEBPACK_IMPORTED_MODULE_3__/* .join */ .fj)(['git', ...(this.containsWorkingDirectory ? [] : ['-C', this.root]), ...args]);
+    }
+    defaultBranch() {
+        const remote = this.git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
+        const usual = ['origin/main', 'origin/master', 'main', 'master'];
+        const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
+        return name?.replace(/^origin\//, '') ?? this.currentBranch();
+    }
+    currentBranch() {
+        return this.git('symbolic-ref', '--short', 'HEAD');
+    }
+    isIgnored(path) {
+        return this.git('check-ignore', '--', path) !== null;
+    }
+    ignoredAnsibleFiles() {
+        const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
+        const list = this.git('ls-files', '--others', '--ignored', '--exclude-standard', '-z', '--', ...patterns);
+        return list?.split('\0').filter((path) => path !== '') ?? [];
+    }
+    originName() {
+        const url = this.git('config', '--get', 'remote.origin.url') ?? '';
+        const [, host = '', name] = REMOTE_URL.exec(url) ?? [];
+        if (name === undefined)
+            return null;
+        const isGitHub = !host.includes('.') || /(?:^|\.)github\.com(?:$|-)/.test(host);
+        return isGitHub ? name : `${host}/${name}`;
+    }
+    uncommitted() {
+        const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
+        const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
+        return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
+    }
+    stat(path) {
+        const isReachable = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) === '.' || this.stat((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path))?.isDirectory();
+        return isReachable ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.lstatSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), { throwIfNoEntry: false }) : undefined;
+    }
+    isEditable(path) {
+        for (let parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path); parent !== '.'; parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(parent)) {
+            if (this.stat(parent)?.isDirectory() === false)
+                return false;
+        }
+        return this.stat(path)?.isFile() !== false && !this.isIgnored(path);
+    }
+    isPlainText(path) {
+        const text = this.read(path) ?? '';
+        return this.isEditable(path) && !(0,_inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__/* .isEncrypted */ .p)(text) && !text.includes('\uFFFD');
+    }
+    read(path) {
+        return this.stat(path)?.isFile() ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.readFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), 'utf8') : null;
+    }
+    write(edits) {
+        const stale = edits.find(({ path, before }) => this.read(path) !== before);
+        if (stale !== undefined)
+            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`${stale.path} has changed in the meantime. Nothing was written. Run ${this.command} again.`);
+        const staged = [];
+        try {
+            this.#forEach(edits, ({ path, after }, temporary) => {
+                const mode = this.stat(path)?.mode;
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(temporary), { recursive: true });
+                staged.push(temporary);
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.writeFileSync)(temporary, after, { flag: 'wx', mode });
+                if (mode !== undefined)
+                    (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.chmodSync)(temporary, mode);
+            });
+            this.#forEach(edits, ({ path }, temporary) => (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.renameSync)(temporary, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path)));
+        }
+        finally {
+            for (const temporary of staged)
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.rmSync)(temporary, { force: true });
+        }
+    }
+    #forEach(edits, work) {
+        for (const edit of edits) {
+            try {
+                work(edit, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(edit.path), `.${(0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(edit.path)}.${process.pid}`));
+            }
+            catch (error) {
+                throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`Cannot write ${edit.path}: ${(0,_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .messageOf */ .bD)(error)}. Fix that and run ${this.command} again.`);
+            }
+        }
+    }
+}
+
+
+/***/ }),
+
+/***/ 76172:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  D: () => (/* binding */ editBlocks)
+});
+
+// EXTERNAL MODULE: ./node_modules/diff/libesm/diff/base.js + 1 modules
+var base = __webpack_require__(86311);
+;// CONCATENATED MODULE: ./node_modules/diff/libesm/diff/line.js
+
+
+class LineDiff extends base/* default */.A {
+    constructor() {
+        super(...arguments);
+        this.tokenize = tokenize;
+    }
+    normalizeToken(token, options) {
+        // Casing is normalized in super
+        token = super.normalizeToken(token, options);
+        // If we're ignoring whitespace, we need to normalise lines by stripping
+        // whitespace before checking equality. (This has an annoying interaction
+        // with newlineIsToken that requires special handling: if newlines get their
+        // own token, then we DON'T want to trim the *newline* tokens down to empty
+        // strings, since this would cause us to treat whitespace-only line content
+        // as equal to a separator between lines, which would be weird and
+        // inconsistent with the documented behavior of the options.)
+        if (options.ignoreWhitespace) {
+            if (!options.newlineIsToken || !token.includes('\n')) {
+                token = token.trim();
+            }
+        }
+        else if (options.ignoreNewlineAtEof && !options.newlineIsToken) {
+            if (token.endsWith('\n')) {
+                token = token.slice(0, -1);
+            }
+        }
+        return token;
+    }
+}
+const lineDiff = new LineDiff();
+function diffLines(oldStr, newStr, options) {
+    return lineDiff.diff(oldStr, newStr, options);
+}
+function diffTrimmedLines(oldStr, newStr, options) {
+    options = generateOptions(options, { ignoreWhitespace: true });
+    return lineDiff.diff(oldStr, newStr, options);
+}
+// Exported standalone so it can be used from jsonDiff too.
+function tokenize(value, options) {
+    if (options.stripTrailingCr) {
+        // remove one \r before \n to match GNU diff's --strip-trailing-cr behavior
+        value = value.replace(/\r\n/g, '\n');
+    }
+    if (options.newlineIsToken) {
+        const tokens = value.split(/(\n|\r\n)/);
+        // Ignore the final empty token that occurs if the string ends with a new line
+        if (!tokens[tokens.length - 1]) {
+            tokens.pop();
+        }
+        return tokens;
+    }
+    return value.match(/.*?\n|.+$/gs) || [];
+}
+//# sourceMappingURL=line.js.map
+;// CONCATENATED MODULE: ./node_modules/diff/libesm/patch/create.js
+
+/**
+ * Returns true if the filename contains characters that require C-style
+ * quoting (as used by Git and GNU diffutils in diff output), or if it
+ * contains leading or trailing spaces (in which case GNU `diff -u`, though
+ * not Git, will also quote the filename).
+ */
+function needsQuoting(s) {
+    if (s.startsWith(' ') || s.endsWith(' ')) {
+        return true;
+    }
+    for (let i = 0; i < s.length; i++) {
+        if (s[i] < '\x20' || s[i] > '\x7e' || s[i] === '"' || s[i] === '\\') {
+            return true;
+        }
+    }
+    return false;
+}
+/**
+ * C-style quotes a filename, encoding special characters as escape sequences
+ * and non-ASCII bytes as octal escapes. This is the inverse of
+ * `parseQuotedFileName` in parse.ts.
+ *
+ * Non-ASCII bytes are encoded as UTF-8 before being emitted as octal escapes.
+ * This matches the behaviour of both Git and GNU diffutils, which always emit
+ * UTF-8 octal escapes regardless of the underlying filesystem encoding (e.g.
+ * Git for Windows converts from NTFS's UTF-16 to UTF-8 internally).
+ *
+ * If the filename doesn't need quoting, returns it as-is.
+ */
+function quoteFileNameIfNeeded(s) {
+    if (!needsQuoting(s)) {
+        return s;
+    }
+    let result = '"';
+    const bytes = new TextEncoder().encode(s);
+    let i = 0;
+    while (i < bytes.length) {
+        const b = bytes[i];
+        // See https://en.wikipedia.org/wiki/Escape_sequences_in_C#Escape_sequences
+        if (b === 0x07) {
+            result += '\\a';
+        }
+        else if (b === 0x08) {
+            result += '\\b';
+        }
+        else if (b === 0x09) {
+            result += '\\t';
+        }
+        else if (b === 0x0a) {
+            result += '\\n';
+        }
+        else if (b === 0x0b) {
+            result += '\\v';
+        }
+        else if (b === 0x0c) {
+            result += '\\f';
+        }
+        else if (b === 0x0d) {
+            result += '\\r';
+        }
+        else if (b === 0x22) {
+            result += '\\"';
+        }
+        else if (b === 0x5c) {
+            result += '\\\\';
+        }
+        else if (b >= 0x20 && b <= 0x7e) {
+            // Just a printable ASCII character that is neither a double quote nor a
+            // backslash; no need to escape it.
+            result += String.fromCharCode(b);
+        }
+        else {
+            // Either part of a non-ASCII character or a control character without a
+            // special escape sequence; needs escaping as a 3-digit octal escape
+            result += '\\' + b.toString(8).padStart(3, '0');
+        }
+        i++;
+    }
+    result += '"';
+    return result;
+}
+const INCLUDE_HEADERS = {
+    includeIndex: true,
+    includeUnderline: true,
+    includeFileHeaders: true
+};
+const FILE_HEADERS_ONLY = {
+    includeIndex: false,
+    includeUnderline: false,
+    includeFileHeaders: true
+};
+const OMIT_HEADERS = {
+    includeIndex: false,
+    includeUnderline: false,
+    includeFileHeaders: false
+};
+function structuredPatch(oldFileName, newFileName, oldStr, newStr, oldHeader, newHeader, options) {
+    let optionsObj;
+    if (!options) {
+        optionsObj = {};
+    }
+    else if (typeof options === 'function') {
+        optionsObj = { callback: options };
+    }
+    else {
+        optionsObj = options;
+    }
+    const { context = 4 } = optionsObj;
+    // @ts-expect-error (runtime check for something that is correctly a static type error)
+    if (optionsObj.newlineIsToken) {
+        throw new Error('newlineIsToken may not be used with patch-generation functions, only with diffing functions');
+    }
+    if (!optionsObj.callback) {
+        return diffLinesResultToPatch(diffLines(oldStr, newStr, optionsObj));
+    }
+    else {
+        const { callback } = optionsObj;
+        diffLines(oldStr, newStr, {
+            ...optionsObj,
+            callback: (diff) => {
+                const patch = diffLinesResultToPatch(diff);
+                // TypeScript is unhappy without the cast because it does not understand that `patch` may
+                // be undefined here only if `callback` is StructuredPatchCallbackAbortable:
+                callback(patch);
+            }
+        });
+    }
+    function diffLinesResultToPatch(diff) {
+        // STEP 1: Build up the patch with no "\ No newline at end of file" lines and with the arrays
+        //         of lines containing trailing newline characters. We'll tidy up later...
+        if (!diff) {
+            return;
+        }
+        diff.push({ value: '', lines: [] }); // Append an empty value to make cleanup easier
+        function contextLines(lines) {
+            return lines.map(function (entry) { return ' ' + entry; });
+        }
+        const hunks = [];
+        let oldRangeStart = 0, newRangeStart = 0, curRange = [], oldLine = 1, newLine = 1;
+        for (let i = 0; i < diff.length; i++) {
+            const current = diff[i], lines = current.lines || splitLines(current.value);
+            current.lines = lines;
+            if (current.added || current.removed) {
+                // If we have previous context, start with that
+                if (!oldRangeStart) {
+                    const prev = diff[i - 1];
+                    oldRangeStart = oldLine;
+                    newRangeStart = newLine;
+                    if (prev) {
+                        curRange = context > 0 ? contextLines(prev.lines.slice(-context)) : [];
+                        oldRangeStart -= curRange.length;
+                        newRangeStart -= curRange.length;
+                    }
+                }
+                // Output our changes
+                for (const line of lines) {
+                    curRange.push((current.added ? '+' : '-') + line);
+                }
+                // Track the updated file position
+                if (current.added) {
+                    newLine += lines.length;
+                }
+                else {
+                    oldLine += lines.length;
+                }
+            }
+            else {
+                // Identical context lines. Track line changes
+                if (oldRangeStart) {
+                    // Close out any changes that have been output (or join overlapping)
+                    if (lines.length <= context * 2 && i < diff.length - 2) {
+                        // Overlapping
+                        for (const line of contextLines(lines)) {
+                            curRange.push(line);
+                        }
+                    }
+                    else {
+                        // end the range and output
+                        const contextSize = Math.min(lines.length, context);
+                        for (const line of contextLines(lines.slice(0, contextSize))) {
+                            curRange.push(line);
+                        }
+                        const hunk = {
+                            oldStart: oldRangeStart,
+                            oldLines: (oldLine - oldRangeStart + contextSize),
+                            newStart: newRangeStart,
+                            newLines: (newLine - newRangeStart + contextSize),
+                            lines: curRange
+                        };
+                        hunks.push(hunk);
+                        oldRangeStart = 0;
+                        newRangeStart = 0;
+                        curRange = [];
+                    }
+                }
+                oldLine += lines.length;
+                newLine += lines.length;
+            }
+        }
+        // Step 2: eliminate the trailing `\n` from each line of each hunk, and, where needed, add
+        //         "\ No newline at end of file".
+        for (const hunk of hunks) {
+            for (let i = 0; i < hunk.lines.length; i++) {
+                if (hunk.lines[i].endsWith('\n')) {
+                    hunk.lines[i] = hunk.lines[i].slice(0, -1);
+                }
+                else {
+                    hunk.lines.splice(i + 1, 0, '\\ No newline at end of file');
+                    i++; // Skip the line we just added, then continue iterating
+                }
+            }
+        }
+        return {
+            oldFileName: oldFileName, newFileName: newFileName,
+            oldHeader: oldHeader, newHeader: newHeader,
+            hunks: hunks
+        };
+    }
+}
+/**
+ * creates a unified diff patch.
+ *
+ * @param patch either a single structured patch object (as returned by `structuredPatch`) or an
+ *   array of them (as returned by `parsePatch`).
+ * @param headerOptions behaves the same as the `headerOptions` option of `createTwoFilesPatch`.
+ *   Ignored for patches where `isGit` is `true`.
+ *
+ * When a patch has `isGit: true`, `formatPatch` output is changed to more closely match Git's
+ * output: it emits a `diff --git` header, emits Git extended headers as appropriate based on
+ * properties like `isRename`, `isCreate`, `newMode`, etc, and will omit `---`/`+++` file
+ * headers for patches with no hunks (e.g. renames without content changes).
+ */
+function formatPatch(patch, headerOptions) {
+    var _a, _b, _c, _d, _e, _f;
+    if (!headerOptions) {
+        headerOptions = INCLUDE_HEADERS;
+    }
+    if (Array.isArray(patch)) {
+        if (patch.length > 1 && !headerOptions.includeFileHeaders && !patch.every(p => p.isGit)) {
+            throw new Error('Cannot omit file headers on a multi-file patch. '
+                + '(The result would be unparseable; how would a tool trying to apply '
+                + 'the patch know which changes are to which file?)');
+        }
+        return patch.map(p => formatPatch(p, headerOptions)).join('\n');
+    }
+    const ret = [];
+    // Git patches have a fixed header format (diff --git, extended headers,
+    // and ---/+++ when hunks are present), so headerOptions is ignored.
+    if (patch.isGit) {
+        headerOptions = INCLUDE_HEADERS;
+        // Emit Git-style diff --git header and extended headers.
+        // Git never puts /dev/null in the "diff --git" line; for file
+        // creations/deletions it uses the real filename on both sides.
+        if (!patch.oldFileName) {
+            throw new Error('oldFileName must be specified for Git patches');
+        }
+        if (!patch.newFileName) {
+            throw new Error('newFileName must be specified for Git patches');
+        }
+        let gitOldName = patch.oldFileName;
+        let gitNewName = patch.newFileName;
+        if (patch.isCreate && gitOldName === '/dev/null') {
+            gitOldName = gitNewName.replace(/^b\//, 'a/');
+        }
+        else if (patch.isDelete && gitNewName === '/dev/null') {
+            gitNewName = gitOldName.replace(/^a\//, 'b/');
+        }
+        ret.push('diff --git ' + quoteFileNameIfNeeded(gitOldName) + ' ' + quoteFileNameIfNeeded(gitNewName));
+        if (patch.isDelete) {
+            ret.push('deleted file mode ' + ((_a = patch.oldMode) !== null && _a !== void 0 ? _a : '100644'));
+        }
+        if (patch.isCreate) {
+            ret.push('new file mode ' + ((_b = patch.newMode) !== null && _b !== void 0 ? _b : '100644'));
+        }
+        if (patch.oldMode && patch.newMode && !patch.isDelete && !patch.isCreate) {
+            ret.push('old mode ' + patch.oldMode);
+            ret.push('new mode ' + patch.newMode);
+        }
+        if (patch.isRename) {
+            ret.push('rename from ' + quoteFileNameIfNeeded(((_c = patch.oldFileName) !== null && _c !== void 0 ? _c : '').replace(/^a\//, '')));
+            ret.push('rename to ' + quoteFileNameIfNeeded(((_d = patch.newFileName) !== null && _d !== void 0 ? _d : '').replace(/^b\//, '')));
+        }
+        if (patch.isCopy) {
+            ret.push('copy from ' + quoteFileNameIfNeeded(((_e = patch.oldFileName) !== null && _e !== void 0 ? _e : '').replace(/^a\//, '')));
+            ret.push('copy to ' + quoteFileNameIfNeeded(((_f = patch.newFileName) !== null && _f !== void 0 ? _f : '').replace(/^b\//, '')));
+        }
+        if (patch.isBinary) {
+            const oldName = patch.isCreate ? '/dev/null' : patch.oldFileName;
+            const newName = patch.isDelete ? '/dev/null' : patch.newFileName;
+            ret.push('Binary files ' + quoteFileNameIfNeeded(oldName) + ' and ' + quoteFileNameIfNeeded(newName) + ' differ');
+        }
+    }
+    else {
+        if (headerOptions.includeIndex && patch.oldFileName == patch.newFileName && patch.oldFileName !== undefined) {
+            ret.push('Index: ' + quoteFileNameIfNeeded(patch.oldFileName));
+        }
+        if (headerOptions.includeUnderline) {
+            ret.push('===================================================================');
+        }
+    }
+    // Emit --- / +++ file headers. For Git patches with no hunks (e.g.
+    // pure renames, mode-only changes), Git omits these, so we do too.
+    const hasHunks = patch.hunks.length > 0;
+    if (headerOptions.includeFileHeaders && patch.oldFileName !== undefined && patch.newFileName !== undefined
+        && (!patch.isGit || hasHunks)) {
+        ret.push('--- ' + quoteFileNameIfNeeded(patch.oldFileName) + (patch.oldHeader ? '\t' + patch.oldHeader : ''));
+        ret.push('+++ ' + quoteFileNameIfNeeded(patch.newFileName) + (patch.newHeader ? '\t' + patch.newHeader : ''));
+    }
+    for (let i = 0; i < patch.hunks.length; i++) {
+        const hunk = patch.hunks[i];
+        // Unified Diff Format quirk: If the chunk size is 0,
+        // the first number is one lower than one would expect.
+        // https://www.artima.com/weblogs/viewpost.jsp?thread=164293
+        const oldStart = hunk.oldLines === 0 ? hunk.oldStart - 1 : hunk.oldStart;
+        const newStart = hunk.newLines === 0 ? hunk.newStart - 1 : hunk.newStart;
+        ret.push('@@ -' + oldStart + ',' + hunk.oldLines
+            + ' +' + newStart + ',' + hunk.newLines
+            + ' @@');
+        for (const line of hunk.lines) {
+            ret.push(line);
+        }
+    }
+    return ret.join('\n') + '\n';
+}
+function createTwoFilesPatch(oldFileName, newFileName, oldStr, newStr, oldHeader, newHeader, options) {
+    if (typeof options === 'function') {
+        options = { callback: options };
+    }
+    if (!(options === null || options === void 0 ? void 0 : options.callback)) {
+        const patchObj = structuredPatch(oldFileName, newFileName, oldStr, newStr, oldHeader, newHeader, options);
+        if (!patchObj) {
+            return;
+        }
+        return formatPatch(patchObj, options === null || options === void 0 ? void 0 : options.headerOptions);
+    }
+    else {
+        const { callback } = options;
+        structuredPatch(oldFileName, newFileName, oldStr, newStr, oldHeader, newHeader, {
+            ...options,
+            callback: patchObj => {
+                if (!patchObj) {
+                    callback(undefined);
+                }
+                else {
+                    callback(formatPatch(patchObj, options.headerOptions));
+                }
+            }
+        });
+    }
+}
+function createPatch(fileName, oldStr, newStr, oldHeader, newHeader, options) {
+    return createTwoFilesPatch(fileName, fileName, oldStr, newStr, oldHeader, newHeader, options);
+}
+/**
+ * Split `text` into an array of lines, including the trailing newline character (where present)
+ */
+function splitLines(text) {
+    const hasTrailingNl = text.endsWith('\n');
+    const result = text.split('\n').map(line => line + '\n');
+    if (hasTrailingNl) {
+        result.pop();
+    }
+    else {
+        result.push(result.pop().slice(0, -1));
+    }
+    return result;
+}
+//# sourceMappingURL=create.js.map
+;// CONCATENATED MODULE: ./lib/cli/inventory-editor/edit-diff.js
+
+function editBlocks({ path, before, after }, mask = (lines) => lines) {
+    const old = readSide(before ?? '', mask);
+    const current = readSide(after, mask);
+    const { hunks } = structuredPatch(path, path, old.compared, current.compared, '', '', { context: 0 });
+    const lines = [];
+    for (const { oldStart, oldLines, newStart, newLines } of hunks) {
+        const sections = newLines > 0 ? current.sections[newStart - 1] : old.sections[oldStart - 1];
+        if (before !== null)
+            lines.push(`@@ line ${newStart} @@ ${sections?.at(-1) ?? ''}`.trimEnd());
+        for (const line of old.shown.slice(oldStart - 1, oldStart - 1 + oldLines))
+            lines.push(`-${line}`);
+        for (const line of current.shown.slice(newStart - 1, newStart - 1 + newLines))
+            lines.push(`+${line}`);
+    }
+    return [
+        { kind: 'heading', text: `${before === null ? 'Create' : 'Edit'} ${path}` },
+        { kind: 'preformatted', isDiff: true, lines },
+    ];
+}
+function readSide(text, mask) {
+    const withFinalBreak = text.replaceAll('\r\n', '\n').replace(/[^\n]$/, '$&\n');
+    const lines = withFinalBreak.split('\n');
+    const sections = listSections(lines);
+    const compared = lines.map((line, index) => {
+        const isCommentHeaderOrBlank = /^\s*([#;[]|$)/.test(line);
+        return isCommentHeaderOrBlank ? line : `${sections[index]} ${line}`;
+    });
+    return { shown: mask(lines), sections, compared: compared.join('\n') };
+}
+const INI_SECTION = /^\[[\w.:-]+\]/;
+const YAML_KEY = /^ *["']?([\w.-]+)["']?:(?:\s|$)/;
+function listSections(lines) {
+    let open = [];
+    return lines.map((line) => {
+        const indent = line.search(/\S/);
+        const enclosing = open.filter((each) => each.indent < indent);
+        const header = INI_SECTION.exec(line)?.[0];
+        const key = YAML_KEY.exec(line)?.[1];
+        if (header !== undefined)
+            open = [{ name: header, indent: -1 }];
+        else if (key !== undefined)
+            open = [...enclosing, { name: key, indent }];
+        else if (/^\s*[^\s#-]/.test(line))
+            open = enclosing;
+        return enclosing.map(({ name }) => name).filter((name) => name !== 'hosts' && name !== 'vars');
+    });
+}
+
+
+/***/ }),
+
+/***/ 48781:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D4: () => (/* binding */ withFile),
+/* harmony export */   Yg: () => (/* binding */ ignoredVariables),
+/* harmony export */   mB: () => (/* binding */ requireTracked),
+/* harmony export */   sr: () => (/* binding */ withIgnoredConfigs)
+/* harmony export */ });
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
+/* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15360);
+/* harmony import */ var _inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71170);
+/* harmony import */ var _inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59531);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
+/* harmony import */ var _plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52544);
+
+
+
+
+
+
+function withFile(files, path, text) {
+    const bytes = Buffer.from(text);
+    const entry = { type: 'file', size: bytes.length, oid: `edited ${path}` };
+    return {
+        commit: files.commit,
+        entries: new Map(files.entries).set(path, entry),
+        async read(paths) {
+            const contents = new Map(await files.read(paths.filter((each) => each !== path)));
+            return paths.includes(path) ? contents.set(path, bytes) : contents;
+        },
+    };
+}
+function entriesOf(paths) {
+    return new Map(paths.map((path) => [path, { type: 'file', size: 0 }]));
+}
+function withIgnoredConfigs(checkout, files, ignored) {
+    return (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(entriesOf(ignored)).reduce((all, path) => withFile(all, path, checkout.read(path) ?? ''), files);
+}
+function ignoredVariables({ entries }, source, playbookDir, ignored) {
+    const applying = (0,_inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_3__/* .filesToRead */ .lG)(new Map([...entriesOf(ignored), ...entries]), [source], playbookDir);
+    const isHiddenOrBackup = (path) => /\/\.[^/]*$|~$/.test(path);
+    return ignored.filter((path) => applying.includes(path) && !entries.has(path) && !isHiddenOrBackup(path));
+}
+async function requireTracked(checkout, files, named, ignored) {
+    const path = await findIgnoredInventory(checkout, files, named);
+    if (path === undefined)
+        return;
+    const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
+    const paths = [path, ...ignoredVariables(files, source, null, ignored)];
+    const withoutSecrets = paths.filter((each) => (0,_plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__/* .plainTokenWarnings */ .L)(checkout, [each]).length === 0);
+    const lines = [
+        `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
+        `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
+        ...(0,_plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__/* .plainTokenWarnings */ .L)(checkout, paths),
+    ];
+    if (withoutSecrets.includes(path)) {
+        const what = withoutSecrets.length < paths.length ? 'the files without a secret' : 'it';
+        lines.push(`Otherwise add ${what}, and run ${checkout.command} again:`);
+        lines.push(`  ${(0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(['git', '-C', checkout.root, 'add', '--force', '--', ...withoutSecrets])}`);
+    }
+    else {
+        lines.push(`Then run ${checkout.command} again.`);
+    }
+    throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(lines.join('\n'));
+}
+async function findIgnoredInventory(checkout, files, named) {
+    const { configured, missing } = (0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .searchRounds */ .me)(files.entries, await files.read((0,_inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__/* .configPaths */ .hg)(files.entries)));
+    if (named === null && configured.length > 0)
+        return undefined;
+    const candidates = named === null ? missing : [named];
+    const isTracked = (path) => [...files.entries.keys()].some((each) => `${each}/`.startsWith(`${path}/`));
+    return candidates
+        .flatMap((each) => (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd)(each) || [])
+        .find((each) => !isTracked(each) && checkout.stat(each) !== undefined && checkout.isIgnored(each));
+}
+
+
+/***/ }),
+
+/***/ 52544:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   L: () => (/* binding */ plainTokenWarnings)
+/* harmony export */ });
+/* harmony import */ var _inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55383);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80314);
+
+
+const PLAIN_TOKEN = new RegExp([
+    /^(?![ \t]*[#;]).*?/,
+    /\b(\w*(?:token(?:_secret)?|password|_pass))["']?[ \t]*[:=][ \t]*/,
+    /(?!["']?(?:\$?\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/,
+]
+    .map(({ source }) => source)
+    .join(''), 'im');
+function plainTokenWarnings(checkout, paths) {
+    const tokenIn = (text) => text === null || (0,_inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_0__/* .isEncrypted */ .p)(text) ? undefined : PLAIN_TOKEN.exec(text)?.[1];
+    const found = [];
+    for (const path of paths) {
+        const name = tokenIn(checkout.read(path));
+        if (name !== undefined && tokenIn(checkout.git('show', `HEAD:${path}`)) !== name)
+            found.push(`${name} in ${path}`);
+    }
+    if (found.length === 0)
+        return [];
+    return [
+        `Do not commit ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)(found)} in plain text: anyone who can read the repository could use it. Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.`,
+    ];
+}
+
+
+/***/ }),
+
+/***/ 26006:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  r3: () => (/* binding */ readCommitted),
+  Wh: () => (/* binding */ readProject),
+  dA: () => (/* binding */ topologyOf),
+  o9: () => (/* binding */ withoutGroupOptions),
+  a9: () => (/* binding */ withoutHosts)
+});
+
+// EXTERNAL MODULE: ./lib/fleet/read-fleet.js
+var read_fleet = __webpack_require__(72287);
+// EXTERNAL MODULE: ./lib/inventory/paths.js
+var paths = __webpack_require__(15360);
+// EXTERNAL MODULE: ./lib/inventory/search-rounds.js
+var search_rounds = __webpack_require__(71170);
+// EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
+var secrets_confidential = __webpack_require__(86608);
+// EXTERNAL MODULE: ./lib/messages/errors.js
+var messages_errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/messages/problem.js
+var problem = __webpack_require__(14215);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
+var ignored_files = __webpack_require__(48781);
+// EXTERNAL MODULE: ./lib/fleet/fleet.js
+var fleet = __webpack_require__(54248);
+// EXTERNAL MODULE: ./lib/fleet/variables.js
+var variables = __webpack_require__(89441);
+;// CONCATENATED MODULE: ./lib/cli/inventory-editor/sops-use.js
+
+
+function sopsUse(local, keyless, plans) {
+    const hosts = (0,fleet/* allHosts */.FD)(local.fleet);
+    const lockedIn = ({ inventory }) => {
+        const locked = new Set(hosts.flatMap(({ name }) => inventory?.lockedFilesOf(name) ?? []));
+        return [...locked].filter(({ names }) => names !== null);
+    };
+    const files = lockedIn(keyless);
+    const connects = plans ||
+        files.some(({ names }) => names?.some(variables/* isReadVariable */.$V)) ||
+        (files.length > 0 && settingsOf(local) !== settingsOf(keyless));
+    return { plans, connects, isLocked: lockedIn(local).length > 0, files };
+}
+function settingsOf(reading) {
+    return JSON.stringify((0,fleet/* allHosts */.FD)(reading.fleet).map((host) => [host, host.connection.becomePassword?.()]));
+}
+
+;// CONCATENATED MODULE: ./lib/cli/inventory-editor/project.js
+
+
+
+
+
+
+
+
+
+async function readProject(checkout, visible, inputs, audience = 'others') {
+    const ignored = checkout.ignoredAnsibleFiles();
+    const files = (0,ignored_files/* withIgnoredConfigs */.sr)(checkout, visible, ignored);
+    await (0,ignored_files/* requireTracked */.mB)(checkout, files, inputs.inventory, ignored);
+    const { reading, usedSops } = await readAndWatchSops(files, inputs);
+    const { fleet } = reading;
+    const { inventory, source: named } = requireValid(reading, files, audience);
+    const merged = await findMergedSource(files, inputs, named);
+    const source = merged ?? named;
+    const withoutVault = inputs.vaultPassword === null ? reading : await (0,read_fleet/* readFleet */.p)(files, { ...inputs, vaultPassword: null }, null);
+    const withoutSops = usedSops ? await (0,read_fleet/* readFleet */.p)(files, { ...inputs, sops: undefined }, null) : reading;
+    const hasOtherTopology = (other) => topologyOf(other.fleet) !== topologyOf(fleet);
+    const ignoredConfigs = merged === undefined ? [] : (0,search_rounds/* configPaths */.hg)(files.entries).filter((each) => ignored.includes(each));
+    const playbookDir = inputs.playbookDir == null ? null : (0,paths/* normalizePath */.Fd)(inputs.playbookDir);
+    return {
+        checkout,
+        files,
+        inputs: { ...inputs, inventory: merged === undefined ? named.path || '.' : null },
+        source,
+        inventory,
+        fleet,
+        needsVault: hasOtherTopology(withoutVault),
+        sops: sopsUse(reading, withoutSops, hasOtherTopology(withoutSops)),
+        ignored: [...ignoredConfigs, ...(0,ignored_files/* ignoredVariables */.Yg)(files, source, playbookDir, ignored)],
+    };
+}
+async function readAndWatchSops(files, inputs) {
+    const { sops } = inputs;
+    if (sops === undefined)
+        return { reading: await (0,read_fleet/* readFleet */.p)(files, inputs, null), usedSops: false };
+    let usedSops = false;
+    const watched = (text) => {
+        usedSops = true;
+        return sops(text);
+    };
+    const reading = await (0,read_fleet/* readFleet */.p)(files, { ...inputs, sops: watched }, null);
+    return { reading, usedSops };
+}
+function requireValid({ fleet, inventory }, files, audience) {
+    const errors = new Set(fleet.clusters.flatMap(({ problems }) => problems.map((each) => `${(0,problem/* withLocation */.w4)(each)} [${each.code}]`)));
+    const source = (0,paths/* inventoryAt */.oW)(files.entries, fleet.inventory ?? '');
+    if (errors.size === 0 && inventory !== null && source !== null)
+        return { inventory, source };
+    if (errors.size > 0)
+        errors.add((0,manual/* describeCodeReference */.w)());
+    else if (source === null)
+        errors.add(`A workflow cannot name the inventory ${fleet.inventory}. Rename it, so that it starts with neither $ nor ~.`);
+    const confidential = new secrets_confidential/* Confidential */.F(audience).add({ fleet, inventory, files });
+    throw new messages_errors/* UserError */.yo(confidential.hide([...errors, 'Nothing was written.'].join('\n')));
+}
+async function findMergedSource(files, inputs, first) {
+    const { configured } = (0,search_rounds/* searchRounds */.me)(files.entries, await files.read((0,search_rounds/* configPaths */.hg)(files.entries)));
+    if (inputs.inventory !== null)
+        return undefined;
+    return configured.find((each) => each.path === first.path && each.files.length > first.files.length);
+}
+function withoutGroupOptions(inputs) {
+    return { ...inputs, serverGroups: [], agentGroups: [], layout: 'auto' };
+}
+async function readCommitted({ files, inputs }, repository) {
+    return (0,read_fleet/* readFleet */.p)(await repository.files(files.commit), { ...withoutGroupOptions(inputs), clusterGroups: [] }, null);
+}
+function withoutHosts(project, names) {
+    const clusters = project.fleet.clusters.map((cluster) => ({
+        ...cluster,
+        ...(names.length > 0 && { discoverySummary: '' }),
+        hosts: cluster.hosts.filter(({ name }) => !names.includes(name)),
+    }));
+    return { ...project, fleet: { ...project.fleet, clusters } };
+}
+function topologyOf({ clusters }, withJoinUrls = true) {
+    return JSON.stringify(clusters.map(({ valid, hosts }) => [
+        valid,
+        hosts.map(({ name, role, address, joinUrl }) => [name, role, address, withJoinUrls && joinUrl]),
+    ]));
+}
+
+
+/***/ }),
+
+/***/ 44636:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A2: () => (/* binding */ withWorkspace),
+/* harmony export */   Q_: () => (/* binding */ inventoryInputs),
+/* harmony export */   Xg: () => (/* binding */ readWorkspaceProject),
+/* harmony export */   yU: () => (/* binding */ withWorkTree)
+/* harmony export */ });
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69869);
+/* harmony import */ var _commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37436);
+/* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
+/* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16067);
+/* harmony import */ var _loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(36591);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(14853);
+/* harmony import */ var _checkout_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77957);
+/* harmony import */ var _project_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26006);
+
+
+
+
+
+
+
+
+
+
+async function withWorkspace(command, settings, operator, logger, work) {
+    const checkout = openCheckout(settings, command);
+    const io = createQuietIo(operator, logger);
+    return (0,_commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__/* .withRepository */ .B)(settings, io, (repository) => work({ settings, io, checkout, repository }));
+}
+function inventoryInputs({ settings, io }) {
+    return { ...settings, sops: (0,_loading_secrets_sops_js__WEBPACK_IMPORTED_MODULE_5__/* .createSops */ .s)({ env: io.env, temp: io.temp, isTrusted: true }) };
+}
+async function readWorkspaceProject(workspace) {
+    const { checkout, repository, io } = workspace;
+    return (0,_project_js__WEBPACK_IMPORTED_MODULE_7__/* .readProject */ .Wh)(checkout, await repository.workTree(), inventoryInputs(workspace), (0,_commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__/* .audienceOf */ .O)(io));
+}
+function openCheckout({ repository }, command) {
+    const { isLocal, at } = (0,_git_location_js__WEBPACK_IMPORTED_MODULE_3__/* .locate */ .x)(repository, process.env);
+    if (isLocal && (0,node_path__WEBPACK_IMPORTED_MODULE_1__.basename)(at) === '.git')
+        return new _checkout_js__WEBPACK_IMPORTED_MODULE_6__/* .Checkout */ .R((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(at), command);
+    throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_9__/* .UserError */ .yo(`The ${command} command edits a git working tree. Run it in a clone of the repository that holds your inventory.`);
+}
+function createQuietIo(operator, logger) {
+    return {
+        ...operator,
+        env: process.env,
+        logger,
+        signal: new AbortController().signal,
+        temp: (0,node_os__WEBPACK_IMPORTED_MODULE_0__.tmpdir)(),
+        mask: _github_logger_js__WEBPACK_IMPORTED_MODULE_4__/* .maskSecret */ .$l,
+        onSecretFiles: () => { },
+        during: (_text, work) => work(),
+        progress: () => { },
+    };
+}
+function withWorkTree(repository, files) {
+    const workTree = async () => files;
+    return new Proxy(repository, {
+        get(target, key) {
+            const value = key === 'workTree' ? workTree : Reflect.get(target, key);
+            return typeof value === 'function' ? value.bind(target) : value;
+        },
+    });
+}
+
+
+/***/ }),
+
+/***/ 17721:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   WU: () => (/* binding */ show),
+/* harmony export */   cv: () => (/* binding */ say),
+/* harmony export */   yy: () => (/* binding */ print)
+/* harmony export */ });
+/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59176);
+
+function print(text) {
+    process.stdout.write(`${text}\n\n`);
+}
+function show(blocks) {
+    if (blocks.length > 0)
+        print((0,_output_js__WEBPACK_IMPORTED_MODULE_0__/* .render */ .XX)(blocks));
+}
+function say(message) {
+    show([{ kind: 'text', lines: [message] }]);
+}
+
+
+/***/ })
+
+};

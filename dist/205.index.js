@@ -2,175 +2,6 @@ export const id = 205;
 export const ids = [205];
 export const modules = {
 
-/***/ 52337:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: () => (/* binding */ readAnsibleConfig),
-/* harmony export */   f: () => (/* binding */ isFile)
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79866);
-
-
-
-function readAnsibleConfig(starts, logger) {
-    const personalFiles = [(0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)('~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
-    const file = findConfigFile(starts, personalFiles, logger);
-    const values = parseConfig(file === undefined ? '' : (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(file, 'utf8'));
-    return (key, section = 'defaults') => {
-        const variable = `ANSIBLE_${key.toUpperCase()}`;
-        const override = process.env[variable];
-        if (override)
-            return { value: override, path: (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(override), source: variable, isTrusted: true };
-        const value = values.get(`${section}.${key}`);
-        if (!value || file === undefined)
-            return null;
-        const path = (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(value.replace(/^\$(?:HOME|\{HOME\})(?=\/)/, '~'), (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(file));
-        return { value, path, source: `${key} in ${file}`, isTrusted: personalFiles.includes(file) };
-    };
-}
-function findConfigFile(starts, personalFiles, logger) {
-    const named = process.env.ANSIBLE_CONFIG ? (0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .absolutePath */ .Hi)(process.env.ANSIBLE_CONFIG) : null;
-    const namedFiles = named === null ? [] : [named, configIn(named)];
-    const projectFiles = new Set(starts.flatMap((start) => [start, ...(0,_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .pathToRoot */ .Zd)(start)]).map(configIn));
-    for (const path of [...namedFiles, ...projectFiles, ...personalFiles]) {
-        if (!isFile(path))
-            continue;
-        const isUnsafe = path !== named && projectFiles.has(path) && isWorldWritable((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
-        if (!isUnsafe)
-            return path;
-        logger.warning(`The credentials in ${path} are ignored because its directory is world-writable.`);
-    }
-    return undefined;
-}
-function isWorldWritable(directory) {
-    return ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(directory).mode & 0o002) !== 0;
-}
-function configIn(directory) {
-    return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, 'ansible.cfg');
-}
-function isFile(path) {
-    return (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).isFile();
-}
-function parseConfig(text) {
-    const values = new Map();
-    let section = '';
-    for (const line of text.split(/\r?\n/)) {
-        section = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? section;
-        const [, key, value = ''] = /^\s*(\w+)\s*[=:](.*)$/.exec(line.replace(/\s;.*/, '')) ?? [];
-        const unquoted = value.trim().replace(/^(["'])(.*)\1$/, '$2');
-        if (key !== undefined)
-            values.set(`${section}.${key.toLowerCase()}`, unquoted);
-    }
-    return values;
-}
-
-
-/***/ }),
-
-/***/ 77064:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G0: () => (/* binding */ givenOptions),
-/* harmony export */   T2: () => (/* binding */ listPasswordPrompts),
-/* harmony export */   bI: () => (/* binding */ PATH_OPTIONS),
-/* harmony export */   su: () => (/* binding */ isRepeatable)
-/* harmony export */ });
-/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
-/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
-/* harmony import */ var _report_formats_escape_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98662);
-/* harmony import */ var _ansible_config_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52337);
-/* harmony import */ var _command_help_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(89871);
-/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79866);
-/* harmony import */ var _program_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52080);
-
-
-
-
-
-
-
-const UNLISTED = ['layout', 'server-group', 'agent-group', 'vault-password', 'token'];
-const REACHING = [..._command_help_js__WEBPACK_IMPORTED_MODULE_4__/* .GROUPS */ .f.Connection.split(' '), 'runner-selector'];
-const SELECTING = [..._command_help_js__WEBPACK_IMPORTED_MODULE_4__/* .GROUPS */ .f.Inventory.split(' '), ...REACHING].filter((name) => name !== 'base-ref');
-const NEVER_REPEATED = ['host', 'to', 'yes', 'confirm'];
-const PATH_OPTIONS = [
-    'ssh-config',
-    'ssh-private-key',
-    'ssh-known-hosts',
-    'vault-password-file',
-    'become-password-file',
-];
-const SECRETS = ['token', 'vault-password', 'command'];
-const PASSWORD_PROMPTS = [
-    { kind: 'vault', shortFlag: '-J', replaces: ['vault-password', 'vault-password-file'] },
-    { kind: 'become', shortFlag: '-K', replaces: ['become-password-file'] },
-];
-function givenOptions({ mode, ...options }, usesShortOption) {
-    const switches = (0,_program_js__WEBPACK_IMPORTED_MODULE_6__/* .switchNames */ .tT)();
-    const spell = (name, value) => {
-        if (!isRepeatable(name, value))
-            return PASSWORD_PROMPTS.filter(({ replaces }) => replaces.includes(name)).map(({ shortFlag }) => shortFlag);
-        if (switches.includes(name) && value === 'true')
-            return [`--${name}`];
-        if (switches.includes(name) && value === 'false')
-            return [`--no-${name}`];
-        if (/^[-=]/.test(value))
-            return [`--${name}=${value}`];
-        if (name === 'inventory' && usesShortOption)
-            return ['-i', value];
-        return [`--${name}`, value];
-    };
-    const given = Object.entries(options)
-        .filter(([name, value]) => value !== '' && !NEVER_REPEATED.includes(name))
-        .map(([name, value]) => ({ name, words: spell(name, value) }));
-    const isPlan = (0,_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .commandNamed */ .v)(mode)?.report === 'proposal';
-    const selecting = isPlan ? SELECTING.filter((name) => name !== 'ref') : SELECTING;
-    return {
-        forCommand(command) {
-            const accepted = [...(0,_program_js__WEBPACK_IMPORTED_MODULE_6__/* .optionsOf */ .cz)(command)];
-            if (command === 'move')
-                accepted.push(...REACHING);
-            const used = accepted.filter((name) => selecting.includes(name));
-            if (used.length === 0)
-                return '';
-            const repeated = given.filter(({ name }) => used.includes(name) || UNLISTED.includes(name));
-            return (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(repeated.flatMap(({ words }) => words));
-        },
-        retry: {
-            options: (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .join */ .fj)(given.flatMap(({ words }) => words)),
-            withheld: given.filter(({ words }) => words.length === 0).map(({ name }) => `--${name}`),
-        },
-    };
-}
-function listPasswordPrompts(options) {
-    const isWithheld = (name) => Boolean(options[name] && !isRepeatable(name, options[name]));
-    const flags = [];
-    for (const { kind, replaces } of PASSWORD_PROMPTS) {
-        const prompt = `ask-${kind}-pass`;
-        if (replaces.some(isWithheld) || options[prompt] === 'true')
-            flags.push(`--${prompt}`);
-    }
-    return flags;
-}
-const URL_WITH_CREDENTIALS = /^https?:\/\/(?:[^/]*@|.*\?)|:\/\/[^/]*:[^/]*@/i;
-const PIPE = /^\/(?:dev\/(?:fd\/|stdin)|proc\/)/;
-function isRepeatable(name, value) {
-    if (SECRETS.includes(name) || URL_WITH_CREDENTIALS.test(value.trim()) || (0,_report_formats_escape_js__WEBPACK_IMPORTED_MODULE_2__/* .escapeInvisible */ .ts)(value) !== value)
-        return false;
-    if (!PATH_OPTIONS.includes(name))
-        return true;
-    if (value === '/dev/null' || (name === 'ssh-config' && value === 'none'))
-        return true;
-    return !PIPE.test(value) && (0,_ansible_config_js__WEBPACK_IMPORTED_MODULE_3__/* .isFile */ .f)((0,_paths_js__WEBPACK_IMPORTED_MODULE_5__/* .absolutePath */ .Hi)(value));
-}
-
-
-/***/ }),
-
 /***/ 28256:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -570,88 +401,6 @@ async function askToContinue(question, signal, phrase) {
 
 /***/ }),
 
-/***/ 79866:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hi: () => (/* binding */ absolutePath),
-/* harmony export */   LN: () => (/* binding */ resolvePaths),
-/* harmony export */   Zd: () => (/* binding */ pathToRoot)
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48161);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76760);
-/* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
-/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14853);
-
-
-
-
-
-function absolutePath(path, directory = process.cwd()) {
-    return (0,node_path__WEBPACK_IMPORTED_MODULE_2__.resolve)(directory, path.replace(/^~(?=\/|$)/, node_os__WEBPACK_IMPORTED_MODULE_1__.homedir));
-}
-function pathToRoot(path) {
-    if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(path, '.git')))
-        return [path];
-    const parents = path === (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) ? [] : pathToRoot((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path));
-    return parents.length === 0 ? [] : [path, ...parents];
-}
-function resolvePaths(options, repository, isShortOption, logger) {
-    const { isLocal, at } = (0,_git_location_js__WEBPACK_IMPORTED_MODULE_3__/* .locate */ .x)(repository || null, process.env);
-    if (!isLocal)
-        return {};
-    let root = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(at) === '.git' ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(at)) : undefined;
-    const resolved = {};
-    for (const name of ['inventory', 'playbook-dir']) {
-        const given = options[name];
-        if (!given)
-            continue;
-        const path = withRealParent(absolutePath(given));
-        if (isPlainRelative(given)) {
-            if (!(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path))
-                continue;
-            const isOutsideNamedRepository = repository !== '' && pathWithin(root, path) === null;
-            if (isOutsideNamedRepository)
-                continue;
-            const fromRoot = root === undefined ? path : (0,node_path__WEBPACK_IMPORTED_MODULE_2__.resolve)(root, given);
-            const isAmbiguous = fromRoot !== path && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(fromRoot);
-            const prefersCurrentDirectory = isShortOption && name === 'inventory';
-            if (isAmbiguous && !prefersCurrentDirectory) {
-                logger.warning(`--${name} ${given} selects ${fromRoot}. To select ${path}, pass its absolute path.`);
-                continue;
-            }
-        }
-        const rootOfPath = pathToRoot(path).at(-1);
-        const isInOtherRepository = rootOfPath !== undefined && rootOfPath !== root;
-        if (isInOtherRepository && name === 'inventory' && repository === '') {
-            root = rootOfPath;
-            resolved.repository = rootOfPath;
-        }
-        const inRepository = pathWithin(root, path);
-        if (inRepository === null) {
-            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_4__/* .UserError */ .yo(`${path} is not in ${root ?? 'a git repository'}. fleet-role compares commits, so --${name} must be in the fleet repository.`);
-        }
-        resolved[name] = inRepository;
-    }
-    return resolved;
-}
-function isPlainRelative(path) {
-    return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.isAbsolute)(path) && !/^(?:~|\.\.)(?:\/|$)/.test(path);
-}
-function withRealParent(path) {
-    return (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path)) ? (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path)), (0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(path)) : path;
-}
-function pathWithin(root, path) {
-    if (root === undefined)
-        return null;
-    const names = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(root, path).split(node_path__WEBPACK_IMPORTED_MODULE_2__.sep);
-    return names[0] === '..' ? null : names.join('/') || '.';
-}
-
-
-/***/ }),
-
 /***/ 63550:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -703,8 +452,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/commands/shared/invoke.js + 1 modules
 var invoke = __webpack_require__(69097);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/report/formats/plan-json.js
 var plan_json = __webpack_require__(29081);
 // EXTERNAL MODULE: external "node:child_process"
@@ -885,8 +632,6 @@ function mayLogIn(options, readInput) {
     return (0,command_properties/* needsHosts */.TB)(command, /^true$/i.test(readInput('observe')));
 }
 
-// EXTERNAL MODULE: ./lib/cli/given-options.js
-var given_options = __webpack_require__(77064);
 // EXTERNAL MODULE: ./lib/cli/output.js + 2 modules
 var output = __webpack_require__(59176);
 ;// CONCATENATED MODULE: ./lib/cli/run-command.js
@@ -895,12 +640,8 @@ var output = __webpack_require__(59176);
 
 
 
-
-
 const RESULTS_WITH_EXIT_CODE_2 = ['planned', 'applied', 'drifted', 'unhealthy'];
-async function runCommand(options, usesShortOption, logger) {
-    const given = (0,given_options/* givenOptions */.G0)(options, usesShortOption);
-    (0,option_names/* setFrontEnd */.Rl)('cli', given.forCommand);
+async function runCommand(options, given, usesShortOption, logger) {
     const finish = createFinish(options);
     const { confirm, terminal } = (0,output/* createOutput */.qw)(options, logger, given.retry);
     if (options.mode === 'demo')
@@ -908,7 +649,7 @@ async function runCommand(options, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(294)]).then(__webpack_require__.bind(__webpack_require__, 41294));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(228)]).then(__webpack_require__.bind(__webpack_require__, 41228));
             return runInit(options, context, logger);
         }
         case 'export': {

@@ -349,6 +349,9 @@ class Draft {
     get edits() {
         return [...this.#edits.values()].filter(({ before, after }) => before !== after);
     }
+    get dropsComment() {
+        return this.edits.some(({ before, after }) => after.split('#').length < (before ?? '').split('#').length);
+    }
     clusterOf(host) {
         return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));
     }

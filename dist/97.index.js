@@ -15509,7 +15509,8 @@ const inactiveGuards = (facts) => {
         !awaitsInstallation(host));
     if (hosts.length === 0)
         return [];
-    const cause = `The guards are not active on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}.`;
+    const delaysAdoption = facts.isKnownUnadopted && hosts.some(isUnguardedServer);
+    const cause = `The guards are not active on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(hosts)}${delaysAdoption ? ', so the adoption is unfinished' : ''}.`;
     const fix = hosts.every((host) => host.runsUnderSystemd)
         ? 'To activate them, which may restart one server at a time, run:'
         : `Your playbook may recreate these containers ${describeUndrainedRestart(facts)}. ` +
@@ -21479,8 +21480,8 @@ class InventorySearch {
         const { found: configured } = await this.#scan('configured', this.#rounds.configured);
         const known = configured.flatMap(({ location }) => location.files);
         const searched = await this.#findAll(({ files }) => !files.some((file) => known.includes(file)));
-        const real = [...configured, ...chooseDirectoryOrFiles(searched)].filter((each) => !(0,inventory_paths/* isExample */.tG)(each.location.path));
-        return real.filter(hasReadableCluster);
+        const real = chooseDirectoryOrFiles(searched).filter(({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path));
+        return [...configured, ...real].filter(hasReadableCluster);
     }
     async secondInventoryWarnings(selected, isEdited) {
         const isOtherEdited = ({ path, files }) => !(0,inventory_paths/* isExample */.tG)(path) && !files.some((file) => selected.files.includes(file)) && files.some(isEdited);
@@ -24288,62 +24289,6 @@ function runFetch(env, logger, gitDir, args, signal) {
             reject(new GitError(errors, `git exited with ${code ?? killedBy}`));
         });
     });
-}
-
-
-/***/ }),
-
-/***/ 9185:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   V: () => (/* binding */ serverUrl),
-/* harmony export */   x: () => (/* binding */ locate)
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
-
-
-
-
-function locate(input, environment) {
-    const workspace = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(environment.GITHUB_WORKSPACE ?? '');
-    const name = input ?? (environment.GITHUB_REPOSITORY || null);
-    if (name === null) {
-        let root = workspace;
-        while (!(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, '.git')) && root !== (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(root))
-            root = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(root);
-        return local(root, workspace);
-    }
-    if (/^\w[\w-]*\/[\w.-]+$/.test(name))
-        return remote(name, `${serverUrl(environment)}/${name}`);
-    if (!/^[^/]+:/.test(name))
-        return local((0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(workspace, name), name);
-    const url = URL.canParse(name) ? new URL(name) : null;
-    if (url !== null && hasCredentials(url)) {
-        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__/* .UserError */ .yo(`The ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('repository')} has credentials in its URL. Remove them. Use the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('token')} for GitHub, and an SSH key or a git credential helper for other servers.`);
-    }
-    return remote(name, name);
-}
-function hasCredentials({ username, password, protocol }) {
-    return password !== '' || (username !== '' && protocol.startsWith('http'));
-}
-function serverUrl(environment) {
-    return (environment.GITHUB_SERVER_URL || 'https://github.com').replace(/\/+$/, '');
-}
-function remote(name, at) {
-    const advice = `Check the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('repository')} and your read access. GitHub requires a token with "permissions: contents: read". Other servers require an SSH key or a git credential helper`;
-    return { name, isLocal: false, at, advice };
-}
-function local(folder, name) {
-    const dotGit = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, '.git');
-    const at = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(dotGit) ? dotGit : folder;
-    const advice = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(at, 'HEAD'))
-        ? 'Check the ref. If the clone is shallow, run "git fetch --unshallow" or set "fetch-depth: 0" on actions/checkout'
-        : 'Run fleet-role inside the fleet repository';
-    return { name, isLocal: true, at, advice };
 }
 
 

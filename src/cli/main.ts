@@ -11,6 +11,7 @@ import { setManualRoot } from '../messages/manual.js';
 import { setFrontEnd } from '../messages/option-names.js';
 import { readCommandLine } from './arguments.js';
 import { printCompletionScript } from './completion/script.js';
+import { givenOptions } from './given-options.js';
 import { describeUnsupportedNodeJs } from './node-version.js';
 
 /** Runs a command line and returns the exit code. */
@@ -53,6 +54,10 @@ async function parseAndRun(args: readonly string[], logger: Logger): Promise<num
   // `-i` and `--inventory` can select different files, because `-i` prefers the current directory. The parsed options
   // do not say which of the two was typed.
   const usesShortOption = args.some((arg) => arg.startsWith('-i'));
+  // Messages suggest commands, which must reach the same cluster: after `fleet-role status -i prod`, the suggestion is
+  // `fleet-role apply -i prod`. The options are known only after parsing, so this second call adds them to the setting.
+  const given = givenOptions(options, usesShortOption);
+  setFrontEnd('cli', given.forCommand);
   const { runCommand } = await import('./run-command.js');
-  return runCommand(options, usesShortOption, logger);
+  return runCommand(options, given, usesShortOption, logger);
 }

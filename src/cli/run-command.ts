@@ -2,23 +2,23 @@
 
 import { type FrontEnd, invoke } from '../commands/shared/invoke.js';
 import type { Logger } from '../messages/logger.js';
-import { setFrontEnd } from '../messages/option-names.js';
 import { planToJson } from '../report/formats/plan-json.js';
 import type { Options } from './arguments.js';
 import { runDemo } from './demo.js';
 import { prepareFrontEnd } from './front-end.js';
-import { givenOptions } from './given-options.js';
+import type { GivenOptions } from './given-options.js';
 import { createOutput, reserveStdout } from './output.js';
 
 /** The results that --detailed-exitcode reports with the exit code 2: changes, drift or an unhealthy status. */
 const RESULTS_WITH_EXIT_CODE_2: readonly string[] = ['planned', 'applied', 'drifted', 'unhealthy'];
 
 /** @param usesShortOption whether the inventory was given as `-i`, and not as `--inventory`. */
-export async function runCommand(options: Options, usesShortOption: boolean, logger: Logger): Promise<number> {
-  // Messages suggest commands, which must reach the same cluster: after `fleet-role status -i prod`, the suggestion is
-  // `fleet-role apply -i prod`. The options are known only after parsing, so this second call adds them to the setting.
-  const given = givenOptions(options, usesShortOption);
-  setFrontEnd('cli', given.forCommand);
+export async function runCommand(
+  options: Options,
+  given: GivenOptions,
+  usesShortOption: boolean,
+  logger: Logger,
+): Promise<number> {
   const finish = createFinish(options);
   const { confirm, terminal } = createOutput(options, logger, given.retry);
 

@@ -17,6 +17,8 @@ test('an adoption of Macs is unfinished until the advised rollout has recorded i
   }
   expect(await session.run('apply')).not.toContain('as applied?');
   expect(await session.run('status')).toContain('Last applied commit: none');
+  for (const words of ['status', 'drift'])
+    expect(flat(await session.run(words, { exitCode: 'any' }))).toContain('the adoption is unfinished');
   const finished = await session.run('apply --rollout all');
   expect(finished).toContain('Applied: Finish adopting');
   expect(finished).not.toContain('unfinished');
@@ -32,6 +34,7 @@ test('a move before init is written, and its advice leads through an adoption to
     expect(screen).not.toMatch(/fleet-role apply|nothing is written/);
   }
   expect(session.shell('git diff')).toContain('node_role: server');
+  expect(await session.run('init --dry-run --no-observe')).toContain('edit changes the role of mini3');
   session.shell(/^ {2}git .*/m.exec(screens[1])[0]);
   await session.run('init --no-workflow --observe');
   session.commit();

@@ -112,10 +112,10 @@ test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () =
       .matchAll(/^fleet-role (.*)/gm),
   ];
   expect(lines).toHaveLength(3);
-  for (const [, words = ''] of lines) {
+  const expected = ['Promote node4', 'Wrote', 'Start managing'];
+  for (const [index, [, words = '']] of lines.entries()) {
     const result = await user.run([...words.split(' '), '--yes']);
-    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('node4') });
-    if (words === 'init') await user.commit({});
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(expected[index]) });
   }
 });
 

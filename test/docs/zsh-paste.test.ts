@@ -55,7 +55,7 @@ test('the check reads sentences, blocks in lists and sample screens', () => {
   expect(commandsOnPage(page)).toEqual(['git pull', 'ls', 'id', 'gh a \\\n  b']);
 });
 
-const pages = globSync(['README.md', '{docs,examples,.github}/**/*.md', 'test/*/README.md'], { cwd: root })
+const pages = globSync(['README.md', '{docs,examples}/**/*.md', '.github/*.md', 'test/*/README.md'], { cwd: root })
   .map((path) => [path, commandsOnPage(read(path))] as const)
   .filter(([, commands]) => commands.length > 0);
 

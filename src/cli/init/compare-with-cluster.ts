@@ -5,8 +5,10 @@ import { type CommandContext, createContext } from '../../commands/shared/contex
 import { INTERRUPTS, type Io } from '../../commands/shared/io.js';
 import { Progress } from '../../commands/shared/progress.js';
 import { status } from '../../commands/status.js';
-import type { Cluster } from '../../fleet/fleet.js';
+import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';
+import { readFleet } from '../../fleet/read-fleet.js';
+import { PINS } from '../../fleet/variables.js';
 import { localRun } from '../../github/events.js';
 import { terminalOptions } from '../../github/logger.js';
 import { UserError } from '../../messages/errors.js';
@@ -15,7 +17,7 @@ import { buildDocument } from '../../report/document.js';
 import { withCodeReference } from '../../report/formats/code-reference.js';
 import { toTerminal } from '../../report/formats/terminal.js';
 import { listJoinUrls } from '../../report/sections/topology.js';
-import { formatList } from '../../text/lists.js';
+import { formatList, listOf } from '../../text/lists.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { withFile } from '../inventory-editor/ignored-files.js';
 import type { Project } from '../inventory-editor/project.js';
@@ -39,6 +41,7 @@ export async function offerComparison(
 ): Promise<readonly string[] | null> {
   if (!(await wantsComparison(session))) {
     say('The hosts were not contacted. To check them, add --observe.');
+    await warnAboutEditedRoles(session, project);
     return null;
   }
   // The hosts must be those that the workflow will see. It gets the inventory's path, which only an ignored ansible.cfg
@@ -51,6 +54,18 @@ export async function offerComparison(
     const context = await createContext(settings, localRun(settings), { ...session.io, signal }, repository);
     return compareWithCluster(context, offeredAddress);
   });
+}
+
+/** A `move` before `init` leaves roles in the working tree that the hosts do not have, and init's steps commit them. */
+async function warnAboutEditedRoles({ repository }: InitSession, project: Project): Promise<void> {
+  if (project.inventory.defines(PINS)) return;
+  const { fleet } = await readFleet(await repository.files(project.files.commit), project.inputs, null);
+  const committed = new Map(allHosts(fleet).map(({ name, role }) => [name, role]));
+  const edited = allHosts(project.fleet).filter(({ name, role }) => (committed.get(name) ?? role) !== role);
+  if (edited.length === 0) return;
+  say(
+    `Warning: an uncommitted edit changes the role of ${listOf(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`,
+  );
 }
 
 async function wantsComparison({ options, settings, questions }: InitSession): Promise<boolean> {

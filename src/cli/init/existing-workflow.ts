@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto';
 import { isSeq, parseDocument } from 'yaml';
 import { inventoryAt } from '../../inventory/paths.js';
+import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Network } from './network.js';
 import { defaultLabels, HOSTED, isHosted, type Labels } from './runners.js';
@@ -26,10 +27,15 @@ import { DEFAULT_NAMES, type Names, namesFor } from './workflow-names.js';
 export function chooseNames({ checkout, files, source }: Project, overwrite: boolean, mistaken?: string): Names {
   const ownNames = namesFor(source.path);
   if (checkout.read(ownNames.path) !== null) return ownNames;
-  const servedPath = readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
+  const servedPath = findServedInventory(checkout);
   const served = servedPath === '' || servedPath === mistaken ? null : inventoryAt(files.entries, servedPath);
   const servesOtherInventory = served?.files.every((file) => !source.files.includes(file));
   return servesOtherInventory && !overwrite ? ownNames : DEFAULT_NAMES;
+}
+
+/** The input `inventory` of the first workflow; empty if there is none. */
+export function findServedInventory(checkout: Checkout): string {
+  return readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
 }
 
 /** The lines for the drift issue: the permissions of the job `hosts`, and the input. */

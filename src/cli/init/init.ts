@@ -29,11 +29,12 @@ import { hostsToLeaveOut } from './doubted-hosts.js';
 import { declarableAddress, offerEndpoint } from './endpoint.js';
 import { chooseNames } from './existing-workflow.js';
 import { withInventoryConfig } from './logins.js';
-import { findOtherInventories, planCorrection, selectionBlocks } from './other-inventories.js';
+import { findOtherInventories, selectionBlocks } from './other-inventories.js';
 import { createQuestions } from './questions.js';
+import { planCorrection, protectCommittedPins, rejectStaleWorkflow, withPinnedGroups } from './second-init.js';
 import type { InitSession } from './session.js';
 import { upgradeBlocks } from './upgrade-advice.js';
-import { planVariables, protectCommittedPins } from './variables.js';
+import { planVariables } from './variables.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
 /** Returns the exit code. */
@@ -43,7 +44,7 @@ export async function runInit(options: Options, { readInput, operator }: FrontEn
   const settings = readSettings((name) => (name === 'mode' ? 'status' : readInput(name)));
   await withWorkspace('init', settings, operator, logger, async (workspace) => {
     const questions = workspace.io.isInteractive && !options.yes ? await createQuestions() : null;
-    await setUpRepository({ ...workspace, options, questions });
+    await setUpRepository(await withPinnedGroups({ ...workspace, options, questions }));
   });
   return 0;
 }
@@ -84,6 +85,7 @@ async function setUpRepository(initial: InitSession): Promise<void> {
     workflowNames === null
       ? applyFromTerminal(session, project)
       : await applyThroughWorkflow(session, project, workflowNames, givenChoices);
+  if (correction !== null && method.workflowEdit === null) rejectStaleWorkflow(project, correction);
   if (correction !== null) say(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
   const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);
   for (const edit of inventoryEdits) show(editBlocks(edit));

@@ -14,16 +14,14 @@ import { readFleet } from '../../fleet/read-fleet.js';
 import { COMPOSE_FILES, composeFilesTemplate, losesOverride } from '../../fleet/tools/collection-override.js';
 import { OWN_ADDRESS, TLS_SANS, wouldOwnSansHelp } from '../../fleet/tools/collection-settings.js';
 import { ENABLED, PINS, ROLLOUT } from '../../fleet/variables.js';
-import type { Repository } from '../../git/repository.js';
 import { findDumps } from '../../inventory/dumps.js';
 import type { Variable } from '../../inventory/inventory.js';
 import type { Value, ValueMap } from '../../inventory/value.js';
 import { UserError } from '../../messages/errors.js';
-import { formatList } from '../../text/lists.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
-import { filesWithVariables, findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
-import { type Project, readCommitted, topologyOf, withoutGroupOptions } from '../inventory-editor/project.js';
+import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
+import { type Project, topologyOf, withoutGroupOptions } from '../inventory-editor/project.js';
 import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
@@ -56,24 +54,12 @@ export async function planVariables(
 async function removePins(draft: Draft): Promise<void> {
   const host = allHosts(draft.before.fleet)[0]?.name ?? '';
   const [pins] = draft.before.inventory.valuesOf(host, PINS);
-  if (pins !== undefined) await draft.remove(host, pins);
-}
-
-/**
- * Group options replace the pins of an earlier init. Committed pins may have been applied, though. The apply that init
- * advises would then remove the hosts that the options omit, or change their roles.
- * @throws UserError unless every host of the committed pins keeps its role.
- */
-export async function protectCommittedPins(project: Project, repository: Repository): Promise<void> {
-  if (!project.inventory.defines(PINS) || proposePins(project.inventory, project.inputs).kind !== 'proposed') return;
-  const committed = await readCommitted(project, repository);
-  if (!committed.inventory?.defines(PINS)) return;
-  const roles = new Map(allHosts(project.fleet).map(({ name, role }) => [name, role]));
-  const changed = allHosts(committed.fleet).flatMap(({ name, role }) => (roles.get(name) === role ? [] : name));
-  if (changed.length === 0) return;
-  throw new UserError(
-    `These groups would remove ${formatList(changed)} from the cluster or assign another role, and the committed ${PINS} may have been applied. Nothing was written. If you mean that, delete ${PINS} from ${formatList(filesWithVariables(project))}, and run this init again.`,
-  );
+  if (pins === undefined) return;
+  await draft.remove(host, pins);
+  if (draft.dropsComment)
+    throw new UserError(
+      `Replacing ${PINS} in ${pins.file} would delete your comments in it. Move them above the variable, and run this init again. Nothing was written.`,
+    );
 }
 
 function chooseVariables(project: Project, leftOut: readonly string[], endpoint: string | null): ValueMap {
@@ -88,6 +74,19 @@ function chooseVariables(project: Project, leftOut: readonly string[], endpoint:
   Object.assign(variables, rolloutVariables(project));
   if (endpoint !== null) variables[ENDPOINT] = endpoint;
   return variables;
+}
+
+/** The assignments of a host that look like those of `chooseVariables`, apart from the endpoint. */
+export function listInitVariables({ inventory }: Project, host: Host): readonly Variable[] {
+  const values: ValueMap = {
+    [ENABLED]: true,
+    [ROLLOUT]: true,
+    [COMPOSE_FILES]: composeFilesTemplate(host),
+    [TLS_SANS]: [OWN_ADDRESS],
+  };
+  return [PINS, ...Object.keys(values)]
+    .flatMap((name) => inventory.valuesOf(host.name, name).slice(0, 1))
+    .filter(({ name, written }) => name === PINS || String(written) === String(values[name]));
 }
 
 function hasChosenWhatToEnable(project: Project): boolean {

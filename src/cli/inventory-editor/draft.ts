@@ -61,6 +61,11 @@ export class Draft {
     return [...this.#edits.values()].filter(({ before, after }) => before !== after);
   }
 
+  /** Whether a file has lost a `#`, as when a removed variable had a comment on its lines. */
+  get dropsComment(): boolean {
+    return this.edits.some(({ before, after }) => after.split('#').length < (before ?? '').split('#').length);
+  }
+
   /** The host's cluster in the edited inventory. */
   clusterOf(host: string): Cluster | undefined {
     return this.after.fleet.clusters.find(({ hosts }) => hosts.some(({ name }) => name === host));

@@ -48,7 +48,8 @@ export const inactiveGuards: ClusterDetector = (facts) => {
       !awaitsInstallation(host),
   );
   if (hosts.length === 0) return [];
-  const cause = `The guards are not active on ${listOf(hosts)}.`;
+  const delaysAdoption = facts.isKnownUnadopted && hosts.some(isUnguardedServer);
+  const cause = `The guards are not active on ${listOf(hosts)}${delaysAdoption ? ', so the adoption is unfinished' : ''}.`;
   const fix = hosts.every((host) => host.runsUnderSystemd)
     ? 'To activate them, which may restart one server at a time, run:'
     : `Your playbook may recreate these containers ${describeUndrainedRestart(facts)}. ` +

@@ -92,7 +92,7 @@ export async function searchForInventory(
   return { ...withWarnings(selected, warnings), paths: [...configs, ...selected.paths] };
 }
 
-/** Every real inventory with a k3s cluster, from all rounds. */
+/** Every inventory with a k3s cluster, from all rounds. An example counts only if ansible.cfg names it. */
 export async function listInventories(files: CommitFiles, inputs: ReadInputs): Promise<readonly Candidate[]> {
   const rounds = searchRounds(files.entries, await files.read(configPaths(files.entries)));
   return new InventorySearch(files, inputs, rounds).list();
@@ -128,8 +128,8 @@ class InventorySearch {
     const { found: configured } = await this.#scan('configured', this.#rounds.configured);
     const known = configured.flatMap(({ location }) => location.files);
     const searched = await this.#findAll(({ files }) => !files.some((file) => known.includes(file)));
-    const real = [...configured, ...chooseDirectoryOrFiles(searched)].filter((each) => !isExample(each.location.path));
-    return real.filter(hasReadableCluster);
+    const real = chooseDirectoryOrFiles(searched).filter(({ location }) => !isExample(location.path));
+    return [...configured, ...real].filter(hasReadableCluster);
   }
 
   /** Warns about each other inventory with a cluster that the edit touches, because this run ignores it. */

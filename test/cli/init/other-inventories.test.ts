@@ -52,9 +52,11 @@ test('a committed choice is not disabled, because its workflow would remove the 
   const { session, run, write } = repository;
   await run(`${INIT} -i chores/hosts.ini`);
   session.commit();
-  expect(await run(`${INIT} -i k3s/hosts.ini`)).toContain('fleet_role_clusters from chores/group_vars/all.yml');
-  expect(session.shell('git diff')).toBe('');
-  write({ 'chores/group_vars/all.yml': '---\n' });
+  expect(await run(`${INIT} -i k3s/hosts.ini`, 1)).toContain('that init added to chores/group_vars/all.yml');
+  expect(session.shell('git status --porcelain')).toBe('');
+  write({ 'chores/group_vars/all.yml': '' });
+  session.commit();
+  await run(`${INIT} -i k3s/hosts.ini`);
   expect(await movedIn(repository)).toBe('k3s/hosts.ini');
 });
 
@@ -69,6 +71,7 @@ test.each([
   });
   const screen = await repository.run(`${INIT} -i inventory/lab.ini`);
   expect(screen.includes('later commands')).toBe(used !== 'inventory/lab.ini');
+  expect(screen).toContain('with -i): inventory/lab.example.ini');
   repository.write({ 'README.md': '' });
   expect(await movedIn(repository)).toBe(used);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MAC_INVENTORY } from '../../docs/samples/samples.js';
 import { encrypt, HOSTS, repositoryWith } from '../repository.js';
 
 const INIT = 'init --yes --no-observe';
@@ -14,7 +15,7 @@ test.each([
 ])('group options replace the uncommitted pins in %s', async (_, files, servers = 'server') => {
   const { run } = await repositoryWith(files);
   await run(`${INIT} --server-groups ${servers} --agent-groups agent`);
-  await run(`${INIT} --server-groups ${servers} --agent-groups gpu`);
+  await run(`${INIT} --agent-groups gpu`);
   expect(await run(INIT)).toMatch(/Agents: n6 .*No file needs to be written/);
 });
 
@@ -37,4 +38,31 @@ test('the workflow gains a playbook directory, and keeps it when init runs witho
   await run(`${INIT} --playbook-dir plays`);
   await run(INIT);
   expect(read('.github/workflows/fleet-role.yml')).toContain('playbook-dir: plays');
+});
+
+test('a first init takes the hosts of a named agent group without doubting them', async () => {
+  const { run } = await repositoryWith({ hosts: WITH_GPU });
+  expect(await run(`${INIT} --agent-groups agent,gpu`)).toContain('Agents: n4, n5, n6 ');
+});
+
+test('a comment in the pins is not deleted, and survives above them', async () => {
+  const { run, read, write } = await repositoryWith({ hosts: WITH_GPU });
+  await run(INIT);
+  const written = read('group_vars/all.yml');
+  write({ 'group_vars/all.yml': written.replace('[server]', '[server] # rack 1') });
+  expect(await run(`${INIT} --agent-groups gpu`, 1)).toContain('Move them above the variable');
+  write({ 'group_vars/all.yml': written.replace('fleet_role_clusters', '# rack 1\n$&') });
+  await run(`${INIT} --agent-groups gpu`);
+  expect(read('group_vars/all.yml')).toMatch(/# rack 1.*\[gpu\]/s);
+});
+
+test('the wrong inventory of Macs gets its text back, once no edited workflow applies it', async () => {
+  const { session, run, read } = await repositoryWith({ 'a.yml': MAC_INVENTORY, 'b.yml': MAC_INVENTORY });
+  await run(`${INIT} -i a.yml`);
+  session.shell('echo "# Ours" >> .github/workflows/fleet-role.yml');
+  for (const option of ['', ' --no-workflow'])
+    expect(await run(`${INIT} -i b.yml${option}`, 1)).toContain('would still apply a.yml');
+  session.shell('mv .github/workflows/fleet-role.yml ..');
+  await run(`${INIT} -i b.yml`);
+  expect(read('a.yml')).toBe(MAC_INVENTORY);
 });

@@ -1,8 +1,8 @@
-export const id = 294;
-export const ids = [294];
+export const id = 228;
+export const ids = [228];
 export const modules = {
 
-/***/ 41294:
+/***/ 41228:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -352,10 +352,13 @@ function chooseNames({ checkout, files, source }, overwrite, mistaken) {
     const ownNames = namesFor(source.path);
     if (checkout.read(ownNames.path) !== null)
         return ownNames;
-    const servedPath = readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
+    const servedPath = findServedInventory(checkout);
     const served = servedPath === '' || servedPath === mistaken ? null : (0,inventory_paths/* inventoryAt */.oW)(files.entries, servedPath);
     const servesOtherInventory = served?.files.every((file) => !source.files.includes(file));
     return servesOtherInventory && !overwrite ? ownNames : DEFAULT_NAMES;
+}
+function findServedInventory(checkout) {
+    return readJob(checkout.read(WORKFLOW_PATH) ?? '', 'plan').ownStep('with', 'inventory');
 }
 const DRIFT_ISSUE_LINES = /^ {4}permissions:\n(?: {6}.*\n){2} {6}issues: write\n|^ +drift-issue: true\n/gm;
 const FORM_LINES = /^ {2}workflow_dispatch:\n(?: {4}.*\n)+|^ {10}[\w-]+: \$\{\{.*\binputs\..*\n/gm;
@@ -746,7 +749,6 @@ async function offerEndpoint({ variable, address, endpoint }, joinUrls, question
 
 
 
-
 async function planVariables(project, leftOut = [], endpoint = null) {
     await refuseNewSecrets(project);
     const variables = chooseVariables(project, leftOut, endpoint);
@@ -764,20 +766,11 @@ async function planVariables(project, leftOut = [], endpoint = null) {
 async function removePins(draft) {
     const host = (0,fleet_fleet/* allHosts */.FD)(draft.before.fleet)[0]?.name ?? '';
     const [pins] = draft.before.inventory.valuesOf(host, fleet_variables/* PINS */.$x);
-    if (pins !== undefined)
-        await draft.remove(host, pins);
-}
-async function protectCommittedPins(project, repository) {
-    if (!project.inventory.defines(fleet_variables/* PINS */.$x) || proposePins(project.inventory, project.inputs).kind !== 'proposed')
+    if (pins === undefined)
         return;
-    const committed = await (0,inventory_editor_project/* readCommitted */.r3)(project, repository);
-    if (!committed.inventory?.defines(fleet_variables/* PINS */.$x))
-        return;
-    const roles = new Map((0,fleet_fleet/* allHosts */.FD)(project.fleet).map(({ name, role }) => [name, role]));
-    const changed = (0,fleet_fleet/* allHosts */.FD)(committed.fleet).flatMap(({ name, role }) => (roles.get(name) === role ? [] : name));
-    if (changed.length === 0)
-        return;
-    throw new errors/* UserError */.yo(`These groups would remove ${(0,lists/* formatList */.ki)(changed)} from the cluster or assign another role, and the committed ${fleet_variables/* PINS */.$x} may have been applied. Nothing was written. If you mean that, delete ${fleet_variables/* PINS */.$x} from ${(0,lists/* formatList */.ki)((0,group_all/* filesWithVariables */.nH)(project))}, and run this init again.`);
+    await draft.remove(host, pins);
+    if (draft.dropsComment)
+        throw new errors/* UserError */.yo(`Replacing ${fleet_variables/* PINS */.$x} in ${pins.file} would delete your comments in it. Move them above the variable, and run this init again. Nothing was written.`);
 }
 function chooseVariables(project, leftOut, endpoint) {
     const pins = proposePins(project.inventory, project.inputs, leftOut);
@@ -795,6 +788,17 @@ function chooseVariables(project, leftOut, endpoint) {
     if (endpoint !== null)
         variables[ENDPOINT] = endpoint;
     return variables;
+}
+function listInitVariables({ inventory }, host) {
+    const values = {
+        [fleet_variables/* ENABLED */.ez]: true,
+        [fleet_variables/* ROLLOUT */.Of]: true,
+        [collection_override/* COMPOSE_FILES */.Zz]: (0,collection_override/* composeFilesTemplate */.ct)(host),
+        [collection_settings/* TLS_SANS */.Iv]: [collection_settings/* OWN_ADDRESS */.GO],
+    };
+    return [fleet_variables/* PINS */.$x, ...Object.keys(values)]
+        .flatMap((name) => inventory.valuesOf(host.name, name).slice(0, 1))
+        .filter(({ name, written }) => name === fleet_variables/* PINS */.$x || String(written) === String(values[name]));
 }
 function hasChosenWhatToEnable(project) {
     const { inventory, fleet } = project;
@@ -1485,9 +1489,13 @@ var live_progress = __webpack_require__(28256);
 
 
 
+
+
+
 async function offerComparison(session, project, pendingEdit, offeredAddress) {
     if (!(await wantsComparison(session))) {
         (0,print/* say */.cv)('The hosts were not contacted. To check them, add --observe.');
+        await warnAboutEditedRoles(session, project);
         return null;
     }
     const settings = { ...session.settings, inventory: project.inputs.inventory };
@@ -1498,6 +1506,16 @@ async function offerComparison(session, project, pendingEdit, offeredAddress) {
         const context = await (0,shared_context/* createContext */.q6)(settings, (0,events/* localRun */.p)(settings), { ...session.io, signal }, repository);
         return compareWithCluster(context, offeredAddress);
     });
+}
+async function warnAboutEditedRoles({ repository }, project) {
+    if (project.inventory.defines(fleet_variables/* PINS */.$x))
+        return;
+    const { fleet } = await (0,read_fleet/* readFleet */.p)(await repository.files(project.files.commit), project.inputs, null);
+    const committed = new Map((0,fleet_fleet/* allHosts */.FD)(fleet).map(({ name, role }) => [name, role]));
+    const edited = (0,fleet_fleet/* allHosts */.FD)(project.fleet).filter(({ name, role }) => (committed.get(name) ?? role) !== role);
+    if (edited.length === 0)
+        return;
+    (0,print/* say */.cv)(`Warning: an uncommitted edit changes the role of ${(0,lists/* listOf */.c3)(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`);
 }
 async function wantsComparison({ options, settings, questions }) {
     if ('observe' in options)
@@ -1662,7 +1680,8 @@ async function findOtherInventories({ settings }, project) {
     const all = await (0,inventory_search_search/* listInventories */.hd)(files, { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(inputs), clusterGroups: [] });
     const others = all.filter(({ location }) => !location.files.some((file) => source.files.includes(file)));
     const isChosen = settings.inventory !== null || (0,fleet_fleet/* hasEnabledCluster */.Ui)(fleet) || inventory.defines(fleet_variables/* PINS */.$x);
-    if (isChosen || !others.some((other) => sharesMachines(project, other)))
+    const isRival = (other) => !(0,inventory_paths/* isExample */.tG)(other.location.path) && sharesMachines(project, other);
+    if (isChosen || !others.some(isRival))
         return others;
     const { message, code } = (0,not_found/* ambiguousInventories */.R_)([{ location: source, clusters: fleet.clusters }, ...others]);
     throw new errors/* UserError */.yo(`${message} [${code}]\nUse the one that your k3s playbook reads. Nothing was written.`);
@@ -1672,31 +1691,13 @@ function sharesMachines({ fleet }, other) {
     const own = new Set(machinesOf(fleet.clusters));
     return machinesOf(other.clusters).some((machine) => own.has(machine));
 }
-async function planCorrection({ repository }, project, others) {
-    const earlier = others.find((other) => (0,fleet_fleet/* hasEnabledCluster */.Ui)(other) && sharesMachines(project, other));
-    if (earlier === undefined || (0,fleet_fleet/* hasEnabledCluster */.Ui)(project.fleet))
-        return null;
-    const { location: source, inventory, clusters } = earlier;
-    const inputs = { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(project.inputs), clusterGroups: [], inventory: source.path };
-    const mistaken = { ...project, inputs, source, inventory, fleet: { ...project.fleet, clusters } };
-    if ((await (0,inventory_editor_project/* readCommitted */.r3)(mistaken, repository)).inventory?.defines(fleet_variables/* ENABLED */.ez))
-        return null;
-    const draft = await inventory_editor_draft/* Draft */.K.open(mistaken);
-    const host = clusters.flatMap(({ servers }) => servers)[0] ?? '';
-    for (const name of [fleet_variables/* ENABLED */.ez, fleet_variables/* PINS */.$x]) {
-        const [variable] = draft.after.inventory.valuesOf(host, name);
-        if (variable !== undefined)
-            await draft.remove(host, variable);
-    }
-    const isDisabled = draft.blockers.size === 0 && !(0,fleet_fleet/* hasEnabledCluster */.Ui)(draft.after.fleet);
-    return isDisabled ? { inventory: source.path, edits: draft.edits } : null;
-}
-async function selectionBlocks({ files, inputs, fleet }, others, edits) {
+async function selectionBlocks({ files, inputs, fleet, source }, others, edits) {
     if (inputs.inventory === null)
         return [];
     const edited = edits.reduce((all, { path, after }) => (0,ignored_files/* withFile */.D4)(all, path, after), files);
     const later = await (0,read_fleet/* readFleet */.p)(edited, { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(inputs), inventory: null }, null);
-    if (later.fleet.inventory === fleet.inventory)
+    const selected = later.fleet.inventory === null ? null : (0,inventory_paths/* inventoryAt */.oW)(edited.entries, later.fleet.inventory);
+    if (selected?.files.join() === source.files.join())
         return [];
     const option = (0,option_names/* bareOptionValue */.NK)('inventory', inputs.inventory);
     const lines = [`Warning: later commands do not select this inventory by themselves. Add "${option}" to each.`];
@@ -1704,7 +1705,7 @@ async function selectionBlocks({ files, inputs, fleet }, others, edits) {
         const places = (0,group_all/* filesWithVariables */.nH)({ fleet: { ...fleet, clusters: other.clusters }, inventory: other.inventory });
         if (places.length === 0 || edits.some(({ path }) => places.includes(path)))
             continue;
-        lines.push(`${other.location.path} enables fleet-role too. If that is a mistake and was never applied, remove ${fleet_variables/* ENABLED */.ez} and ${fleet_variables/* PINS */.$x} from ${(0,lists/* formatList */.ki)(places)}, and delete any workflow for that inventory.`);
+        lines.push(`${other.location.path} enables fleet-role too. If that is a mistake and was never applied, remove the variables that init added to ${(0,lists/* formatList */.ki)(places)}, and delete any workflow for that inventory.`);
     }
     return (0,block/* textBlocks */.IH)(lines);
 }
@@ -1734,6 +1735,77 @@ async function answerOf(prompt) {
     if (typeof answer === 'symbol')
         throw new errors/* UserError */.yo('Cancelled. Nothing was written.');
     return answer;
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/second-init.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+async function withPinnedGroups(session) {
+    const { settings, repository } = session;
+    const namesServers = settings.serverGroups.length > 0;
+    const namesAgents = settings.agentGroups.length > 0;
+    if (namesServers === namesAgents)
+        return session;
+    const { fleet, inventory } = await (0,read_fleet/* readFleet */.p)(await repository.workTree(), (0,inventory_editor_project/* withoutGroupOptions */.o9)((0,workspace/* inventoryInputs */.Q_)(session)), null);
+    const pin = fleet.clusters.length === 1 ? fleet.clusters[0]?.groups : undefined;
+    if (!inventory?.defines(fleet_variables/* PINS */.$x) || pin?.servers === undefined)
+        return session;
+    if (namesAgents)
+        return { ...session, settings: { ...settings, serverGroups: pin.servers } };
+    if ((0,pins/* hasAutoAgents */.e5)(inventory, pin) || pin.exclude !== undefined)
+        return session;
+    return { ...session, settings: { ...settings, agentGroups: pin.agents ?? [] } };
+}
+async function protectCommittedPins(project, repository) {
+    if (!project.inventory.defines(fleet_variables/* PINS */.$x) || proposePins(project.inventory, project.inputs).kind !== 'proposed')
+        return;
+    const committed = await (0,inventory_editor_project/* readCommitted */.r3)(project, repository);
+    if (!committed.inventory?.defines(fleet_variables/* PINS */.$x))
+        return;
+    const roles = new Map((0,fleet_fleet/* allHosts */.FD)(project.fleet).map(({ name, role }) => [name, role]));
+    const changed = (0,fleet_fleet/* allHosts */.FD)(committed.fleet).flatMap(({ name, role }) => (roles.get(name) === role ? [] : name));
+    if (changed.length === 0)
+        return;
+    throw new errors/* UserError */.yo(`These groups would remove ${(0,lists/* formatList */.ki)(changed)} from the cluster or assign another role, and the committed ${fleet_variables/* PINS */.$x} may have been applied. Nothing was written. If you mean that, delete ${fleet_variables/* PINS */.$x} from ${(0,lists/* formatList */.ki)((0,group_all/* filesWithVariables */.nH)(project))}, and run this init again.`);
+}
+async function planCorrection({ repository }, project, others) {
+    const earlier = others.find((other) => other.inventory.defines(fleet_variables/* ENABLED */.ez) && (0,fleet_fleet/* hasEnabledCluster */.Ui)(other) && sharesMachines(project, other));
+    if (earlier === undefined || project.inventory.defines(fleet_variables/* ENABLED */.ez))
+        return null;
+    const { location: source, inventory, clusters } = earlier;
+    const inputs = { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(project.inputs), clusterGroups: [], inventory: source.path };
+    const mistaken = { ...project, inputs, source, inventory, fleet: { ...project.fleet, clusters } };
+    const committed = await (0,inventory_editor_project/* readCommitted */.r3)(mistaken, repository);
+    const draft = await inventory_editor_draft/* Draft */.K.open(mistaken);
+    for (const host of (0,fleet_fleet/* allHosts */.FD)(mistaken.fleet).slice(0, 1)) {
+        const added = listInitVariables(mistaken, host).filter(({ name }) => !committed.inventory?.defines(name));
+        for (const variable of added)
+            await draft.remove(host.name, variable);
+    }
+    const isDisabled = draft.blockers.size === 0 && !draft.after.inventory.defines(fleet_variables/* ENABLED */.ez);
+    if (isDisabled && !draft.dropsComment)
+        return { inventory: source.path, edits: draft.edits };
+    throw new errors/* UserError */.yo(`${source.path} already enables fleet-role for hosts with the same addresses. Nothing was written. ` +
+        `If that was never applied, remove the variables that init added to ${(0,lists/* formatList */.ki)((0,group_all/* filesWithVariables */.nH)(mistaken))}, and any workflow for that inventory. Commit that, and run this init again. ` +
+        `If these are other machines, first set ${fleet_variables/* ENABLED */.ez}: true in ${project.source.path} yourself.`);
+}
+function rejectStaleWorkflow({ checkout }, { inventory }) {
+    if (findServedInventory(checkout) !== inventory)
+        return;
+    throw new errors/* UserError */.yo(`${WORKFLOW_PATH} would still apply ${inventory}. Nothing was written. Move that file away, and run this init again.`);
 }
 
 // EXTERNAL MODULE: ./lib/inventory/value.js
@@ -1991,12 +2063,13 @@ function listPlaces(lines) {
 
 
 
+
 async function runInit(options, { readInput, operator }, logger) {
     rejectUnsupportedOptions(options);
     const settings = (0,settings_settings/* readSettings */.sb)((name) => (name === 'mode' ? 'status' : readInput(name)));
     await (0,workspace/* withWorkspace */.A2)('init', settings, operator, logger, async (workspace) => {
         const questions = workspace.io.isInteractive && !options.yes ? await createQuestions() : null;
-        await setUpRepository({ ...workspace, options, questions });
+        await setUpRepository(await withPinnedGroups({ ...workspace, options, questions }));
     });
     return 0;
 }
@@ -2025,6 +2098,8 @@ async function setUpRepository(initial) {
     const method = workflowNames === null
         ? applyFromTerminal(session, project)
         : await applyThroughWorkflow(session, project, workflowNames, givenChoices);
+    if (correction !== null && method.workflowEdit === null)
+        rejectStaleWorkflow(project, correction);
     if (correction !== null)
         (0,print/* say */.cv)(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
     const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);

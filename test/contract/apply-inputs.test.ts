@@ -30,7 +30,7 @@ let planned: CheckRun;
 function commit(roles: string, from: string | null): Promise<string> {
   const lines = [...roles].map(
     (role, index) =>
-      `n${index + 1} github_runner_cluster_node_role=${role === 'S' ? 'server' : 'agent'} ansible_host=127.0.0.${index + 1} ansible_port=1`,
+      `n${index + 1} github_runner_cluster_node_role=${role === 'S' ? 'server' : 'agent'} ansible_host=127.0.0.1 ansible_port=${index + 1}`,
   );
   const files = {
     hosts: ['[github_runner_cluster]', ...lines].join('\n'),

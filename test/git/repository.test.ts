@@ -352,9 +352,10 @@ describe('a hostile repository', () => {
       tree = execFileSync('git', ['-C', hostile, 'mktree'], { input }).toString().trim();
     }
     await expect(open('./hostile').files(tree)).rejects.toThrow(/more than \d+ bytes/);
-    // The git child would record running and slow down the other tests.
-    const running = execFileSync('ps', ['-o', 'pid=,args=', '--ppid', String(process.pid)]);
-    for (const [, pid] of running.toString().matchAll(/^ *(\d+) .+ ls-tree /gm)) process.kill(Number(pid));
+    // The git child would keep running and slow down the other tests.
+    const running = execFileSync('ps', ['-A', '-ww', '-o', 'ppid=', '-o', 'pid=', '-o', 'args=']);
+    const ownChild = new RegExp(String.raw`^ *${process.pid} +(\d+) .+ ls-tree `, 'gm');
+    for (const [, pid] of running.toString().matchAll(ownChild)) process.kill(Number(pid));
   });
 });
 

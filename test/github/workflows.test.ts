@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { tryCommand } from '../helpers/command.js';
+import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { actionProblems, workflowProblems } from '../helpers/workflow-schema.js';
 
@@ -170,7 +171,7 @@ describe('a release', () => {
     expect(major('conventionalcommits')).toBe(major('writer') + 1);
   });
 
-  test.each([
+  test.runIf(isLinux).each([
     ['v1.4.2', 'v1'],
     ['v12.0.0', 'v12'],
   ])('moves the major tag to the commit of %s', async (tag, major) => {

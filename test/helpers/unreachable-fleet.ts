@@ -5,13 +5,16 @@ import { type GitRepository, GitServer } from './git-server.js';
 import { GitHubServer } from './github-server.js';
 import { type PlanJson, validPlan } from './plan-schema.js';
 
-/** An inventory whose hosts refuse every connection immediately. */
-export function inventory(hosts: readonly string[], controller = false, group = 'github_runner_cluster'): string {
+/**
+ * An inventory whose hosts refuse every connection immediately. macOS answers on no loopback address but 127.0.0.1, so
+ * the hosts differ in their ports, which are privileged and unused.
+ */
+export function inventory(hosts: readonly string[], controller = false): string {
   return [
-    `${group}:`,
-    `  vars: { github_runner_cluster_role_controller: ${controller}, ansible_port: 1 }`,
+    'github_runner_cluster:',
+    `  vars: { github_runner_cluster_role_controller: ${controller}, ansible_host: 127.0.0.1 }`,
     '  hosts:',
-    ...hosts.map((host, index) => `    ${host}: { ansible_host: 127.0.${group.length}.${index + 1} }`),
+    ...hosts.map((host, index) => `    ${host}: { ansible_port: ${index + 1} }`),
     '',
   ].join('\n');
 }

@@ -6,6 +6,7 @@ import { quote } from 'shlex';
 import { type CommandResult, command, tryCommand } from './command.js';
 import { compileCache } from './compile-cache.js';
 import { temporaryFolder } from './temporary.js';
+import { onTerminal } from './terminal.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -76,10 +77,10 @@ export class Workstation {
     return tryCommand('env', words, { cwd: resolve(this.repository, cwd), timeout: 600_000 });
   }
 
-  /** Runs the CLI on a pseudo-terminal of 24 rows, through util-linux's `script`. */
+  /** Runs the CLI on a pseudo-terminal of 24 rows. */
   terminal(args: readonly string[], replies: readonly Reply[] = [], columns = 80): Promise<TerminalResult> {
     const line = `stty rows 24 cols ${columns}; exec ${[...this.#program, ...args].map(quote).join(' ')}`;
-    const child = spawn('env', [...this.#environment(), 'script', '-qec', line, '/dev/null'], { cwd: this.repository });
+    const child = spawn('env', [...this.#environment(), ...onTerminal(line)], { cwd: this.repository });
     const pending = [...replies];
     let output = '';
     let answered = 0;

@@ -23,6 +23,7 @@ import { readMetrics } from '../../src/hosts/probes/metrics.js';
 import type { PrepareStep } from '../../src/hosts/runtime.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { command, tryCommand } from '../helpers/command.js';
+import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { shells } from '../node/shells.js';
 
@@ -112,7 +113,8 @@ describe.each(shells())('under $name', ({ command: shell }) => {
     expect(contentOf(own)).toMatchObject({ [`${PODS}/bgp`]: 'own', [`${PODS}/vip`]: 'value: 10.0.0.200' });
   });
 
-  test('nothing is replaced if the peer cannot be read completely', async () => {
+  // A data directory is always read on Linux. macOS's tar would accept the broken link.
+  test.runIf(isLinux)('nothing is replaced if the peer cannot be read completely', async () => {
     const [own, peer] = [await directory({ [`${MANIFESTS}/a`]: 'own' }), await directory({ [`${MANIFESTS}/a`]: '' })];
     symlinkSync('missing', join(peer.path, MANIFESTS, 'broken'));
     await expect(copyManifests(own, peer, false)).rejects.toThrow('broken');

@@ -10,6 +10,7 @@ import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { checkPreparation } from '../../src/hosts/systemd/role-change/prepare.js';
 import { known } from '../../src/state/observed/known.js';
 import { command } from '../helpers/command.js';
+import { WITH_SHA256SUM } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { machineOf } from './systemd/machine.js';
 
@@ -42,7 +43,7 @@ test.each([
   await mkdir(`${folder}/agent`);
   await writeFile(`${folder}/agent/server-ca.crt`, 'ca');
   await writeFile(`${folder}/k3s.yaml`, `clusters:\n- cluster:\n    server: https://${server}\n`);
-  const script = `${nodeFactsFunction()}K3S_KUBECONFIG_OUTPUT=$0/k3s.yaml; node_facts "$0"`;
+  const script = `${WITH_SHA256SUM}${nodeFactsFunction()}K3S_KUBECONFIG_OUTPUT=$0/k3s.yaml; node_facts "$0"`;
   expect(parseNodeFacts(await command('sh', ['-c', script, folder]))).toMatchObject({
     trustedCa: createHash('sha256').update('ca').digest('hex'),
     serverCa: undefined,

@@ -7,6 +7,7 @@ import { crc32, deflateRawSync, gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseInspection } from '../../src/hosts/recovery/datastore.js';
 import { valueOr } from '../../src/state/observed/known.js';
+import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { onPath } from './shells.js';
 
@@ -37,7 +38,7 @@ const K3S = `printf '%s|' "\${K3S_URL-no URL}" "$@" >>calls
 printf %s "\${K3S_TOKEN-random}" >token
 [ -n "\${TERMINATED-}" ] || echo 'restart without --cluster-reset flag now' >&2`;
 
-describe.each(SHELLS)('%s', (shell) => {
+describe.runIf(isLinux).each(SHELLS)('%s', (shell) => {
   async function server(files = {}) {
     const root = await temporaryFolder('recover');
     onTestFinished(() => rmSync(root, { recursive: true }));

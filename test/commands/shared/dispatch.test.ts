@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { UserError } from '../../../src/messages/errors.js';
 import { command } from '../../helpers/command.js';
@@ -95,11 +94,14 @@ it('explains one host', async () => {
 });
 
 it('masks decrypted values', async () => {
-  const script =
-    'import sys; from ansible.parsing.vault import VaultLib, VaultSecret; ' +
-    'v = VaultLib([("default", VaultSecret(b"open sesame"))]); sys.stdout.write(v.encrypt(b"secret-node-9").decode())';
-  const vaulted = execFileSync('/usr/bin/python3', ['-c', script], { encoding: 'utf8' });
-  const lines = vaulted.trim().replace(/^/gm, '        ');
+  // Ansible has encrypted "secret-node-9" with the password "open sesame".
+  const vaulted = `$ANSIBLE_VAULT;1.1;AES256
+62336137373336396330313834326363333364323262386362373566663564323738623733613937
+3833376631643037323064656336353531623738633435370a303133343537383236353038343831
+61373036353930313434666165396362636136643437336363666534306563623865393434626137
+6133383334386664370a316633393839653437626431353734333263646265343166376532313763
+3938`;
+  const lines = vaulted.replace(/^/gm, '        ');
   const hosts = `\n    n1:\n      github_runner_cluster_node_name: !vault |\n${lines}\n      ansible_user: '{{ github_runner_cluster_node_name | upper }}'`;
   const { json, masked } = await run([inventory(false, hosts)], { 'vault-password': 'open sesame' });
   expect(json.clusters[0]?.hosts[0]?.nodeName).toBe('secret-node-9');

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { join as shellJoin } from 'shlex';
 import { expect, onTestFinished, test } from 'vitest';
 import { command } from '../../helpers/command.js';
+import { onTerminal } from '../../helpers/terminal.js';
 import { inventory } from '../../helpers/unreachable-fleet.js';
 import { ROOT, Workstation } from '../../helpers/workstation.js';
 
@@ -16,8 +17,8 @@ exit 255
 `;
 const PATIENCE = { timeout: 20_000 };
 
-// Killing util-linux's `script` closes its pseudo-terminal: the CLI gets SIGHUP, and every later write fails.
-test.runIf(process.platform === 'linux').each(['status', 'apply --yes', 'init --yes --observe'])(
+// When its terminal is closed, the CLI gets SIGHUP, and every later write fails.
+test.each(['status', 'apply --yes', 'init --yes --observe'])(
   '%s deletes its key file when the terminal is closed',
   async (args) => {
     const user = await Workstation.create();
@@ -29,7 +30,8 @@ test.runIf(process.platform === 'linux').each(['status', 'apply --yes', 'init --
     mkdirSync(at('tmp'));
     const key = `INPUT_SSH-PRIVATE-KEY=${readFileSync(at('key'), 'utf8')}`;
     const cli = shellJoin(['env', key, process.execPath, join(ROOT, 'dist/index.js')]);
-    const terminal = spawn('script', ['-qec', `stty rows 24 cols 80; exec ${cli} ${args}`, '/dev/null'], {
+    const [program, ...words] = onTerminal(`stty rows 24 cols 80; exec ${cli} ${args}`);
+    const terminal = spawn(program, words, {
       cwd: user.repository,
       env: { PATH: `${at('bin')}:${process.env.PATH}`, HOME: user.home, TMPDIR: at('tmp') },
     });

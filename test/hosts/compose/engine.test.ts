@@ -74,7 +74,9 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
     },
     async survivors() {
       const ids = (await readFile(join(home, 'pids'), 'utf8')).trim().split('\n').map(Number).filter(isAlive);
-      const states = await Promise.all(ids.map((id) => tryCommand('ps', ['-o', 'stat=,args=', '-p', String(id)])));
+      const states = await Promise.all(
+        ids.map((id) => tryCommand('ps', ['-o', 'stat=', '-o', 'args=', '-p', String(id)])),
+      );
       return states.map(({ stdout }) => stdout.trim()).filter((state) => !/^(Z|$)/.test(state));
     },
   };

@@ -1,11 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { CONTAINER_DATA_DIR } from '../../../src/hosts/compose/project.js';
 import { NO_SPACE, STORAGE_SCRIPT } from '../../../src/hosts/compose/volumes/helper-container.js';
 import { mountChange, storagePlaces, survives } from '../../../src/hosts/compose/volumes/mounts.js';
 import { observeStorage } from '../../../src/hosts/compose/volumes/owning-role.js';
 import { STORAGE } from '../../../src/state/volumes.js';
+import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 async function directories(setUp: string) {
@@ -19,51 +20,53 @@ async function directories(setUp: string) {
   return { sh, run, files: () => sh('grep -r . from to | LC_ALL=C sort').trim().split('\n') };
 }
 
-test('the copy keeps modes, times, links, holes and odd names', async () => {
-  const { sh, run } = await directories(`put 'from/storage/-a b\n*' rows; put from/storage/.db rows; cd from/storage
+describe.runIf(isLinux)('in the k3s image', () => {
+  test('the copy keeps modes, times, links, holes and odd names', async () => {
+    const { sh, run } = await directories(`put 'from/storage/-a b\n*' rows; put from/storage/.db rows; cd from/storage
     ln .db/f hard; ln -s /missing link; mkfifo pipe; truncate -s 1G sparse; chmod 2750 .db; chmod 701 .`);
-  const describe = (side: string) => sh(`cd ${side}/storage; find . -printf '%p %y %m %n %l %T@\n' | sort`);
-  const before = describe('from');
-  expect([run('stage'), run('publish')]).toEqual([0, 0]);
-  expect(describe('to')).toBe(before);
-  expect(Number.parseInt(sh('du -sk to'), 10)).toBeLessThan(1024);
-});
+    const list = (side: string) => sh(`cd ${side}/storage; find . -printf '%p %y %m %n %l %T@\n' | sort`);
+    const before = list('from');
+    expect([run('stage'), run('publish')]).toEqual([0, 0]);
+    expect(list('to')).toBe(before);
+    expect(Number.parseInt(sh('du -sk to'), 10)).toBeLessThan(1024);
+  });
 
-test.each([1, 2, 3])('a run that is killed at rename %i continues, and deletes nothing', async (count) => {
-  const { run, files } = await directories(
-    'put from/storage new; put to/storage old; put to/storage.partial/deleted partial',
-  );
-  const fault = `mv() { command mv "$@"; echo >>count; [ "$(wc -l <count)" != ${count} ] || exit 137; }`;
-  for (const operation of ['stage', 'publish']) expect(run(operation, fault) && run(operation)).toBe(0);
-  expect(files()).toEqual(['from/storage.retired/f:new', 'to/storage.retired/f:old', 'to/storage/f:new']);
-});
+  test.each([1, 2, 3])('a run that is killed at rename %i continues, and deletes nothing', async (count) => {
+    const { run, files } = await directories(
+      'put from/storage new; put to/storage old; put to/storage.partial/deleted partial',
+    );
+    const fault = `mv() { command mv "$@"; echo >>count; [ "$(wc -l <count)" != ${count} ] || exit 137; }`;
+    for (const operation of ['stage', 'publish']) expect(run(operation, fault) && run(operation)).toBe(0);
+    expect(files()).toEqual(['from/storage.retired/f:new', 'to/storage.retired/f:old', 'to/storage/f:new']);
+  });
 
-test('an older copy is set aside although there is nothing to copy', async () => {
-  const { run, files } = await directories('put to/storage old; put to/storage.retired older');
-  expect([run('stage'), run('publish')]).toEqual([0, 0]);
-  expect(files()).toEqual(['to/storage.retired.1/f:older', 'to/storage.retired/f:old']);
-});
+  test('an older copy is set aside although there is nothing to copy', async () => {
+    const { run, files } = await directories('put to/storage old; put to/storage.retired older');
+    expect([run('stage'), run('publish')]).toEqual([0, 0]);
+    expect(files()).toEqual(['to/storage.retired.1/f:older', 'to/storage.retired/f:old']);
+  });
 
-test.each([
-  ['df() { echo "/dev/a 100 99 1 99% /to"; }', NO_SPACE],
-  ['df() { echo unreadable; }', 1],
-  ['cp() { command cp "$@"; false; }', 1],
-])('after %s, only the original exists', async (fault, status) => {
-  const { run, files } = await directories('put from/storage new');
-  expect(run('stage', fault)).toBe(status);
-  expect(files()).toEqual(['from/storage/f:new']);
-});
+  test.each([
+    ['df() { echo "/dev/a 100 99 1 99% /to"; }', NO_SPACE],
+    ['df() { echo unreadable; }', 1],
+    ['cp() { command cp "$@"; false; }', 1],
+  ])('after %s, only the original exists', async (fault, status) => {
+    const { run, files } = await directories('put from/storage new');
+    expect(run('stage', fault)).toBe(status);
+    expect(files()).toEqual(['from/storage/f:new']);
+  });
 
-test.each([
-  ['', true],
-  ['timeout() { return 124; }', false],
-])('a brief measurement still lists the volumes after "%s"', async (fault, isMeasured) => {
-  const { sh, run } = await directories('put from/storage/db rows');
-  expect(run('measure-briefly', `exec >out; ${fault}`)).toBe(0);
-  const keys = sh('cat out')
-    .split('\0')
-    .map((record) => record.split(' ')[0]);
-  expect(keys).toEqual(['from-volume', ...(isMeasured ? ['space'] : []), 'end', '']);
+  test.each([
+    ['', true],
+    ['timeout() { return 124; }', false],
+  ])('a brief measurement still lists the volumes after "%s"', async (fault, isMeasured) => {
+    const { sh, run } = await directories('put from/storage/db rows');
+    expect(run('measure-briefly', `exec >out; ${fault}`)).toBe(0);
+    const keys = sh('cat out')
+      .split('\0')
+      .map((record) => record.split(' ')[0]);
+    expect(keys).toEqual(['from-volume', ...(isMeasured ? ['space'] : []), 'end', '']);
+  });
 });
 
 /** An agent with a container and a server without one. Mounts are `{ target: source }`. */

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { digestOfToken, parseTokenDigest, TOKEN_DIGEST } from '../../../src/hosts/probes/token-digest.js';
+import { WITH_SHA256SUM } from '../../helpers/platform.js';
 
 test.each([
   '',
@@ -12,6 +13,9 @@ test.each([
   'K10ab::node:',
   'K10ab::abcdef.0123456789abcdef',
 ])('the runner and a host make the same digest of %j', (input) => {
-  const output = execFileSync('sh', ['-c', `${TOKEN_DIGEST}token_digest token`], { input, encoding: 'utf8' });
+  const output = execFileSync('sh', ['-c', `${WITH_SHA256SUM}${TOKEN_DIGEST}token_digest token`], {
+    input,
+    encoding: 'utf8',
+  });
   expect(digestOfToken(input)).toEqual(parseTokenDigest(output, 'token', 'it is empty'));
 });

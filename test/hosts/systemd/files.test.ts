@@ -5,6 +5,7 @@ import type { Connection } from '../../../src/hosts/ssh/connection.js';
 import { ensureFiles, makePrivate, readFiles } from '../../../src/hosts/systemd/files.js';
 import type { Machine } from '../../../src/hosts/systemd/machine.js';
 import { tryCommand } from '../../helpers/command.js';
+import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 function connect(prelude = ''): Connection {
@@ -30,7 +31,7 @@ function write(path: string, mode: string, text: string, prelude = ''): Promise<
   return ensureFiles({ connection: connect(prelude), files: new Map() } as unknown as Machine, [{ path, mode, text }]);
 }
 
-test.each([
+test.runIf(isLinux).each([
   { before: 0o644, mode: '600', text: 'a bare token', after: '600' },
   { before: 0o644, mode: '644', text: 'token: abc\n', after: '600' },
   { before: 0o640, mode: '640', text: 'K3S_TOKEN=abc\n', after: '600' },
@@ -44,20 +45,20 @@ test.each([
   expect([await modeOf(path), await readFile(path, 'utf8')]).toEqual([after, text]);
 });
 
-test.runIf(process.getuid?.() === 0)('a file that becomes private keeps its owner', async () => {
+test.runIf(isLinux && process.getuid?.() === 0)('a file that becomes private keeps its owner', async () => {
   const path = await createFile(0o644);
   await chown(path, 1234, 5678);
   await write(path, '644', 'token: abc\n');
   expect(await stat(path)).toMatchObject({ uid: 1234, gid: 5678, mode: 0o100600 });
 });
 
-test('a run that is killed before the rename leaves the secret in a private file', async () => {
+test.runIf(isLinux)('a run that is killed before the rename leaves the secret in a private file', async () => {
   const path = await createFile(0o644);
   await expect(write(path, '644', 'token: abc\n', 'sync() { exit 1; }\n')).rejects.toThrow('failed');
   expect([await modeOf(`${path}.fleet-role`), await readFile(path, 'utf8')]).toEqual(['600', 'old']);
 });
 
-test('a reader who has opened the temporary file of a killed run does not get the secret', async () => {
+test.runIf(isLinux)('a reader who has opened the temporary file of a killed run does not get the secret', async () => {
   const path = await createFile(0o644);
   await writeFile(`${path}.fleet-role`, 'stale');
   const reader = await open(`${path}.fleet-role`);
@@ -66,7 +67,7 @@ test('a reader who has opened the temporary file of a killed run does not get th
   expect(await reader.readFile('utf8')).toBe('stale');
 });
 
-test('a link has the mode of its target, which makePrivate changes', async () => {
+test.runIf(isLinux)('a link has the mode of its target, which makePrivate changes', async () => {
   const path = await createFile(0o664);
   const link = `${path}.link`;
   await symlink(path, link);
@@ -74,10 +75,13 @@ test('a link has the mode of its target, which makePrivate changes', async () =>
   expect((await readFiles(connect(), [link])).get(link)?.mode).toBe('600');
 });
 
-test.each(['\r', '\u2028'])('a file whose name contains %j is not taken for another', async (character) => {
-  const path = await createFile(0o644);
-  const other = `${path}${character}copy`;
-  await writeFile(other, 'other');
-  const files = await readFiles(connect(), [path, other]);
-  expect([files.get(path)?.text, files.get(other)?.text]).toEqual(['old', 'other']);
-});
+test.runIf(isLinux).each(['\r', '\u2028'])(
+  'a file whose name contains %j is not taken for another',
+  async (character) => {
+    const path = await createFile(0o644);
+    const other = `${path}${character}copy`;
+    await writeFile(other, 'other');
+    const files = await readFiles(connect(), [path, other]);
+    expect([files.get(path)?.text, files.get(other)?.text]).toEqual(['old', 'other']);
+  },
+);

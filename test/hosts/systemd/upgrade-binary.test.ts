@@ -8,6 +8,7 @@ import { createConnector } from '../../../src/hosts/ssh/connection.js';
 import { inspectBinary, installBinary } from '../../../src/hosts/systemd/upgrade-binary.js';
 import { openReleases } from '../../../src/hosts/upgrade/releases.js';
 import { Mirror } from '../../helpers/mirror.js';
+import { isLinux } from '../../helpers/platform.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 // The real scripts, on this machine. A binary is a script that prints its version.
@@ -53,7 +54,7 @@ function hostWith(tools = '', sha256?: string | null, insecureMirror?: string) {
 }
 
 // Only Linux runs systemd, and the scripts use GNU or BusyBox options.
-describe.runIf(process.platform === 'linux')('an upgrade', () => {
+describe.runIf(isLinux)('an upgrade', () => {
   test('stages nothing in a dry run', async () => {
     expect(await hostWith().prepare(false)).toMatchObject({ obstacle: null, installed: { value: OLD } });
     expect([readdirSync(bin()), mirror.requests]).toEqual([['k3s'], [expect.stringContaining('sha256sum')]]);

@@ -5,6 +5,7 @@ import { sha256 } from '../../../../src/hosts/sha256.js';
 import type { Connection } from '../../../../src/hosts/ssh/connection.js';
 import { DIGEST_SCRIPT, digestOfFile } from '../../../../src/hosts/systemd/files.js';
 import { checkPreparation, prepare } from '../../../../src/hosts/systemd/role-change/prepare.js';
+import { isLinux } from '../../../helpers/platform.js';
 import { DATA, machineOf, type Setup, stepTo, UNITS } from '../machine.js';
 
 const KEY = `${DATA}/server/tls/server-ca.key`;
@@ -67,7 +68,7 @@ test.each([
   expect(await demote(agent)).toEqual({ problems, status: 'fulfilled', inputs: expect.stringContaining(` ${path}\n`) });
 });
 
-test('a path is free only if a write would replace nothing', async () => {
+test.runIf(isLinux)('a path is free only if a write would replace nothing', async () => {
   const connection: Connection = {
     run: async (script, input) => ({
       kind: 'done',

@@ -1,5 +1,5 @@
 name: macOS
-# Runs the CLI, the Action and the scripts for Compose hosts with macOS's own /bin/sh and tools. The runner has no Docker.
+# Runs the CLI, the Action and npm test with macOS's own /bin/sh and tools. The runner has no Docker.
 on:
   pull_request:
   push:
@@ -12,7 +12,7 @@ concurrency:
 jobs:
   scripts:
     runs-on: macos-15
-    timeout-minutes: 20
+    timeout-minutes: 30
     permissions:
       contents: read
     steps:
@@ -46,13 +46,5 @@ jobs:
         run: sops --version --disable-version-check
       - name: Parse the shipped scripts
         run: find dist -name '*.sh' -print0 | xargs -0 -n 1 /bin/sh -n
-      # The files are named because their neighbours test scripts that run in the k3s image, with GNU's tools.
-      - name: Run the host scripts
-        run: >-
-          PATH="/usr/bin:/bin:$PATH" npm test --
-          test/hosts/compose/engine.test.ts
-          test/hosts/compose/files.test.ts
-          test/hosts/compose/image.test.ts
-          test/hosts/compose/runtime.test.ts
-          test/hosts/probes/own-machine.test.ts
-          test/hosts/ssh/script-frame.test.ts
+      - name: Test
+        run: PATH="/usr/bin:/bin:$PATH" npm test

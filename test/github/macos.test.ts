@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
@@ -10,11 +10,9 @@ import { ROOT } from '../helpers/workstation.js';
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const { steps } = parse(read('.github/workflows/macos.yml')).jobs.scripts;
 
-// Vitest ignores a filter that matches nothing, and a directory can gain a test that needs GNU's tools.
-test('macos.yml names each test file that it runs', () => {
-  const paths = steps.at(-1).run.split('npm test -- ')[1].split(' ');
-  const isFile = (path: string) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile();
-  expect(paths.filter((path) => !isFile(path))).toEqual([]);
+// Homebrew's programs come first on the runner's PATH, and would hide a test that needs more than macOS has.
+test("macos.yml runs the whole of npm test, with macOS's own tools", () => {
+  expect(steps.at(-1).run).toBe('PATH="/usr/bin:/bin:$PATH" npm test');
 });
 
 test("its run of the Action passes the next step's check, also on a repository's first push", async () => {

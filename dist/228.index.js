@@ -1589,12 +1589,15 @@ function discoveryBlocks(project, offersEndpoint = false, others = []) {
     ];
     return paragraphs.map((lines) => ({ kind: 'text', lines }));
 }
-function describeInventory({ fleet, inventory, source, ignored }, others) {
+function describeInventory({ fleet, inventory, source, inputs, ignored }, others) {
     const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
     const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
     const lines = [`Inventory: ${discovery_report_listAll(source.files)}`, `Ignored hosts: ${discovery_report_listAll(otherHosts)}`];
     if (others.length > 0)
         lines.push(`Other inventories with a k3s cluster (select one with -i): ${discovery_report_listAll(others)}`);
+    const unused = inputs.agentGroups.filter((group) => inventory.groups.namesOf(group).some((host) => !nodes.has(host)));
+    if (unused.length > 0)
+        lines.push(`Warning: --agent-groups has hosts outside the cluster's parent group, which are ignored. To include them, add ${discovery_report_listAll(unused)} to that group's children, and run this init again.`);
     if (ignored.length > 0) {
         lines.push(`Warning: git ignores ${discovery_report_listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`);
     }
@@ -1753,6 +1756,7 @@ async function answerOf(prompt) {
 
 
 
+
 async function withPinnedGroups(session) {
     const { settings, repository } = session;
     const namesServers = settings.serverGroups.length > 0;
@@ -1763,8 +1767,12 @@ async function withPinnedGroups(session) {
     const pin = fleet.clusters.length === 1 ? fleet.clusters[0]?.groups : undefined;
     if (!inventory?.defines(fleet_variables/* PINS */.$x) || pin?.servers === undefined)
         return session;
-    if (namesAgents)
+    if (namesAgents) {
+        const discovered = (0,find_clusters/* discoverWithoutPins */.Q)(inventory).flatMap((cluster) => cluster.pin?.servers ?? []);
+        if (discovered.join() === pin.servers.join())
+            return session;
         return { ...session, settings: { ...settings, serverGroups: pin.servers } };
+    }
     if ((0,pins/* hasAutoAgents */.e5)(inventory, pin) || pin.exclude !== undefined)
         return session;
     return { ...session, settings: { ...settings, agentGroups: pin.agents ?? [] } };

@@ -116,7 +116,7 @@ try {
   );
   const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1));
   console.log();
-  limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 7);
+  limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 5);
   limit('Seconds for 30 hosts', small.seconds, 1.5);
   limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);

@@ -26,11 +26,16 @@ export function discoveryBlocks(
 
 type Lines = Extract<Block, { readonly kind: 'text' }>['lines'];
 
-function describeInventory({ fleet, inventory, source, ignored }: Project, others: readonly string[]): Lines {
+function describeInventory({ fleet, inventory, source, inputs, ignored }: Project, others: readonly string[]): Lines {
   const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
   const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
   if (others.length > 0) lines.push(`Other inventories with a k3s cluster (select one with -i): ${listAll(others)}`);
+  const unused = inputs.agentGroups.filter((group) => inventory.groups.namesOf(group).some((host) => !nodes.has(host)));
+  if (unused.length > 0)
+    lines.push(
+      `Warning: --agent-groups has hosts outside the cluster's parent group, which are ignored. To include them, add ${listAll(unused)} to that group's children, and run this init again.`,
+    );
   if (ignored.length > 0) {
     lines.push(
       `Warning: git ignores ${listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`,

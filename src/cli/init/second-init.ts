@@ -2,6 +2,7 @@
 // what is not committed. A commit may have been applied, and the apply that init advises would then remove nodes or their
 // guards.
 
+import { discoverWithoutPins } from '../../fleet/discovery/find-clusters.js';
 import { hasAutoAgents } from '../../fleet/discovery/pins.js';
 import { proposePins } from '../../fleet/discovery/propose-pins.js';
 import { allHosts, hasEnabledCluster } from '../../fleet/fleet.js';
@@ -35,7 +36,12 @@ export async function withPinnedGroups(session: InitSession): Promise<InitSessio
   );
   const pin = fleet.clusters.length === 1 ? fleet.clusters[0]?.groups : undefined;
   if (!inventory?.defines(PINS) || pin?.servers === undefined) return session;
-  if (namesAgents) return { ...session, settings: { ...settings, serverGroups: pin.servers } };
+  if (namesAgents) {
+    // Naming the servers confines the cluster to their parent group, so they are named only if discovery needs that.
+    const discovered = discoverWithoutPins(inventory).flatMap((cluster) => cluster.pin?.servers ?? []);
+    if (discovered.join() === pin.servers.join()) return session;
+    return { ...session, settings: { ...settings, serverGroups: pin.servers } };
+  }
   // The options can express neither of these.
   if (hasAutoAgents(inventory, pin) || pin.exclude !== undefined) return session;
   return { ...session, settings: { ...settings, agentGroups: pin.agents ?? [] } };

@@ -66,3 +66,14 @@ test('the wrong inventory of Macs gets its text back, once no edited workflow ap
   await run(`${INIT} -i b.yml`);
   expect(read('a.yml')).toBe(MAC_INVENTORY);
 });
+
+test("an agent group outside the cluster's parent group is added, or else the user learns how to add it", async () => {
+  const hosts = `${WITH_GPU}[k3s_cluster:children]\nserver\nagent\n`;
+  const { run, write } = await repositoryWith({ hosts });
+  const withBoth = `${INIT} --server-groups server --agent-groups agent,gpu`;
+  expect(await run(withBoth)).toContain("add gpu to that group's children");
+  await run(`${INIT} --agent-groups agent,gpu`);
+  expect(await run(INIT)).toContain('Agents: n4, n5, n6 ');
+  write({ hosts: `${hosts}gpu\n` });
+  expect(await run(withBoth)).toContain('Agents: n4, n5, n6 ');
+});

@@ -1683,32 +1683,39 @@ async function findOtherInventories({ settings }, project) {
     const all = await (0,inventory_search_search/* listInventories */.hd)(files, { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(inputs), clusterGroups: [] });
     const others = all.filter(({ location }) => !location.files.some((file) => source.files.includes(file)));
     const isChosen = settings.inventory !== null || (0,fleet_fleet/* hasEnabledCluster */.Ui)(fleet) || inventory.defines(fleet_variables/* PINS */.$x);
-    const isRival = (other) => !(0,inventory_paths/* isExample */.tG)(other.location.path) && sharesMachines(project, other);
-    if (isChosen || !others.some(isRival))
+    if (isChosen || !others.some((other) => isRival(project, other)))
         return others;
     const { message, code } = (0,not_found/* ambiguousInventories */.R_)([{ location: source, clusters: fleet.clusters }, ...others]);
     throw new errors/* UserError */.yo(`${message} [${code}]\nUse the one that your k3s playbook reads. Nothing was written.`);
+}
+function isRival(project, other) {
+    return !(0,inventory_paths/* isExample */.tG)(other.location.path) && sharesMachines(project, other);
 }
 function sharesMachines({ fleet }, other) {
     const machinesOf = (clusters) => clusters.flatMap(({ hosts }) => hosts.map(({ connection }) => (0,topology_connection/* machineOf */.VT)(connection)));
     const own = new Set(machinesOf(fleet.clusters));
     return machinesOf(other.clusters).some((machine) => own.has(machine));
 }
-async function selectionBlocks({ files, inputs, fleet, source }, others, edits) {
+async function selectionBlocks(project, others, edits) {
+    const { files, inputs, fleet, source } = project;
     if (inputs.inventory === null)
         return [];
     const edited = edits.reduce((all, { path, after }) => (0,ignored_files/* withFile */.D4)(all, path, after), files);
     const later = await (0,read_fleet/* readFleet */.p)(edited, { ...(0,inventory_editor_project/* withoutGroupOptions */.o9)(inputs), inventory: null }, null);
     const selected = later.fleet.inventory === null ? null : (0,inventory_paths/* inventoryAt */.oW)(edited.entries, later.fleet.inventory);
-    if (selected?.files.join() === source.files.join())
-        return [];
+    const isSelected = selected?.files.join() === source.files.join();
     const option = (0,option_names/* bareOptionValue */.NK)('inventory', inputs.inventory);
-    const lines = [`Warning: later commands do not select this inventory by themselves. Add "${option}" to each.`];
+    const lines = isSelected
+        ? []
+        : [`Warning: later commands do not select this inventory by themselves. Add "${option}" to each.`];
     for (const other of others.filter(fleet_fleet/* hasEnabledCluster */.Ui)) {
         const places = (0,group_all/* filesWithVariables */.nH)({ fleet: { ...fleet, clusters: other.clusters }, inventory: other.inventory });
         if (places.length === 0 || edits.some(({ path }) => places.includes(path)))
             continue;
-        lines.push(`${other.location.path} enables fleet-role too. If that is a mistake and was never applied, remove the variables that init added to ${(0,lists/* formatList */.ki)(places)}, and delete any workflow for that inventory.`);
+        if (isSelected && !isRival(project, other))
+            continue;
+        const overlap = isRival(project, other) ? ', for hosts with the same addresses' : '';
+        lines.push(`${other.location.path} enables fleet-role too${overlap}. If that is a mistake and was never applied, remove the variables that init added to ${(0,lists/* formatList */.ki)(places)}, delete any workflow for that inventory, and commit that too.`);
     }
     return (0,block/* textBlocks */.IH)(lines);
 }
@@ -1804,11 +1811,7 @@ async function planCorrection({ repository }, project, others) {
             await draft.remove(host.name, variable);
     }
     const isDisabled = draft.blockers.size === 0 && !draft.after.inventory.defines(fleet_variables/* ENABLED */.ez);
-    if (isDisabled && !draft.dropsComment)
-        return { inventory: source.path, edits: draft.edits };
-    throw new errors/* UserError */.yo(`${source.path} already enables fleet-role for hosts with the same addresses. Nothing was written. ` +
-        `If that was never applied, remove the variables that init added to ${(0,lists/* formatList */.ki)((0,group_all/* filesWithVariables */.nH)(mistaken))}, and any workflow for that inventory. Commit that, and run this init again. ` +
-        `If these are other machines, first set ${fleet_variables/* ENABLED */.ez}: true in ${project.source.path} yourself.`);
+    return isDisabled && !draft.dropsComment ? { inventory: source.path, edits: draft.edits } : null;
 }
 function rejectStaleWorkflow({ checkout }, { inventory }) {
     if (findServedInventory(checkout) !== inventory)

@@ -29,10 +29,14 @@ export async function findOtherInventories({ settings }: InitSession, project: P
   const all = await listInventories(files, { ...withoutGroupOptions(inputs), clusterGroups: [] });
   const others = all.filter(({ location }) => !location.files.some((file) => source.files.includes(file)));
   const isChosen = settings.inventory !== null || hasEnabledCluster(fleet) || inventory.defines(PINS);
-  const isRival = (other: Candidate): boolean => !isExample(other.location.path) && sharesMachines(project, other);
-  if (isChosen || !others.some(isRival)) return others;
+  if (isChosen || !others.some((other) => isRival(project, other))) return others;
   const { message, code } = ambiguousInventories([{ location: source, clusters: fleet.clusters }, ...others]);
   throw new UserError(`${message} [${code}]\nUse the one that your k3s playbook reads. Nothing was written.`);
+}
+
+/** Whether another inventory may be the one that gives the project's machines their roles. */
+function isRival(project: Project, other: Candidate): boolean {
+  return !isExample(other.location.path) && sharesMachines(project, other);
 }
 
 export function sharesMachines({ fleet }: Project, other: Candidate): boolean {
@@ -42,24 +46,32 @@ export function sharesMachines({ fleet }: Project, other: Candidate): boolean {
   return machinesOf(other.clusters).some((machine) => own.has(machine));
 }
 
-/** Repeats the search of a later command on the edited files, and warns if that would not select this inventory. */
+/**
+ * Repeats the search of a later command on the edited files. Warns if that would not select this inventory, or if a
+ * rival stays enabled.
+ */
 export async function selectionBlocks(
-  { files, inputs, fleet, source }: Project,
+  project: Project,
   others: readonly Candidate[],
   edits: readonly FileEdit[],
 ): Promise<readonly Block[]> {
+  const { files, inputs, fleet, source } = project;
   if (inputs.inventory === null) return [];
   const edited = edits.reduce((all, { path, after }) => withFile(all, path, after), files);
   const later = await readFleet(edited, { ...withoutGroupOptions(inputs), inventory: null }, null);
   const selected = later.fleet.inventory === null ? null : inventoryAt(edited.entries, later.fleet.inventory);
-  if (selected?.files.join() === source.files.join()) return [];
+  const isSelected = selected?.files.join() === source.files.join();
   const option = bareOptionValue('inventory', inputs.inventory);
-  const lines = [`Warning: later commands do not select this inventory by themselves. Add "${option}" to each.`];
+  const lines = isSelected
+    ? []
+    : [`Warning: later commands do not select this inventory by themselves. Add "${option}" to each.`];
   for (const other of others.filter(hasEnabledCluster)) {
     const places = filesWithVariables({ fleet: { ...fleet, clusters: other.clusters }, inventory: other.inventory });
     if (places.length === 0 || edits.some(({ path }) => places.includes(path))) continue;
+    if (isSelected && !isRival(project, other)) continue;
+    const overlap = isRival(project, other) ? ', for hosts with the same addresses' : '';
     lines.push(
-      `${other.location.path} enables fleet-role too. If that is a mistake and was never applied, remove the variables that init added to ${formatList(places)}, and delete any workflow for that inventory.`,
+      `${other.location.path} enables fleet-role too${overlap}. If that is a mistake and was never applied, remove the variables that init added to ${formatList(places)}, delete any workflow for that inventory, and commit that too.`,
     );
   }
   return textBlocks(lines);

@@ -68,8 +68,8 @@ export interface Correction {
 }
 
 /**
- * Null unless an earlier init has enabled another list of the same machines.
- * @throws UserError if that cannot be taken back, because two inventories would then assign these machines' roles.
+ * Null unless an earlier init has enabled another list of the same machines, and that can be taken back. Otherwise
+ * `selectionBlocks` warns about it.
  */
 export async function planCorrection(
   { repository }: InitSession,
@@ -92,12 +92,7 @@ export async function planCorrection(
     for (const variable of added) await draft.remove(host.name, variable);
   }
   const isDisabled = draft.blockers.size === 0 && !draft.after.inventory.defines(ENABLED);
-  if (isDisabled && !draft.dropsComment) return { inventory: source.path, edits: draft.edits };
-  throw new UserError(
-    `${source.path} already enables fleet-role for hosts with the same addresses. Nothing was written. ` +
-      `If that was never applied, remove the variables that init added to ${formatList(filesWithVariables(mistaken))}, and any workflow for that inventory. Commit that, and run this init again. ` +
-      `If these are other machines, first set ${ENABLED}: true in ${project.source.path} yourself.`,
-  );
+  return isDisabled && !draft.dropsComment ? { inventory: source.path, edits: draft.edits } : null;
 }
 
 /** @throws UserError if the workflow, which init does not replace, would go on applying the disabled inventory. */

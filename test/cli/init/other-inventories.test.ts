@@ -52,11 +52,9 @@ test('a committed choice is not disabled, because its workflow would remove the 
   const { session, run, write } = repository;
   await run(`${INIT} -i chores/hosts.ini`);
   session.commit();
-  expect(await run(`${INIT} -i k3s/hosts.ini`, 1)).toContain('that init added to chores/group_vars/all.yml');
-  expect(session.shell('git status --porcelain')).toBe('');
+  expect(await run(`${INIT} -i k3s/hosts.ini`)).toMatch(/same addresses.*init added to chores\/group_vars\/all.yml/);
+  expect(session.shell('git diff')).toBe('');
   write({ 'chores/group_vars/all.yml': '' });
-  session.commit();
-  await run(`${INIT} -i k3s/hosts.ini`);
   expect(await movedIn(repository)).toBe('k3s/hosts.ini');
 });
 

@@ -14,6 +14,7 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     provide: { isSampled },
     globalSetup: 'test/helpers/compile-cache.ts',
+    setupFiles: 'test/helpers/load-toolkit.ts',
     // Many tests wait for a timeout or a subprocess, so one more worker than cores keeps the machine busy.
     maxWorkers: Math.min(availableParallelism() + 1, 8),
     // Test files share loaded modules. A test that changes the environment or the clock must restore it.

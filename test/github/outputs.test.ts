@@ -3,7 +3,6 @@ import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runnerLogger, terminalLogger } from '../../src/github/logger.js';
 import { annotateLines, type Outputs, writeJobSummary, writeOutputs } from '../../src/github/outputs.js';
-import { loadToolkit } from '../../src/github/toolkit.js';
 import type { Annotation } from '../../src/report/formats/annotations.js';
 import { planToJson } from '../../src/report/formats/plan-json.js';
 import { validPlan } from '../helpers/plan-schema.js';
@@ -11,8 +10,6 @@ import { RecordingLogger } from '../helpers/recording-logger.js';
 import { useRunnerFiles } from '../helpers/runner-files.js';
 import { planOf } from '../report/builders.js';
 import { commandsIn, HOSTILE, hiddenIn } from '../report/hostile.js';
-
-await loadToolkit();
 
 const files = useRunnerFiles();
 let out: string[];

@@ -141,6 +141,7 @@ test('a further inventory shares no workflow, key, secret or concurrency group w
 });
 
 test('reads the ansible.cfg of an inventory that it finds in a subdirectory', async () => {
+  await user.git('rm', '--quiet', 'hosts.ini');
   await user.commit({
     'ops/ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = ops\nremote_port = 2200\n',
     'ops/hosts': INI,

@@ -38,7 +38,7 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   move: {
     group: 'Everyday',
     description: 'Edit the inventory so that NEW replaces the server OLD',
-    page: 'docs/move-server.md',
+    page: 'docs/operations.md#move-a-server',
     common: 'inventory lost dry-run',
     others: `${GROUPS.Inventory.replace(' ref base-ref', '')} verbose`,
   },
@@ -59,7 +59,7 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   drift: {
     group: 'Everyday',
     description: 'Compare the hosts with the last applied commit',
-    page: 'docs/drift.md',
+    page: 'docs/status.md#drift',
     common: 'inventory json',
     others: `${CONNECTS} measure`,
   },
@@ -73,14 +73,14 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   drain: {
     group: 'Maintenance',
     description: 'Take HOST out of service once its runner jobs finish',
-    page: 'docs/drain.md',
+    page: 'docs/maintenance.md#take-a-node-out',
     common: 'inventory drain-timeout dry-run yes',
     others: MAINTAINS,
   },
   uncordon: {
     group: 'Maintenance',
     description: 'Verify the drained HOST, and return it to service',
-    page: 'docs/drain.md',
+    page: 'docs/maintenance.md#take-a-node-out',
     common: 'inventory dry-run yes',
     others: `${CONNECTS} allow-rollback ignore-preflight step-timeout lock-timeout`,
   },
@@ -101,14 +101,14 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   'purge-keys': {
     group: 'Maintenance',
     description: 'Delete the CA keys from HOST, a former server',
-    page: 'docs/purge-keys.md',
+    page: 'docs/security.md#delete-a-former-servers-keys',
     common: 'inventory confirm dry-run',
     others: `${CONNECTS} step-timeout lock-timeout`,
   },
   rejoin: {
     group: 'Repair',
     description: 'Join a broken server again, as a new etcd member',
-    page: 'docs/rejoin.md',
+    page: 'docs/repair-server.md#rejoin-a-server',
     common: 'inventory dry-run yes',
     others: WRITES,
   },
@@ -136,7 +136,7 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   export: {
     group: 'Setup',
     description: 'Save the hosts of an inventory plugin or script',
-    page: 'docs/dynamic-inventories.md',
+    page: 'docs/inventory.md#dynamic-inventories',
     common: 'inventory dry-run',
     others: GROUPS.Inventory.replace(' ref base-ref branch', ''),
   },

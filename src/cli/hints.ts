@@ -23,11 +23,11 @@ export function hintFor(word: string): string | null {
     ],
     [
       /^(?:add|join)(?:-node)?$/,
-      `Add the host to the inventory as an agent, install k3s on it, ${apply}. See ${manualLink('docs/add-node.md')}.`,
+      `Add the host to the inventory as an agent, install k3s on it, ${apply}. See ${manualLink('docs/nodes.md#add-a-node')}.`,
     ],
     [
       /^(?:remove|delete|rm)(?:-node)?$/,
-      `Delete the host from the inventory, ${apply}. See ${manualLink('docs/remove-node.md')}.`,
+      `Delete the host from the inventory, ${apply}. See ${manualLink('docs/nodes.md#remove-a-node')}.`,
     ],
     [/^replace$/, 'To replace a server with an agent, run "fleet-role move OLD NEW". Add --lost if OLD is dead.'],
     [/^reboot$/, 'Run "fleet-role drain HOST", reboot the machine, and run "fleet-role uncordon HOST".'],

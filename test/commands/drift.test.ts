@@ -55,7 +55,7 @@ test('the severity rises with each machine that goes down', async () => {
     servers: ['n3'],
   });
   turnOff(session, 'n4');
-  expect((await drift(session, 1)).text).toMatch(/n4 is unreachable.*replace-server.md#without-a-spare-agent/);
+  expect((await drift(session, 1)).text).toMatch(/n4 is unreachable.*repair-server.md#without-a-spare-agent/);
   turnOff(session, 'n2');
   expect(await drift(session, 1)).toMatchObject(rated('outage', /^The Kubernetes API is down/));
   turnOff(session, 'n1');

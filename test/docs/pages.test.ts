@@ -68,8 +68,8 @@ test('docs/messages.md explains every code, and no other', () => {
   expect(explained.toSorted()).toEqual([...codes].sort());
 });
 
-test('docs/preflight.md lists every check, in order', () => {
-  const [, checks = ''] = read('docs/preflight.md').split(/^## /m);
+test('docs/rules.md lists every check, in order', () => {
+  const [, checks = ''] = read('docs/rules.md').split(/^## /m);
   expect([...checks.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, code]) => code)).toEqual(CHECK_CODES);
 });
 

@@ -45,7 +45,7 @@ test('a page that the CLI names can be opened from the fleet repository', async 
 
 test('a release names the page on GitHub, at its own version', async () => {
   const { screen } = await planWithCopy({ repository: 'github:OWNER/fleet-role' });
-  expect(screen).toContain(`${RELEASE}docs/replace-server.md#without-a-spare-agent`);
+  expect(screen).toContain(`${RELEASE}docs/repair-server.md#without-a-spare-agent`);
 });
 
 test('the Action links to the page at its own version, even if a hidden value is part of the URL', async () => {

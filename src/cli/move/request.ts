@@ -116,7 +116,7 @@ function unknownHostError(
 function describeChoices(clusters: readonly Cluster[], role: Role): string {
   const hosts = clusters.flatMap((cluster) => cluster.hosts).filter((host) => host.role === role);
   const names = hosts.map(({ name }) => name);
-  if (names.length === 0) return `The cluster has no ${role}. See ${manualLink('docs/add-node.md')}.`;
+  if (names.length === 0) return `The cluster has no ${role}. See ${manualLink('docs/nodes.md#add-a-node')}.`;
   const rule = role === 'server' ? 'The first host must be a server' : 'The second host must be an agent';
   return `${rule}: ${listNames(names, 20)}.`;
 }

@@ -44,7 +44,7 @@ export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | un
   if (evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
     const rebuild = adviseRebuild(facts, evidence);
     const text =
-      `${cause} ${ifUninstalled}: see ${manualLink('docs/stored-formats.md#remove-fleet-role-from-the-whole-cluster')}. ` +
+      `${cause} ${ifUninstalled}: see ${manualLink('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
       `Otherwise, rebuild the control plane ${rebuild.text}`;
     return withFallback({ ...rebuild, text }, ...removals);
   }

@@ -204,7 +204,7 @@ describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $ti
   test('and so does the procedure for a server that is down', () => {
     const detour = { url: 'https://ADDRESS:6443', address: 'ADDRESS', server: 'LIVE', hasDeclaredBootstrap: false };
     const [, options = detour.url] = /"(.*)"/.exec(tool.addAgentThrough('NEW', detour)) ?? [];
-    expect(read('docs/replace-server.md')).toContain(`\`${options}\``);
+    expect(read('docs/repair-server.md')).toContain(`\`${options}\``);
   });
 
   test('in its recipe for one node at a time', () => {

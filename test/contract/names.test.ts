@@ -77,7 +77,7 @@ describe.each(RELEASES)('names of release $release', (release) => {
 
   const messages = read('docs/messages.md');
   const exists = {
-    codes: (name: string) => source.includes(`'${name}'`) && messages.includes(`\n### ${name}\n`),
+    codes: (name: string) => source.includes(`'${name}'`) && messages.includes(`\n| <a id="${name}"></a>`),
     actions: (name: string) => new RegExp(`action: ('[a-z-]+' \\| )*'${name}'`).test(source),
     changeKinds: (name: string) => CHANGE_KINDS.some((kind) => kind === name),
   };

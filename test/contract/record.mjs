@@ -100,7 +100,8 @@ function names() {
   return {
     commands,
     flags: Object.keys(inputs).filter((name) => !['mode', 'host', 'become-password'].includes(name)),
-    codes: matches(read('docs/messages.md'), /^### (\S+)$/gm),
+    // Each code has a table row with an anchor. In older releases, it has a heading.
+    codes: matches(read('docs/messages.md'), /^(?:\| <a id="|### )([a-z0-9-]+)(?:"|$)/gm),
     actions: matches(matches(steps, /action: ([^;}]+)/g).join(), /'([a-z-]+)'/g),
   };
 }

@@ -1,0 +1,43 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { PROBLEM_CODES } from '../../src/messages/problem.js';
+import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '../../src/operations/refusal.js';
+import { anchorsOf, read, root } from './markdown.js';
+
+const PAGE = 'docs/messages.md';
+
+/** Reports link to `messages.md#CODE`, so a row counts only if its anchor is its code. */
+const ROW = /^\| <a id="([^"]+)"><\/a>`\1` \| \S.* \|$/gm;
+
+const explained = [...read(PAGE).matchAll(ROW)].map(([, code = '']) => code);
+
+/** Warnings have no list of codes, so their codes are read from the source. */
+function listWarningCodes(): readonly string[] {
+  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts') && !path.startsWith('preflight/pods/'))
+    .map((path) => read(`src/${path}`))
+    .join('');
+  return [...sources.matchAll(/code: '([a-z0-9-]+)'/g)].map(([, code = '']) => code);
+}
+
+test('every code has one row, and there is no other row', () => {
+  const codes = new Set([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...STATUS_CODES, ...listWarningCodes()]);
+  expect(explained.toSorted()).toEqual([...codes].sort());
+});
+
+test('the codes are in alphabetical order', () => {
+  expect(explained).toEqual(explained.toSorted());
+});
+
+test('no heading or row repeats an anchor', () => {
+  const anchors = anchorsOf(PAGE);
+  expect(anchors.filter((anchor, index) => anchors.indexOf(anchor) !== index)).toEqual([]);
+});
+
+// Messages name checks too, and a reader cannot tell those names from codes.
+test('the row "preflight" leads to the lists of checks', () => {
+  const row = /^\| <a id="preflight">.*/m.exec(read(PAGE))?.[0];
+  expect(row).toContain('(rules.md#preflight-checks)');
+  expect(row).toContain('(rules.md#checks-around-a-restart)');
+});

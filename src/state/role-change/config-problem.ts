@@ -1,4 +1,4 @@
-/** Something that makes the configuration of a host's new role incomplete or wrong. See docs/development/design.md. */
+/** Something that makes the configuration of a host's new role incomplete or wrong. */
 export interface ConfigProblem {
   readonly reason:
     | 'no-template'

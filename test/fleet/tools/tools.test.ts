@@ -188,7 +188,7 @@ describe.each(Object.values(TOOLS))('docs/playbooks.md follows the table for $ti
 
   test('at the address that messages give', () => {
     expect(`docs/playbooks.md#${tool.title.toLowerCase().replace('.', '').replace(' ', '-')}`).toBe(tool.guide);
-    const signs = /^## Which tool is yours$(.*?)^## /ms.exec(read('docs/development/restarts.md'))?.[1];
+    const signs = /^## The provisioning tool$(.*)/ms.exec(read('docs/development/discovery.md'))?.[1];
     for (const variable of tool.signs) expect(signs).toContain(variable);
   });
 

@@ -33,5 +33,5 @@ test('a part of a template is not taken for a name', async () => {
 });
 
 test('the manual has that template', () => {
-  expect(read('docs/development/restarts.md')).toContain(SETTING);
+  expect(read('docs/development/design.md')).toContain(SETTING);
 });

@@ -127,7 +127,7 @@ function describeChoices(clusters, role) {
     const hosts = clusters.flatMap((cluster) => cluster.hosts).filter((host) => host.role === role);
     const names = hosts.map(({ name }) => name);
     if (names.length === 0)
-        return `The cluster has no ${role}. See ${(0,manual/* manualLink */.RV)('docs/add-node.md')}.`;
+        return `The cluster has no ${role}. See ${(0,manual/* manualLink */.RV)('docs/nodes.md#add-a-node')}.`;
     const rule = role === 'server' ? 'The first host must be a server' : 'The second host must be an agent';
     return `${rule}: ${(0,lists/* listNames */.Zv)(names, 20)}.`;
 }

@@ -12185,7 +12185,7 @@ async function verifyKeysAreDeleted(host, { clients }) {
 }
 function describeCopiedVolumes({ host, role }) {
     const former = role === 'server' ? 'agent' : 'server';
-    const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${volumes/* RETIRED_STORAGE */.eE} in the ${former}'s data directory until you delete them: see ${(0,manual/* manualLink */.RV)('docs/role-change.md#volumes')}.`;
+    const message = `The local-path volumes on ${host} were copied to its ${role}. The originals stay in ${volumes/* RETIRED_STORAGE */.eE} in the ${former}'s data directory until you delete them: see ${(0,manual/* manualLink */.RV)('docs/hosts.md#volumes')}.`;
     return { code: 'leftover-volumes', message, hosts: [host] };
 }
 async function executeThroughApi(step, host, context) {
@@ -13651,7 +13651,7 @@ function listRemainingSecrets(name, keys, status) {
     const messages = [];
     if (keys.tokenFiles.length > 0) {
         messages.push(`${name} keeps the server token in ${keys.tokenFiles.join(', ')}, ` +
-            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/purge-keys.md#the-server-token')}.`);
+            `and that token can fetch the CA keys from a server. See ${(0,manual/* manualLink */.RV)('docs/security.md#the-server-token')}.`);
     }
     const sharedPaths = [...keys.external];
     const snapshotDirectory = findCustomSnapshotDirectory(status);
@@ -17089,12 +17089,12 @@ function adviseReplacingVoter(facts, host) {
     if (replacement?.kind === 'found')
         return adviseMove(facts, host, replacement.host);
     if (replacement?.kind === 'none') {
-        const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/replace-server.md#without-a-spare-agent')}.`;
+        const text = `${replacement.why} If ${describeLoss(facts, host)}, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/repair-server.md#without-a-spare-agent')}.`;
         return { text, actions: adviseManualEdit(facts, host, 'nobody', 'replace it in the inventory').actions };
     }
     if (host.isTakenOut)
         return {
-            text: `If ${name} never returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/drain.md#if-it-never-returns')}.`,
+            text: `If ${name} never returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/maintenance.md#if-it-never-returns')}.`,
             actions: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ],
         };
     const text = `If ${describeLoss(facts, host)}, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ)} to find a replacement.`;
@@ -17746,7 +17746,7 @@ function adviseOrphanedGuards(facts, evidence) {
     const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
     if (evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
         const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRebuild */ .s)(facts, evidence);
-        const text = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/stored-formats.md#remove-fleet-role-from-the-whole-cluster')}. ` +
+        const text = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
             `Otherwise, rebuild the control plane ${rebuild.text}`;
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)({ ...rebuild, text }, ...removals);
     }
@@ -21855,7 +21855,7 @@ function addAgentThrough(host, detour) {
     return `${lacksToken(host) ? `${(0,_token_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseSettingToken */ .qg)()} ` : ''}${(0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addAgentThrough(host.name, detour)}`;
 }
 function adviseIfServerDown() {
-    return `If a server is down, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/replace-server.md#without-a-spare-agent')} instead.`;
+    return `If a server is down, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/repair-server.md#without-a-spare-agent')} instead.`;
 }
 function addAgentBeforeApply(host) {
     return (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).addsWithFullRun ? _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.unknown.addAgent(host.name) : addAgents([host]);

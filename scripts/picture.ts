@@ -3,21 +3,33 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { marked } from 'marked';
+import { blocks, read } from '../test/docs/markdown.js';
 import { runAction } from '../test/helpers/action.js';
 import { command } from '../test/helpers/command.js';
 import { pullRequestEvent } from '../test/helpers/events.js';
 import { GitServer } from '../test/helpers/git-server.js';
 import { GitHubServer } from '../test/helpers/github-server.js';
 import { temporaryFolder } from '../test/helpers/temporary.js';
-import { ROOT } from '../test/helpers/workstation.js';
+import { ROOT, Workstation } from '../test/helpers/workstation.js';
 
 /** The classes that GitHub's highlighter gives the lines of a diff. */
 const DIFF_CLASSES: Readonly<Record<string, string>> = { '-': 'pl-md', '+': 'pl-mi1', '!': 'pl-mc', '@': 'pl-mdr' };
 
-function inventory(servers: string, agents: string): Record<string, string> {
-  return {
-    'hosts.ini': `[server] ${servers} [agent] ${agents} [all:vars] fleet_role_enabled=true `.replaceAll(' ', '\n'),
-  };
+/** The tutorial's Macs after `init`, before and after the README's edit. */
+async function filesOfMove(): Promise<readonly Record<string, string>[]> {
+  const user = await Workstation.create();
+  try {
+    const [inventory = ''] = blocks('yaml', read('docs/tutorial.md'));
+    const [diff = ''] = blocks('diff', read('README.md'));
+    const linesWith = (sign: RegExp): string => (diff.match(sign) ?? []).join('');
+    await user.commit({ 'inventory.yml': inventory });
+    await user.run(['init', '--yes', '--no-workflow', '--no-observe']);
+    const variables = await readFile(join(user.repository, 'group_vars/all.yml'), 'utf8');
+    const edited = inventory.replace(linesWith(/(?<=^-).*\n/gm), linesWith(/(?<=^\+).*\n/gm));
+    return [inventory, edited].map((text) => ({ 'inventory.yml': text, 'group_vars/all.yml': variables }));
+  } finally {
+    await user.close();
+  }
 }
 
 function toHtml(markdown: string): string {
@@ -31,11 +43,9 @@ const github = await GitHubServer.start();
 const directory = await temporaryFolder('picture');
 try {
   const repository = await git.createRepository('octo/fleet');
-  const baseSha = await repository.commit(inventory('node1 node2 node3', 'node4 node5'));
-  const headSha = await repository.commit(inventory('node1 node2 node4', 'node3 node5'), {
-    branch: 'edit',
-    from: baseSha,
-  });
+  const [before, after] = await filesOfMove();
+  const baseSha = await repository.commit(before);
+  const headSha = await repository.commit(after, { branch: 'edit', from: baseSha });
   const { log } = await runAction({
     event: pullRequestEvent({ baseSha, headSha }),
     serverUrl: git.url,
@@ -45,7 +55,7 @@ try {
   if (run?.conclusion !== 'success') throw new Error(`The plan failed:\n${log}`);
   const css = await readFile(join(ROOT, 'node_modules/github-markdown-css/github-markdown-light.css'), 'utf8');
   const page = join(directory, 'page.html');
-  // The README shows the picture about 400 pixels wide, so it is narrow and ends with the chart.
+  // The README shows the picture 520 pixels wide, so it is narrow and ends with the chart.
   const [top] = run.summary.split('**Causes**');
   const body = toHtml(`### ${run.name}\n\n${top}`);
   await writeFile(

@@ -55,7 +55,7 @@ const kindsOf = ({ changes }: ClusterJson) => changes.map(({ host, kind }) => `$
 const GROUPS = { 'cluster-groups': 'berlin, lisbon' };
 const inputsOf = (example: string): Record<string, string> => (example === 'two-clusters' ? GROUPS : {});
 
-const fleets = readdirSync(EXAMPLES).filter((name) => name !== 'node' && name !== 'renovate');
+const fleets = readdirSync(EXAMPLES).filter((name) => !['node', 'playbooks', 'renovate'].includes(name));
 
 describe('every example', () => {
   test('is covered by this file', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { blocks, read } from '../docs/markdown.js';
+import { MAC_INVENTORY } from '../docs/samples/samples.js';
 import { Session } from '../docs/session.js';
 import { VERSION } from '../model/clients.js';
 import { withContainers } from '../model/containers.js';
@@ -11,7 +11,6 @@ import { flat } from './five-hosts.js';
 
 // Which of the tutorial's Macs an apply restarts, and whether the plans say so beforehand.
 
-const [, INVENTORY = ''] = blocks('yaml', read('docs/tutorial.md'));
 const minis = (...numbers: number[]) => numbers.map((number) => `mini${number}`);
 const declare = (session: Session, name: string, setting: string) =>
   session.edit(`-    ${name}:\n+    ${name}: { github_runner_cluster_${setting} }\n`);
@@ -20,7 +19,7 @@ async function macs(variables = ''): Promise<Session> {
   const model = JSON.stringify(fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'])).replace(/"n(\d)"/g, '"mini$1"');
   const roles = { servers: minis(1, 2, 3), agents: minis(4, 5) };
   const state = withContainers(beforeAdoption(withVersions(JSON.parse(model), VERSION), roles), roles.servers);
-  const session = await Session.start(INVENTORY + variables, state);
+  const session = await Session.start(MAC_INVENTORY + variables, state);
   onTestFinished(() => session.close());
   return session;
 }

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { commitAsPrinted, expectRoles } from '../docs/samples/inventory-tasks.js';
+import { commitAsPrinted, expectRunning } from '../docs/samples/operator.js';
 import { adopted, INVENTORY, unadopted } from '../docs/samples/samples.js';
 import type { Session } from '../docs/session.js';
 import { powerOff } from '../model/events.js';
@@ -61,5 +61,6 @@ test('a first apply after move --lost names the option that it needs', async () 
   commitAsPrinted(session, screen);
   expect(await session.run('apply', { exitCode: 1 })).toMatch(/fleet-role apply --force-unreachable$/);
   await session.run('apply --force-unreachable');
-  await expectRoles(session, ['node1', 'node3', 'node4'], ['node5']);
+  expectRunning(session.state, ['node1', 'node3', 'node4'], ['node5']);
+  await session.run('status');
 });

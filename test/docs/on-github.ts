@@ -37,6 +37,7 @@ export interface JobOptions extends Hooks {
   readonly podOn?: string;
   /** Inputs that replace those of the workflow. */
   readonly inputs?: Readonly<Record<string, string>>;
+  readonly prepare?: (simulation: Simulation) => void;
   /** Further environment variables. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -111,6 +112,11 @@ export class OnGitHub {
 
   nightly(options?: JobOptions): Promise<Job> {
     return this.start(scheduleEvent(this.sha('main')), options);
+  }
+
+  /** Fills in the form of another workflow, and runs its last job on `main`. */
+  dispatch(workflow: string, form: Form, options?: JobOptions): Promise<Job> {
+    return this.run(plainEvent('workflow_dispatch', this.sha('main')), inputsOf(workflow)(form), options);
   }
 
   /** Fills in the workflow's form, and runs that job on `main`. */

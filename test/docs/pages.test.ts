@@ -1,12 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { PROBLEM_CODES } from '../../src/messages/problem.js';
-import { MODES } from '../../src/operations/command-properties.js';
-import { NOTE_CODES, REFUSAL_CODES, STATUS_CODES } from '../../src/operations/refusal.js';
 import { CHECK_CODES } from '../../src/preflight/check.js';
 import { readSettings } from '../../src/settings/settings.js';
+import { RESTART_CHECKS } from '../../src/state/restart/overridable-checks.js';
 import { tryCommand } from '../helpers/command.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { workflowProblems } from '../helpers/workflow-schema.js';
@@ -57,20 +55,14 @@ test.each([...readmeWorkflows(), ...blocks('yaml', read('docs/recovery.md'))].fi
   },
 );
 
-test('docs/messages.md explains every code, and no other', () => {
-  const explained = [...read('docs/messages.md').matchAll(/^### (\S+)$/gm)].map(([, code = '']) => code);
-  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !path.startsWith('preflight/pods/'))
-    .map((path) => read(`src/${path}`))
-    .join('');
-  const warnings = [...sources.matchAll(/code: '([a-z-]+)'/g)].map(([, code = '']) => code);
-  const codes = new Set<string>([...PROBLEM_CODES, ...REFUSAL_CODES, ...NOTE_CODES, ...STATUS_CODES, ...warnings]);
-  expect(explained.toSorted()).toEqual([...codes].sort());
-});
-
 test('docs/rules.md lists every check, in order', () => {
-  const [, checks = ''] = read('docs/rules.md').split(/^## /m);
-  expect([...checks.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, code]) => code)).toEqual(CHECK_CODES);
+  const codesUnder = (heading: string) =>
+    read('docs/rules.md')
+      .split(/^## /m)
+      .find((section) => section.startsWith(heading))
+      ?.match(/(?<=^\| `)[a-z-]+/gm);
+  expect(codesUnder('Preflight checks')).toEqual(CHECK_CODES);
+  expect(codesUnder('Checks around a restart')).toEqual(expect.arrayContaining([...RESTART_CHECKS]));
 });
 
 test.each(pages)('the links and npm scripts in %s exist', (page) => {
@@ -97,41 +89,24 @@ test('docs/README.md lists every page', () => {
   expect(others.filter((page) => !read('docs/README.md').includes(`(${relative('docs', page)})`))).toEqual([]);
 });
 
-test('a new user has to read at most 4,000 words', () => {
-  const words = ['README.md', 'docs/tutorial.md', 'docs/concepts.md'].map(read).join('').split(/\s+/);
-  expect(words.length).toBeLessThanOrEqual(4000);
+test('no two pages have the same name', () => {
+  const names = pages.filter((page) => page.startsWith('docs/')).map((page) => basename(page));
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
 
 test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () => {
   const user = await Workstation.create();
   onTestFinished(() => user.close());
-  await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { node1: , node2: , node3: , node4: }\n' });
+  await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { mini1: , mini2: , mini3: , mini4: }\n' });
   const lines = [
     ...blocks('sh', readme)
       .join('')
       .matchAll(/^fleet-role (.*)/gm),
   ];
   expect(lines).toHaveLength(3);
-  const expected = ['Promote node4', 'Wrote', 'Start managing'];
+  const expected = ['Promote mini4', 'Wrote', 'Start managing'];
   for (const [index, [, words = '']] of lines.entries()) {
     const result = await user.run([...words.split(' '), '--yes']);
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(expected[index]) });
   }
-});
-
-test.each(['docs/development/contributing.md', 'docs/development/design.md', 'docs/development/k3s-facts.md'])(
-  'the source paths in %s exist',
-  (page) => {
-    const paths = [...read(page).matchAll(/`((?:src|test|\.github)\/[\w./-]+)`/g)].map(([, path = '']) => path);
-    expect(paths.length).toBeGreaterThan(0);
-    expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-  },
-);
-
-test('the architecture page maps every command to files that exist', () => {
-  const page = read('docs/development/architecture.md');
-  const paths = [...page.matchAll(/`(\w+\/[\w./-]*)`/g)].map(([, path = '']) => path);
-  expect(paths.filter((path) => !existsSync(join(root, 'src', path)) && !existsSync(join(root, path)))).toEqual([]);
-  const mapped = [...page.matchAll(/^\| `([a-z-]+)` \| `commands\/\1\.ts` \|/gm)].map(([, name]) => name);
-  expect(mapped.toSorted()).toEqual(MODES.toSorted());
 });

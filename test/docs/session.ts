@@ -36,10 +36,15 @@ const SNAPSHOTS = '/var/lib/rancher/k3s/server/db/snapshots';
 const { createClusterApi } = clusterModule;
 const { phaseView } = progressModule;
 
+/** What `init` wrote, and what the first apply left on the hosts and in the cluster. */
+const adoptions = new Map<string, { readonly patch: string; readonly cluster }>();
+
 interface RunOptions extends Hooks {
   readonly exitCode?: number | 'any';
   /** Further environment variables. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Runs before the command, for example to put a stand-in for a program in place. */
+  readonly prepare?: (simulation: Simulation) => void;
   /** It may change the hosts while the prompt waits. */
   readonly answer?: (simulation: Simulation, prompt: string) => string;
 }
@@ -50,8 +55,8 @@ export class Session {
   state: State;
   #record: Simulation['configMap'] = null;
   /** The paths of the snapshots that commands have saved, by host. */
-  readonly #savedSnapshots = new Map<string, string[]>();
-  readonly #snapshotContents: Simulation['snapshots'] = new Map();
+  #savedSnapshots = new Map<string, string[]>();
+  #snapshotContents: Simulation['snapshots'] = new Map();
   readonly #home: string;
   readonly #clone: string;
   readonly #env: Readonly<Record<string, string>>;
@@ -123,6 +128,26 @@ export class Session {
     });
   }
 
+  /**
+   * Runs `init`, commits and applies. Many tests start like that, and nothing in a session varies, so
+   * a session with the same commit and hosts as an earlier one takes over its result.
+   */
+  async adopt(): Promise<void> {
+    const key = JSON.stringify([this.#git('rev-parse', 'HEAD'), this.state]);
+    const earlier = adoptions.get(key);
+    if (earlier !== undefined) {
+      this.shell(`git apply <<'END'\n${earlier.patch}\nEND`);
+      this.commit();
+      [this.state, this.#record, this.#savedSnapshots, this.#snapshotContents] = structuredClone(earlier.cluster);
+      return;
+    }
+    await this.run('init --no-workflow --no-observe');
+    this.commit();
+    await this.run('apply');
+    const cluster = structuredClone([this.state, this.#record, this.#savedSnapshots, this.#snapshotContents]);
+    adoptions.set(key, { patch: this.shell('git diff HEAD^ HEAD'), cluster });
+  }
+
   /** Saves an etcd snapshot with this file name, as k3s does on its schedule. */
   saveSnapshot(name: string): void {
     this.#snapshotContents.set(name, etcdContentOf(this.state, this.#record));
@@ -144,7 +169,7 @@ export class Session {
   /** Runs `fleet-role WORDS`, and answers every question, by default with yes. Throws if the exit code is not the expected one. */
   async run(
     words: string | readonly string[],
-    { exitCode = 0, env = {}, answer = () => 'yes', ...hooks }: RunOptions = {},
+    { exitCode = 0, env = {}, answer = () => 'yes', prepare, ...hooks }: RunOptions = {},
   ): Promise<string> {
     const simulation = new Simulation(this.state, { onWait: advance, ...hooks });
     simulation.configMap = this.#record;
@@ -161,6 +186,7 @@ export class Session {
       vi.spyOn(releaseModule, 'ownRelease').mockReturnValue({ repository: 'OWNER/fleet-role', ref: 'v1.0.0' });
       reuseGitAnswers(this.#clone);
       simulateTerminal(print, (prompt) => answer(simulation, prompt));
+      prepare?.(simulation);
       const code = await runCli(args);
       if (exitCode !== 'any' && code !== exitCode) throw new Error(`The exit code is ${code}:\n${screen}`);
     } finally {

@@ -9,11 +9,11 @@ export function guideSections(): ReadonlyMap<string, string> {
   return new Map(sections.map((text) => [text.slice(0, text.indexOf('\n')), text]));
 }
 
-/** A playbook that the guide gives for a tool. Its first line names it. */
+/** A playbook of examples/playbooks, by the link in a tool's section of the guide. */
 export function guidePlaybook(title: string, name: string): string {
-  const [, rest] = (guideSections().get(title) ?? '').split(`\`\`\`yaml\n# ${name}\n`);
-  if (rest === undefined) throw new Error(`the guide has no ${name} for ${title}`);
-  return rest.slice(0, rest.indexOf('```'));
+  const [, path] = new RegExp(`\\(\\.\\./(examples/\\S+/${name})\\)`).exec(guideSections().get(title) ?? '') ?? [];
+  if (path === undefined) throw new Error(`the guide has no ${name} for ${title}`);
+  return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 }
 
 /** The arguments of the guide's `fleet-role` command that runs this playbook one node at a time. */

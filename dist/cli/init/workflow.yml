@@ -18,7 +18,7 @@
 #   rollout     A ticked box gives `all`, which also restarts the agents whose guards are not active yet.
 #
 # GitHub's form shows a field's description in place of its name, so each description starts with the name. Before you
-# change the form, read docs/development/github.md.
+# change the form, read docs/development/contributing.md.
 
 name: fleet-role
 

@@ -46,7 +46,9 @@ test('the form fits the limit of 10 fields that older versions of GitHub Enterpr
 test('each field shows the name that messages use, and the manual lists every field and mode', () => {
   for (const [name, { description }] of Object.entries(FIELDS)) expect(description.split(/[: ]/)[0]).toBe(name);
   expect(FIELDS.force?.description).toContain('force-unreachable');
-  for (const name of [...Object.keys(FIELDS), ...MODES]) expect(read('docs/github.md')).toContain(`\n| \`${name}\` |`);
+  const page = read('docs/github.md');
+  for (const name of Object.keys(FIELDS)) expect(page).toContain(`\n| \`${name}\` |`);
+  for (const mode of MODES) expect(/^\| `mode` \|.*/m.exec(page)?.[0]).toContain(`\`${mode}\``);
 });
 
 test.each([

@@ -16,11 +16,11 @@ export function fieldsOf(workflow: string): Readonly<Record<string, Field>> {
 }
 
 /**
- * Returns a function that computes the Action's inputs in the job `hosts`, with GitHub's own evaluator. Its argument is
+ * Returns a function that computes the Action's inputs in the last job, with GitHub's own evaluator. Its argument is
  * null for an event without a form, such as a push. Secrets and variables are empty.
  */
 export function inputsOf(workflow: string): (form: Form | null) => Readonly<Record<string, string>> {
-  const given = Object.entries(parse(workflow).jobs.hosts.steps.at(-1).with);
+  const given = Object.entries(Object.values(parse(workflow).jobs).at(-1).steps.at(-1).with);
   const defaults = Object.fromEntries(
     Object.entries(fieldsOf(workflow)).map(([name, field]) => [name, field.type === 'boolean' ? false : field.default]),
   );

@@ -1,44 +1,42 @@
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { powerOff } from '../../model/events.js';
-import { blocks, read } from '../markdown.js';
-import { commitAsPrinted, commitAsShown, expectRoles } from './inventory-tasks.js';
-import { testSamples, unadopted } from './samples.js';
+import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
-const [ENABLE = ''] = blocks('diff', read('docs/adopt.md'));
+// The tutorial's test covers an ordinary adoption.
 
-testSamples('docs/adopt.md', async (page) => {
-  const session = await unadopted();
-  session.edit(ENABLE);
-  commitAsShown(session, page, 'Enable');
-  const dryRun = await session.run('apply --dry-run');
-  await session.run('apply');
-  const status = await expectRoles(session, ['node1', 'node2', 'node3'], ['node4', 'node5']);
-  expect(status.match(/ active$/gm)).toHaveLength(5);
-  return { 'dry-run': dryRun, status };
+testPage('docs/adopt.md', async (operator) => {
+  await operator.adopt();
+  const starts = () => Object.values(operator.session.state.machines).map(({ k3s }) => k3s?.starts);
+  const before = starts();
+  operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
+  operator.show('off', await operator.commitAndApply(), ['✔ Observed', 'Stop'], ['Warnings']);
+  expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/\bnone\b( \|)?$/gm).length).toBeGreaterThanOrEqual(5);
+  expect(Object.values(operator.session.state.machines).map(({ roleFile }) => roleFile)).toEqual(Array(5).fill(null));
+  expect(starts()).toEqual(before);
 });
 
-test('the first apply can replace a dead server', { timeout: 60_000 }, async () => {
-  const session = await unadopted();
-  session.state = powerOff(session.state, 'node2');
-  session.edit(ENABLE);
-  session.commit();
-  commitAsPrinted(session, await session.run('move node2 node4'));
-  await session.run('apply --force-unreachable');
-  await expectRoles(session, ['node1', 'node3', 'node4'], ['node5']);
+testTask('the first apply replaces a dead server', async (operator) => {
+  await operator.start();
+  operator.happen(powerOff, 'mini2');
+  await operator.init('--no-observe');
+  operator.session.commit();
+  await operator.run('move mini2 mini4');
+  operator.session.commit();
+  await operator.run('apply --force-unreachable');
+  await operator.expectRoles([1, 3, 4], [5]);
 });
 
-test.each([
-  [2, '-        node3:\n     agent:\n       hosts:\n+        node3:\n'],
-  [4, '+        node4:\n     agent:\n       hosts:\n-        node4:\n'],
-])('%i servers are adopted as they are, and then become three', { timeout: 60_000 }, async (servers, correction) => {
-  const session = await unadopted({ servers, agents: 5 - servers });
-  session.edit(ENABLE);
-  session.commit();
-  session.edit(correction);
-  expect(await session.run('plan', { exitCode: 'any' })).toMatch(/Errors\n- \[even-servers\]/);
-  session.commit();
-  expect(await session.run('apply')).toMatch(/Warnings\n- \[even-servers\]/);
-  session.revert();
-  await session.run('apply');
-  await expectRoles(session, ['node1', 'node2', 'node3'], ['node4', 'node5']);
-});
+for (const servers of [2, 4])
+  testSpecialCase(`${servers} servers are adopted as they are, and then become three`, async (operator) => {
+    const hosts = minis(1, 2, 3, 4, 5);
+    await operator.start({ servers });
+    operator.declare('server', ...hosts.slice(0, servers));
+    operator.declare('agent', ...hosts.slice(servers));
+    operator.session.commit();
+    await operator.init('--no-observe');
+    expect(await operator.commitAndApply()).toContain('even-servers');
+    operator.allowServers(3);
+    operator.declare(servers === 2 ? 'server' : 'agent', servers === 2 ? 'mini3' : 'mini4');
+    await operator.commitAndApply();
+    await operator.expectRoles([1, 2, 3], [4, 5]);
+  });

@@ -1,11 +1,15 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { USER_PATH } from '../../helpers/command.js';
 import { GitRepository } from '../../helpers/git-server.js';
 import type { ClusterJson } from '../../helpers/plan-schema.js';
+import { encrypted } from '../../helpers/playbooks.js';
 import { runHere } from '../../helpers/run-here.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { blocks, read } from '../markdown.js';
-import { INVENTORY, MACS, testSamples, unadopted } from './samples.js';
+import type { Session } from '../session.js';
+import { adopted, expectSamples, INVENTORY, MACS, unadopted } from './samples.js';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -42,7 +46,6 @@ test.each(['yaml', 'ini'].flatMap((language) => examplesIn(language).map((text) 
 );
 
 test.each([
-  ['groups', 'server:'],
   ['`k3s_control_node`', 'k3s_control_node'],
   ['`k3s_role`', 'k3s_role'],
   ['host order', 'github_runner_cluster:'],
@@ -54,6 +57,13 @@ test.each([
   });
   expect(clusters).toMatchObject([{ name: 'named', valid: true }]);
   expectCommentedRoles(clusters, exampleWith(part));
+});
+
+test("the fleet_role_clusters entry for roles from groups fits the tutorial's inventory", async () => {
+  const entry = /^\| Roles from groups.*(\{.*\})/m.exec(page)?.[1];
+  const variables = `fleet_role_clusters: { named: ${entry} }\n`;
+  const { clusters } = await plan({ 'inventory.yml': INVENTORY, 'group_vars/all.yml': variables });
+  expect(clusters).toMatchObject([{ name: 'named', servers: ['node1', 'node2', 'node3'] }]);
 });
 
 test.each([
@@ -84,7 +94,41 @@ test('swapped addresses need one of the two settings in the table', async () => 
   expect(await plan(before, renamed)).toMatchObject({ exitCode: 0 });
 });
 
-testSamples('docs/inventory.md', async () => {
+/** Returns an environment in which a stand-in for ansible-inventory lists these hosts. */
+function listing(session: Session, servers: readonly string[], agents: readonly string[]): Record<string, string> {
+  const groups = { all: { children: ['server', 'agent'] }, server: { hosts: servers }, agent: { hosts: agents } };
+  const folder = session.pathOf('../bin');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(`${folder}/ansible-inventory`, `#!/bin/sh\necho '${JSON.stringify(groups)}'\n`, { mode: 0o755 });
+  return { PATH: `${folder}:${USER_PATH}` };
+}
+
+async function exportHosts(): Promise<string> {
+  const session = await unadopted({ inventory: 'plugin: community.proxmox.proxmox\n' });
+  session.shell('mkdir inventory && git mv inventory.yml inventory/lab.proxmox.yml');
+  session.commit();
+  const env = listing(session, ['node1', 'node2', 'node3'], ['node4', 'node5']);
+  const exported = await session.run('export -i inventory/lab.proxmox.yml', { env });
+  session.commit();
+  expect(await session.run('init --no-workflow --no-observe')).toContain('node1, node2, node3');
+  session.commit();
+  await session.run('export', { env: listing(session, ['node1', 'node2', 'node4'], ['node3', 'node5']) });
+  expect(await session.run('plan')).toContain('Promote node4 to server and demote node3 to agent.');
+  return exported;
+}
+
+test('docs/inventory.md has the current output', { timeout: 180_000 }, async () => {
   const session = await unadopted({ ...MACS, inventory: exampleWith('github_runner_cluster_node_role') });
-  return { explain: await session.run('explain mini4') };
+  await expectSamples('docs/inventory.md', {
+    explain: await session.run('explain mini4'),
+    export: await exportHosts(),
+  });
+});
+
+test('a Vault file without its password causes a warning, which does not stop an apply', async () => {
+  const session = await adopted();
+  writeFileSync(session.pathOf('group_vars/k3s_cluster.yml'), encrypted('ansible_port: 2222\n'));
+  session.commit();
+  expect(await session.run('plan -J', { answer: () => 'pw' })).not.toContain('[encrypted-file]');
+  expect(await session.run('apply', { exitCode: 0 })).toContain('[encrypted-file]');
 });

@@ -1,13 +1,52 @@
+import { expect } from 'vitest';
+import { onSqlite } from '../../model/events.js';
 import { blocks } from '../markdown.js';
-import { commitAsShown, expectRoles } from './inventory-tasks.js';
-import { adopted, omit, testSamples } from './samples.js';
+import { type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
-testSamples('docs/operations.md', async (page) => {
-  const [promotion = ''] = blocks('diff', page);
-  const session = await adopted();
-  session.edit(promotion);
-  const plan = omit(await session.run('plan'), 'Notes');
-  commitAsShown(session, page, 'Promote');
-  await session.run('apply');
-  return { plan, status: await expectRoles(session, ['node1', 'node2', 'node3', 'node4', 'node5'], []) };
+testPage('docs/operations.md', async (operator, page) => {
+  await operator.adopt();
+  if (operator.isOnMacs) operator.session.edit(blocks('diff', page)[0]);
+  else operator.declare('server', 'mini4', 'mini5');
+  operator.show('five', await operator.run('plan'), ['Offline plan', '  ! mini4'], ['  etcd members']);
+  await operator.commitAndApply();
+  await operator.expectRoles([1, 2, 3, 4, 5], []);
+});
+
+testSpecialCase('the first server moves', async (operator) => {
+  await operator.adopt();
+  await operator.run('move mini1 mini4');
+  const needsRollout = (await operator.commitAndApply()).includes('rollout');
+  expect(needsRollout).toBe(!operator.isOnMacs);
+  if (needsRollout) await operator.run('apply --rollout');
+  expect(await operator.expectRoles([2, 3, 4], [1, 5])).not.toContain('rollout');
+});
+
+async function adoptOneServer(operator: Operator, datastore: 'sqlite' | 'etcd'): Promise<void> {
+  await operator.start({ servers: 1, hosts: 3, variables: `    github_runner_cluster_datastore: ${datastore}\n` });
+  if (datastore === 'sqlite') operator.happen(onSqlite, 'mini1');
+  await operator.session.adopt();
+}
+
+testTask('one server on SQLite grows to three, and shrinks to another one', async (operator) => {
+  await adoptOneServer(operator, 'sqlite');
+  operator.declare('server', 'mini2', 'mini3');
+  operator.allowServers(3);
+  operator.replace('inventory.yml', 'sqlite', 'etcd');
+  await operator.commitAndApply();
+  await operator.expectRoles([1, 2, 3], []);
+
+  operator.declare('agent', 'mini1', 'mini3');
+  operator.allowServers(1);
+  const plan = await operator.run('plan');
+  expect(plan).toContain('[tolerance-lowered]');
+  expect(plan).toContain('[bootstrap-moved]');
+  await operator.commitAndApply();
+  await operator.expectRoles([2], [1, 3]);
+});
+
+testSpecialCase('the only server moves in one commit on etcd', async (operator) => {
+  await adoptOneServer(operator, 'etcd');
+  await operator.run('move mini1 mini2');
+  await operator.commitAndApply();
+  await operator.expectRoles([2], [1, 3]);
 });

@@ -1,133 +1,128 @@
-import { expect, test } from 'vitest';
-import { loseDatastore, playbook, powerOff, reconnect, wipe } from '../../model/events.js';
-import { blocks, read } from '../markdown.js';
-import type { Session } from '../session.js';
-import { adopted, MACS, omit, testSamples } from './samples.js';
+import { expect } from 'vitest';
+import { loseDatastore, powerOff, reconnect, wipe } from '../../model/events.js';
+import { read } from '../markdown.js';
+import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
 const PAGE = 'docs/recovery.md';
-const RECOVER = 'recover node2 --force-unreachable';
-const CONFIRMED = { answer: () => 'k3s_cluster' };
+const RECOVER = 'recover mini2 --force-unreachable';
 
-async function withoutQuorum(): Promise<Session> {
-  const session = await adopted();
-  session.state = powerOff(powerOff(session.state, 'node1'), 'node3');
-  return session;
+async function loseQuorum(operator: Operator): Promise<void> {
+  await operator.adopt();
+  for (const name of minis(1, 3)) operator.happen(powerOff, name);
 }
 
-async function recovered(): Promise<Session> {
-  const session = await withoutQuorum();
-  await session.run(RECOVER, CONFIRMED);
-  return session;
+async function recover(operator: Operator): Promise<void> {
+  await loseQuorum(operator);
+  await operator.run(RECOVER);
 }
 
-async function expectThreeServers(session: Session): Promise<string> {
-  const status = await session.run('status');
-  expect(status).toContain('k3s_cluster is healthy.');
-  expect(status).toContain('3 of 3 voters healthy');
-  return status;
+/** Runs the moves that status prints. A check run words them as edits, so this reads the terminal's status. */
+async function replaceLostServers(operator: Operator): Promise<void> {
+  const status = await operator.session.run('status', { exitCode: 1 });
+  for (const [, move] of status.matchAll(/^ +fleet-role (move .* --lost)$/gm)) await operator.run(move);
+  await operator.commitAndApply();
 }
 
-function applyEdits(session: Session, ...diffs: readonly string[]): Promise<string> {
-  for (const diff of diffs) session.edit(diff);
-  session.commit();
-  return session.run('apply');
+/** Step 6. */
+async function expectRecovered(operator: Operator, servers: readonly number[], agents: readonly number[]) {
+  if ((await operator.expectRoles(servers, agents)).includes('rollout')) await operator.run('apply --rollout');
+  expect(await operator.run('status')).toContain('3 of 3 voters healthy');
 }
 
-const progressOf = (screen: string): string => omit(omit(screen, '✔ Observed', '✔ Checked'), 'Notes', 'Applied');
+testPage(PAGE, async (operator) => {
+  await loseQuorum(operator);
+  const status = await operator.run('status', { fails: true });
+  expect(status).toContain('fleet-role recover mini2');
+  operator.show('status', status, ['- [unreachable]']);
+  const plan = await operator.run(`${RECOVER} --dry-run`);
+  expect(plan).toContain('data-loss');
+  operator.show('plan', plan, ['Notes']);
+  await operator.run(RECOVER);
+  await replaceLostServers(operator);
+  operator.declare('deleted', 'mini1', 'mini3');
+  operator.replace('group_vars/all.yml', /^fleet_role_lost_hosts.*\n/m, '');
+  await operator.commitAndApply();
+  await operator.run('apply --force-unreachable');
+  expect(await operator.run('apply')).not.toContain('mini1');
+  await expectRecovered(operator, [2, 4, 5], []);
 
-async function replaceServers(page: string) {
-  const session = await withoutQuorum();
-  const status = omit(omit(await session.run('status', { exitCode: 1 }), '- [unreachable]', 'HOST'), 'Fault');
-  expect(status).toContain('fleet-role recover node2');
-  const plan = omit(await session.run(`${RECOVER} --dry-run`), 'Notes');
-  const recover = omit(omit(await session.run(RECOVER, CONFIRMED), 'Recover', 'Type'), '[unfenced]');
-
-  session.edit(blocks('diff', page)[0] ?? '');
-  session.commit();
-  await session.run('apply --dry-run');
-  const replace = progressOf(await session.run('apply'));
-  await session.run('apply --force-unreachable');
-  expect(await session.run('apply')).not.toContain('node1');
-  return { status, plan, recover, replace, healthy: omit(await expectThreeServers(session), 'Database') };
-}
-
-async function repairServers() {
-  const session = await recovered();
-  session.state = reconnect(session.state, 'node1');
-  const first = await session.run('apply', { exitCode: 1 });
-  expect(first).toMatch(/Blocked.*\[unreachable\]/s);
-  session.state = reconnect(session.state, 'node3');
-  const second = await session.run('apply');
-  expect(second).toContain('fleet-role apply --rollout');
-  await session.run('apply --rollout');
-  await expectThreeServers(session);
-  return { 'first-back': omit(progressOf(first), 'Next', 'Refused') };
-}
-
-async function rewind() {
-  const session = await adopted(MACS);
-  const command = 'recover mini2 --snapshot etcd-snapshot-mini2-1772355600 --allow-rollback';
-  const plan = omit(await session.run(`${command} --dry-run`), 'Notes');
-  await session.run(command, { answer: () => 'github_runner_cluster' });
-  expect(await session.run('status')).toContain('github_runner_cluster is healthy.');
-  return { rewind: plan };
-}
-
-testSamples(PAGE, async (page) => ({
-  ...(await replaceServers(page)),
-  ...(await repairServers()),
-  ...(await rewind()),
-}));
-
-test('one lost server returns, and an agent replaces the other', { timeout: 60_000 }, async () => {
-  const session = await recovered();
-  session.state = reconnect(session.state, 'node1');
-  await session.run('apply', { exitCode: 1 });
-  await applyEdits(
-    session,
-    '-        node4:\n',
-    '-        node1:\n         node2:\n-        node3:\n+        node1:\n+        node4:\n',
-  );
-  await expectThreeServers(session);
+  await operator.adopt();
+  const rewind = 'recover mini2 --snapshot etcd-snapshot-mini2-1772355600 --allow-rollback';
+  operator.show('rewind', await operator.run(`${rewind} --dry-run`), ['Notes']);
+  await operator.run(rewind);
+  await operator.expectRoles([1, 2, 3], [4, 5]);
 });
 
-test('a recovered cluster shrinks to one server, and grows with new agents', { timeout: 60_000 }, async () => {
-  const session = await recovered();
-  const agents = ['node1', 'node3'];
-  const added = '+        node1:\n+        node3:\n';
-  await applyEdits(session, '-        node1:\n         node2:\n-        node3:\n');
-  for (const name of agents) session.state = reconnect(wipe(session.state, name), name);
-  session.state = playbook(session.state, { servers: ['node2'], agents }, agents);
-  await applyEdits(session, `         node5:\n${added}`);
-  await applyEdits(session, added.replaceAll('+', '-'), `         node2:\n${added}`);
-  await expectThreeServers(session);
+testTask('the lost servers are repaired', async (operator) => {
+  await recover(operator);
+  operator.happen(reconnect, 'mini1');
+  expect(await operator.run('apply', { fails: true })).toContain('unreachable');
+  expect(operator.session.state.machines.mini1.server).toBe('runs');
+  operator.happen(reconnect, 'mini3');
+  await operator.run('apply');
+  await expectRecovered(operator, [1, 2, 3], [4, 5]);
 });
 
-test('the lost servers return with empty disks', { timeout: 60_000 }, async () => {
-  const session = await recovered();
-  for (const name of ['node1', 'node3']) {
-    session.state = reconnect(wipe(session.state, name), name);
-    expect(await session.run('apply', { exitCode: 1 })).toContain('[not-provisioned]');
-    session.state = playbook(session.state, { servers: ['node1', 'node2', 'node3'], agents: [] }, [name]);
-    await session.run('apply', { exitCode: name === 'node1' ? 1 : 0 });
+testSpecialCase('one lost server returns, and an agent replaces the other', async (operator) => {
+  await recover(operator);
+  operator.happen(reconnect, 'mini1');
+  await operator.run('apply', { fails: true });
+  await replaceLostServers(operator);
+  await expectRecovered(operator, [1, 2, 4], [5]);
+});
+
+testSpecialCase('a recovered cluster shrinks to one server, and grows with new agents', async (operator) => {
+  await recover(operator);
+  operator.declare('deleted', 'mini1', 'mini3');
+  operator.allowServers(1);
+  await operator.commitAndApply();
+  operator.declare('agent', 'mini6', 'mini7');
+  await operator.commit();
+  for (const name of minis(6, 7)) {
+    operator.addMachine(name);
+    operator.install(name, { servers: ['mini2'], agents: [name] });
   }
-  await session.run('apply --rollout');
-  await expectThreeServers(session);
+  await operator.apply();
+  operator.declare('server', 'mini6', 'mini7');
+  operator.allowServers(3);
+  await operator.commitAndApply();
+  await expectRecovered(operator, [2, 6, 7], [4, 5]);
 });
 
-test('the same steps restore a snapshot', { timeout: 60_000 }, async () => {
-  const session = await withoutQuorum();
-  session.state = loseDatastore(session.state, 'node2');
+testTask(
+  'the lost servers return with empty disks',
+  async (operator) => {
+    await recover(operator);
+    for (const name of minis(1, 3)) {
+      operator.happen(wipe, name);
+      operator.happen(reconnect, name);
+      expect(await operator.run('apply', { fails: true })).toContain('[not-provisioned]');
+      operator.install(name, { servers: minis(1, 2, 3), agents: [] });
+      await operator.run('apply', { fails: name === 'mini1' });
+    }
+    await expectRecovered(operator, [1, 2, 3], [4, 5]);
+  },
+  ['under systemd'],
+);
+
+testSpecialCase('the same steps restore a snapshot', async (operator) => {
+  await loseQuorum(operator);
+  operator.happen(loseDatastore, 'mini2');
   const [, command = ''] = /^fleet-role (recover .*--snapshot.*)/m.exec(read(PAGE)) ?? [];
-  await session.run(command, CONFIRMED);
-  await applyEdits(session, ...blocks('diff', read(PAGE)));
-  await expectThreeServers(session);
+  await operator.run(command);
+  await replaceLostServers(operator);
+  await expectRecovered(operator, [2, 4, 5], []);
 });
 
-test("an apply joins the other servers after k3s's own restore", { timeout: 60_000 }, async () => {
-  const session = await adopted();
-  const clusters = session.state.clusters.map((members) => members.filter(({ host }) => host === 'node1'));
-  session.state = { ...loseDatastore(loseDatastore(session.state, 'node2'), 'node3'), clusters };
-  await session.run('apply');
-  await expectThreeServers(session);
-});
+testTask(
+  "an apply joins the other servers after k3s's own restore",
+  async (operator) => {
+    await operator.adopt();
+    const clusters = operator.session.state.clusters.map((members) => members.filter(({ host }) => host === 'mini1'));
+    for (const name of minis(2, 3)) operator.happen(loseDatastore, name);
+    operator.session.state = { ...operator.session.state, clusters };
+    await operator.run('apply');
+    await expectRecovered(operator, [1, 2, 3], [4, 5]);
+  },
+  ['under systemd'],
+);

@@ -2,7 +2,7 @@
 // output goes into the code block after each `<!-- sample: NAME -->`. `npm run docs` rewrites the stale samples.
 
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { VERSION } from '../../model/clients.js';
 import { beforeAdoption } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';
@@ -13,7 +13,7 @@ import { Session } from '../session.js';
 const SAMPLE = /(<!-- sample: (\S+) -->\n```text\n)[\s\S]*?^```/gm;
 
 /** The tutorial's inventories, which the other pages continue from. */
-export const [INVENTORY = '', MAC_INVENTORY = ''] = blocks('yaml', read('docs/tutorial.md'));
+export const [MAC_INVENTORY = '', INVENTORY = ''] = blocks('yaml', read('docs/tutorial.md'));
 
 interface Example {
   readonly inventory?: string;
@@ -36,19 +36,17 @@ export function exampleHosts({ prefix = 'node', servers = 3, agents = 2, systemd
   return beforeAdoption(state, { servers: names.slice(0, servers), agents: names.slice(servers) });
 }
 
-/** By default, the tutorial's cluster at its start. The session ends with the current test. */
+/** By default, the tutorial's systemd cluster at its start. The session ends with the current test. */
 export async function unadopted(example: Example = {}): Promise<Session> {
   const session = await Session.start(example.inventory ?? INVENTORY, exampleHosts(example));
   onTestFinished(() => session.close());
   return session;
 }
 
-/** By default, the tutorial's cluster after its step 3. */
+/** By default, the tutorial's systemd cluster after its step 3. */
 export async function adopted(example: Example = {}): Promise<Session> {
   const session = await unadopted(example);
-  await session.run('init --no-workflow --no-observe');
-  session.commit();
-  await session.run('apply');
+  await session.adopt();
   return session;
 }
 
@@ -61,13 +59,10 @@ export function omit(screen: string, from: string, until?: string): string {
   return lines.toSpliced(start, end - start, '…').join('\n');
 }
 
-/** Declares the test of a page. `follow` gets the page's text, does what it says, and returns the samples by name. */
-export function testSamples(page: string, follow: (text: string) => Promise<Record<string, string>>): void {
-  test(`${page} has the current output, or else needs "npm run docs"`, { timeout: 180_000 }, async () => {
-    const samples = await follow(read(page));
-    const shown = [...read(page).matchAll(SAMPLE)].map(([, , name]) => name);
-    expect(shown.toSorted()).toEqual(Object.keys(samples).sort());
-    const current = read(page).replace(SAMPLE, (_, opening, name) => `${opening}${samples[name]}\n\`\`\``);
-    await expect(current).toMatchFileSnapshot(join(root, page));
-  });
+/** Checks that the page shows exactly these samples, by name. */
+export async function expectSamples(page: string, samples: Readonly<Record<string, string>>): Promise<void> {
+  const shown = [...read(page).matchAll(SAMPLE)].map(([, , name]) => name);
+  expect(shown.toSorted()).toEqual(Object.keys(samples).sort());
+  const current = read(page).replace(SAMPLE, (_, opening, name) => `${opening}${samples[name]}\n\`\`\``);
+  await expect(current, 'If the output has changed, run "npm run docs"').toMatchFileSnapshot(join(root, page));
 }

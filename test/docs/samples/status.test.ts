@@ -1,25 +1,22 @@
 import { expect } from 'vitest';
 import { powerOff, stop } from '../../model/events.js';
-import { adopted, omit, testSamples } from './samples.js';
+import { testPage } from './operator.js';
 
-testSamples('docs/status.md', async () => {
-  const session = await adopted();
-  session.state = stop(session.state, 'node3');
-  const stopped = await session.run('status', { exitCode: 1 });
-  const [json = ''] = /^\{.*\}$/ms.exec(await session.run('status --json', { exitCode: 1 })) ?? [];
-  const { remedy } = JSON.parse(json).clusters[0].problems[0];
-  expect(remedy.actions).toMatchObject([{ kind: 'apply' }]);
+testPage('docs/status.md', async (operator) => {
+  await operator.adopt();
+  operator.happen(stop, 'mini3');
+  operator.show('stopped', await operator.run('status', { fails: true }), ['Message codes', 'HOST']);
+  await operator.run('apply');
 
-  await session.run('apply');
-  const candidates = omit(await session.run('status'), 'HOST', 'Agents as servers');
+  operator.happen(stop, 'mini5');
+  const before = structuredClone(operator.session.state);
+  operator.show('drift', await operator.run('drift', { fails: true }));
+  expect(await operator.session.run('drift --json', { exitCode: 1 })).toMatch(/"severity": ?"error"/);
+  expect(operator.session.state).toEqual(before);
+  await operator.run('apply');
+  await operator.run('drift');
+  expect(await operator.expectRoles([1, 2, 3], [4, 5])).toContain('would pass preflight');
 
-  const healthy = session.state;
-  session.state = powerOff(healthy, 'node5');
-  expect(await session.run('status', { exitCode: 0 })).toContain('[unreachable]');
-  session.state = healthy;
-
-  await session.run('move node3 node4');
-  session.commit();
-  const notApplied = omit(await session.run('status', { exitCode: 1 }), 'Fault');
-  return { stopped, remedy: JSON.stringify(remedy, null, 2), candidates, 'not-applied': notApplied };
+  operator.happen(powerOff, 'mini5');
+  expect(await operator.run('status')).toContain('unreachable');
 });

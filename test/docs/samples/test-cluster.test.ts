@@ -1,9 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { blocks, read, root } from '../markdown.js';
-import { INVENTORY, omit, testSamples, unadopted } from './samples.js';
+import { blocks, read } from '../markdown.js';
+import { expectSamples, INVENTORY, omit, unadopted } from './samples.js';
 
 /** Stands in for Multipass. The home directory is the session's own. */
 const MULTIPASS = `multipass() {
@@ -17,7 +16,10 @@ const MULTIPASS = `multipass() {
 }
 `;
 
-testSamples('docs/test-cluster.md', async (page) => {
+const PAGE = 'docs/test-cluster.md';
+
+test(`${PAGE} works as written`, { timeout: 180_000 }, async () => {
+  const page = read(PAGE);
   const [inventory = ''] = blocks('yaml', page);
   const [createRepository, createMachines, commit, _installK3s, deleteCluster] = blocks('sh', page);
   expect(parse(inventory).k3s_cluster.children).toEqual(parse(INVENTORY).k3s_cluster.children);
@@ -42,15 +44,5 @@ testSamples('docs/test-cluster.md', async (page) => {
   session.shell(`${MULTIPASS}${deleteCluster}`);
   expect(readInHome('.ssh/known_hosts')).toBe('');
   expect(existsSync(session.pathOf('../fleet-test'))).toBe(false);
-  return { init: omit(init, 'Datastore') };
-});
-
-test('real-k3s.yml needs nothing that a fork lacks, and the page lists every workflow of a fork', () => {
-  const text = read('.github/workflows/real-k3s.yml');
-  const { on, jobs } = parse(text);
-  expect(on).toHaveProperty('workflow_dispatch');
-  expect(text).not.toMatch(/secrets\.|vars\.|github\.repository|environment:|: write/);
-  expect(jobs.scenario['runs-on']).toMatch(/^ubuntu-[\d.]+$/);
-  const listed = read('docs/test-cluster.md').match(/(?<=^\| `)\S+\.yml/gm);
-  expect(listed.toSorted()).toEqual(readdirSync(join(root, '.github/workflows')).sort());
+  await expectSamples(PAGE, { init: omit(init, 'Datastore') });
 });

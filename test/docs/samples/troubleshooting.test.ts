@@ -1,35 +1,33 @@
 import { expect } from 'vitest';
-import { crashLoop, hangEngine, powerOff, repair } from '../../model/events.js';
-import { quiesce, withMachine } from '../../model/fleet.js';
-import { adopted, MACS, omit, testSamples } from './samples.js';
+import { crashLoop, hangEngine, repair } from '../../model/events.js';
+import { quiesce } from '../../model/fleet.js';
+import { testPage, testSpecialCase } from './operator.js';
 
-testSamples('docs/troubleshooting.md', async () => {
-  const session = await adopted();
-  const healthy = session.state;
-  session.state = quiesce(crashLoop(healthy, 'node3', 'server'));
-  const crashing = omit(await session.run('status', { exitCode: 1 }), 'Message codes');
-  expect(crashing).toContain('journalctl');
-  session.state = repair(session.state, 'node3');
-  await session.run('status', { exitCode: 0 });
+testPage('docs/troubleshooting.md', async (operator) => {
+  await operator.adopt();
+  operator.happen(crashLoop, 'mini4', 'server');
+  await operator.run('move mini3 mini4');
+  const failure = await operator.commitAndApply({ fails: true });
+  operator.show('rollback', failure, ['✔ Observed', '✔ Stopped the k3s agent'], ['Notes']);
+  operator.revert();
+  await operator.commitAndApply();
+  await operator.expectRoles([1, 2, 3], [4, 5]);
 
-  await session.run('move node3 node4');
-  session.commit();
+  operator.happen(repair, 'mini4');
+  await operator.run('move mini3 mini4');
+  await operator.commitAndApply({ fails: true, failing: 'start-service' });
+  await operator.run('apply');
+  await operator.expectRoles([1, 2, 4], [3, 5]);
+});
 
-  const degraded = quiesce(powerOff(healthy, 'node2'));
-  session.state = degraded;
-  const refusal = await session.run('apply', { exitCode: 1 });
-  expect(session.state).toEqual(degraded);
-  expect(refusal.match(/Wake\s+or\s+reconnect/g)).toHaveLength(1);
-
-  session.state = healthy;
-  await session.run('apply');
-  session.revert();
-  session.state = withMachine(session.state, 'node3', { crashes: 'server' });
-  const failure = omit(await session.run('apply', { exitCode: 1 }), '✔ Observed', '✔ Stopped the k3s agent');
-  session.state = withMachine(session.state, 'node3', { crashes: null });
-  expect(await session.run('apply')).toContain('Applied: Promote node3 to server and demote node4 to agent.');
-
-  const macs = await adopted(MACS);
-  macs.state = hangEngine(macs.state, 'mini2');
-  return { refusal, failure, crashing, 'hung-docker': omit(await macs.run('status', { exitCode: 1 }), 'HOST') };
+testSpecialCase('status gives the commands for a crashing k3s and a hung Docker engine', async (operator) => {
+  await operator.adopt();
+  operator.happen(crashLoop, 'mini3', 'server');
+  operator.happen(quiesce);
+  expect(await operator.run('status', { fails: true })).toContain(operator.isOnMacs ? 'logs --tail' : 'journalctl');
+  operator.happen(repair, 'mini3');
+  await operator.run('status');
+  if (!operator.isOnMacs) return;
+  operator.happen(hangEngine, 'mini2');
+  expect(await operator.run('status', { fails: true })).toContain('colima restart');
 });

@@ -1,31 +1,42 @@
-import { join } from 'node:path';
-import { expect } from 'vitest';
-import { root } from '../markdown.js';
-import { terminalSvg } from '../terminal-svg.js';
-import { adopted, MACS, omit, testSamples, unadopted } from './samples.js';
+import { expect, test } from 'vitest';
+import { inputsOf } from '../../cli/init/workflow-inputs.js';
+import { readmeWorkflows } from '../../helpers/readme-workflows.js';
+import { loseDatastore } from '../../model/events.js';
+import { blocks, read } from '../markdown.js';
+import { commitAsPrinted, Operator, testPage } from './operator.js';
 
-async function underSystemd() {
-  const session = await unadopted();
-  const init = omit(await session.run('init --no-workflow'), 'Found 3 servers', 'Create group_vars');
-  session.commit();
-  const adoption = await session.run('apply');
-  const plan = await session.run('move node3 node4');
-  expect(plan).toMatch(/^ {2}fleet-role apply$/m);
-  session.commit();
-  const moved = await session.run('apply');
-  await expect(terminalSvg(omit(moved, 'Notes', 'Applied'))).toMatchFileSnapshot(join(root, 'docs/terminal.svg'));
-  const status = omit(await session.run('status'), 'Database');
-  session.revert();
-  expect(await session.run('apply')).toContain('Applied: Promote node3 to server and demote node4 to agent.');
-  return { init, adoption, plan, move: omit(moved, '✔ Observed', 'Apply this'), status };
-}
+testPage('docs/tutorial.md', async (operator) => {
+  const commit = async (screen: string) =>
+    operator.isOnGitHub ? operator.commit() : commitAsPrinted(operator.session, screen);
+  await operator.start();
+  const init = await operator.init();
+  operator.show('init', init, ['Datastore']);
+  await commit(init);
+  operator.show('adoption', await operator.apply(), ['✔ Observed', 'Adopt'], ['✔ Checked', 'Applied']);
+  expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/\bactive\b/g)).toHaveLength(5);
 
-async function onMacs() {
-  const session = await adopted(MACS);
-  const move = omit(await session.run('move mini3 mini4'), 'Promote');
-  session.commit();
-  expect(await session.run('apply')).toMatch(/Applied: Promote mini4 .* mini3 to agent/);
-  return { 'mac-move': move };
-}
+  const plan = await operator.run('move mini3 mini4');
+  operator.show('plan', plan, ['Offline plan', '  etcd members'], ['Notes', 'Wrote']);
+  await commit(plan);
+  operator.show('move', await operator.apply(), ['✔ Observed', 'Apply this'], ['Notes', 'Applied']);
+  expect(await operator.expectRoles([1, 2, 4], [3, 5])).toContain('leftover-keys');
 
-testSamples('docs/tutorial.md', async () => ({ ...(await underSystemd()), ...(await onMacs()) }));
+  operator.revert();
+  await operator.commitAndApply();
+  await operator.expectRoles([1, 2, 3], [4, 5]);
+});
+
+test("the README's edit and the three triggers of its workflow work on Macs", { timeout: 180_000 }, async () => {
+  const [workflow] = readmeWorkflows();
+  const operator = new Operator('on Macs from GitHub');
+  await operator.adopt();
+  const { session, github } = operator;
+  const { check } = await github.propose('move', () => session.edit(blocks('diff', read('README.md'))[0]));
+  expect(check.title).toContain('Promote mini4 to server and demote mini3 to agent');
+  await github.run(github.mergeWithoutJob('move'), inputsOf(workflow)(null));
+  await operator.expectRoles([1, 2, 4], [3, 5]);
+
+  operator.happen(loseDatastore, 'mini2');
+  expect((await github.dispatch(workflow, { host: 'mini2' })).check.title).toMatch(/^Applied: Rejoin mini2/);
+  await operator.expectRoles([1, 2, 4], [3, 5]);
+});

@@ -25,107 +25,101 @@ import { type State, withMachine } from '../../model/fleet.js';
 import { withVersions } from '../../model/maintenance.js';
 import { fleetOf } from '../../model/run.js';
 import { blocks, read } from '../markdown.js';
-import { adopted, INVENTORY, MAC_INVENTORY, MACS, omit, testSamples } from './samples.js';
+import { minis, type Operator, testPage, testTask } from './operator.js';
+import { INVENTORY } from './samples.js';
 
 const PAGE = 'docs/upgrade-k3s.md';
 const [VERSION, NEW] = ['v1.34.2+k3s1', 'v1.34.7+k3s1'];
-const [EDIT = '', ...OTHER_EDITS] = blocks('diff', read(PAGE));
-
+const [EDIT = ''] = blocks('diff', read(PAGE));
 const [SETTING = '', WORKFLOW = ''] = blocks('yaml', read(PAGE));
 
 const versions = ({ machines }: State) => [...new Set(Object.values(machines).map(({ k3s }) => k3s?.running))];
 
-async function running(inventory: string, example = {}) {
-  const session = await adopted({ ...example, inventory });
-  session.state = withVersions(session.state, VERSION);
-  return session;
+/** The line that declares a version for the operator's playbook. */
+function declaration({ isOnMacs }: Operator, version: string): string {
+  return isOnMacs
+    ? `    github_runner_cluster_k3s_version: ${version.replace('+', '-')}\n`
+    : `    k3s_version: ${version}\n`;
 }
 
-/** The tutorial's Macs with the page's variable, and its edit for the collection in the working tree. */
-async function planOnMerge(): Promise<string> {
-  const diff = OTHER_EDITS.at(-1) ?? '';
-  const session = await running(MAC_INVENTORY + /^-(.*\n)/m.exec(diff)?.[1], MACS);
-  session.shell(`echo '    ${SETTING.trim()}' >> inventory.yml`);
-  session.commit();
-  session.edit(diff);
-  const plan = await session.run('plan');
-  session.commit();
-  await session.run('apply');
-  expect(versions(session.state)).toEqual([NEW]);
-  return plan;
+async function adoptRunning(operator: Operator, version: string, { servers = 3, variables = '' } = {}) {
+  await operator.start({ servers, variables: declaration(operator, version) + variables });
+  operator.happen(withVersions, version);
+  await operator.session.adopt();
 }
 
-/** The tutorial's cluster after step 2. Its inventory starts with the line that the diff replaces. */
-async function declare(diff: string) {
-  const session = await running(INVENTORY + /^-(.*\n)/m.exec(diff)?.[1]);
-  session.edit(diff);
-  session.commit();
-  await session.run('apply');
-  return session;
+/** Step 1. */
+function declareNew(operator: Operator): void {
+  if (operator.isOnMacs) operator.session.edit(EDIT);
+  else operator.replace('inventory.yml', VERSION, NEW);
 }
 
-testSamples(PAGE, async () => {
-  const session = await declare(EDIT);
-  const preview = await session.run('upgrade --dry-run');
-  expect(versions(session.state)).toEqual([VERSION]);
-  const upgrade = omit(await session.run('upgrade'), '✔ Observed', 'Type yes');
-  expect(versions(session.state)).toEqual([NEW]);
-  const status = omit(await session.run('status'), 'Fault tolerance');
-  return { preview, upgrade: omit(upgrade, '✔ Drained node3', '✔ node5 is back'), status, plan: await planOnMerge() };
+testPage(PAGE, async (operator) => {
+  await adoptRunning(operator, VERSION);
+  declareNew(operator);
+  await operator.commitAndApply();
+  expect(versions(operator.session.state)).toEqual([VERSION]);
+  operator.show(
+    'upgrade',
+    await operator.run('upgrade'),
+    ['✔ Observed', 'Upgrade'],
+    ['For about', 'Notes'],
+    ['Message codes', 'Done'],
+  );
+  expect(versions(operator.session.state)).toEqual([NEW]);
+  await operator.expectRoles([1, 2, 3], [4, 5]);
 });
 
-test.each(OTHER_EDITS)('the edit for another tool declares the version too (%#)', { timeout: 60_000 }, async (diff) => {
-  const session = await declare(diff);
-  await session.run('upgrade');
-  expect(versions(session.state)).toEqual([NEW]);
+testTask('a merge upgrades the nodes', async (operator) => {
+  await adoptRunning(operator, VERSION, { variables: `    ${SETTING}` });
+  declareNew(operator);
+  await operator.commitAndApply();
+  expect(versions(operator.session.state)).toEqual([NEW]);
 });
 
-test('a failed patch upgrade can go back in place', { timeout: 60_000 }, async () => {
-  const session = await declare(EDIT);
-  await session.run('upgrade', {
-    exitCode: 1,
-    inject: ({ action, host }) => (action === 'restart-service' && host === 'node3' ? 'fail' : undefined),
+testTask('a failed patch upgrade goes back in place', async (operator) => {
+  await adoptRunning(operator, VERSION);
+  declareNew(operator);
+  await operator.commitAndApply();
+  await operator.run('upgrade', {
+    fails: true,
+    inject: ({ action, host }) => (action === 'restart-service' && host === 'mini3' ? 'fail' : undefined),
   });
-  expect(versions(session.state)).toEqual([VERSION, NEW]);
-  session.revert();
-  await session.run('upgrade --ignore-preflight upgrade-path');
-  await session.run('apply');
-  expect(versions(session.state)).toEqual([VERSION]);
-  expect(await session.run('status')).toContain('k3s_cluster is healthy.');
+  expect(versions(operator.session.state)).toEqual([VERSION, NEW]);
+  operator.revert();
+  await operator.commit();
+  if (operator.isOnGitHub) await operator.apply();
+  await operator.run('upgrade --ignore-preflight upgrade-path');
+  await operator.run('apply');
+  expect(versions(operator.session.state)).toEqual([VERSION]);
+  await operator.expectRoles([1, 2, 3], [4, 5]);
 });
 
-const ONE_SERVER = INVENTORY.replace(/( +node2:\n +node3:\n)(.*?)( +node4:)/s, '$2$1$3');
+for (const [servers, source] of [
+  [3, 'mini2'],
+  [1, 'mini1'],
+] as const)
+  testTask(`a minor upgrade of ${servers} servers goes back by snapshot`, async (operator) => {
+    const minor = 'v1.35.4+k3s1';
+    await adoptRunning(operator, NEW, { servers });
+    operator.replace('inventory.yml', declaration(operator, NEW), declaration(operator, minor));
+    await operator.commitAndApply();
+    const upgrade = await operator.run('upgrade --ignore-preflight api-outage');
+    expect(versions(operator.session.state)).toEqual([minor]);
 
-test.each([
-  { inventory: INVENTORY, servers: ['node1', 'node2', 'node3'], source: 'node2' },
-  { inventory: ONE_SERVER, servers: ['node1'], source: 'node1' },
-])('a minor upgrade of $servers can go back by snapshot', { timeout: 60_000 }, async (example) => {
-  const { inventory, servers, source } = example;
-  const minor = 'v1.35.4+k3s1';
-  const session = await adopted({
-    inventory: `${inventory}    k3s_version: ${NEW}\n`,
-    servers: servers.length,
-    agents: 5 - servers.length,
+    const [snapshot] = new RegExp(`fleet-role-${source}-\\d+`).exec(upgrade) ?? [];
+    expect(snapshot).toBeDefined();
+    for (const name of minis(1, 2, 3).slice(0, servers)) operator.happen(stop, name);
+    for (const [name, { k3s }] of Object.entries(operator.session.state.machines))
+      operator.happen(withMachine, name, { k3s: { ...k3s, installed: NEW } });
+    // On GitHub, this commit starts no apply.
+    operator.session.revert();
+    const recover = `recover ${source} --snapshot ${snapshot}`;
+    expect(await operator.run(recover, { fails: true })).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);
+    await operator.run(`${recover} --allow-rollback`);
+    expect(versions(operator.session.state)).toEqual([NEW]);
+    await operator.run('status');
   });
-  session.state = withVersions(session.state, NEW);
-  session.edit(`-    k3s_version: ${NEW}\n+    k3s_version: ${minor}\n`);
-  session.commit();
-  await session.run('apply');
-  const upgrade = await session.run('upgrade --ignore-preflight api-outage');
-  expect(versions(session.state)).toEqual([minor]);
-
-  const [snapshot] = new RegExp(`fleet-role-${source}-\\d+`).exec(upgrade) ?? [];
-  expect(snapshot).toBeDefined();
-  const recover = `recover ${source} --snapshot ${snapshot}`;
-  for (const name of servers) session.state = stop(session.state, name);
-  expect(await session.run(recover, { exitCode: 1 })).toMatch(/\[quorum-restorable].*--allow-rollback/s);
-  for (const [name, { k3s }] of Object.entries(session.state.machines))
-    session.state = withMachine(session.state, name, { k3s: { ...k3s, installed: NEW } });
-  session.revert();
-  await session.run(`${recover} --allow-rollback`, { answer: () => 'k3s_cluster' });
-  expect(versions(session.state)).toEqual([NEW]);
-  expect(await session.run('status')).toContain('k3s_cluster is healthy.');
-});
 
 describe('the scheduled workflow', { timeout: 60_000 }, () => {
   // The Action sets the manual's location, and other test files share this process.

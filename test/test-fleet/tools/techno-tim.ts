@@ -105,7 +105,7 @@ k3s_token=${cluster.token}
   },
   begins: (cluster, node) =>
     node.role === 'agent' ? null : { left: { files: {}, enabled: [] }, run: init(cluster, node) },
-  // add-node.yml, from docs/playbooks.md, applies the role k3s_agent to a host of either group.
+  // add-node.yml, from examples/playbooks, applies the role k3s_agent to a host of either group.
   rerun: (run) =>
     run.playbook === 'add-node.yml'
       ? install(run, run.nodes, (node) => technoTim.leaves(run.cluster, { ...node, role: 'agent' }))

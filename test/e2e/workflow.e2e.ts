@@ -116,13 +116,15 @@ test('a merge queue entry is planned, and no host is contacted', async () => {
   expect(await sshd.connections()).toEqual([]);
 });
 
-test("the README's workflow applies a push, and plans a pull request offline", async () => {
+test("the README's workflow applies a push, rejoins on a dispatch, and plans a pull request offline", async () => {
   const checkout = documented.repository;
   await act(pushEvent({ before: commits.base, after: commits.move }), { checkout });
+  await act(plainEvent('workflow_dispatch', commits.move), { checkout, inputs: { host: 'node3' } });
   await sshd.forget();
   await act(await openPullRequest('octo/fleet'), { checkout });
   expect(fleet.github.checkRuns).toMatchObject([
     { name: 'fleet-role apply', summary: expect.stringContaining(REJECTION) },
+    { name: 'fleet-role rejoin', summary: expect.stringContaining(REJECTION) },
     { name: 'fleet-role plan', conclusion: 'success' },
   ]);
   expect(await sshd.connections()).toEqual([]);

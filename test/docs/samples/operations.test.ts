@@ -19,6 +19,10 @@ testSpecialCase('the first server moves', async (operator) => {
   expect(needsRollout).toBe(!operator.isOnMacs);
   if (needsRollout) await operator.run('apply --rollout');
   expect(await operator.expectRoles([2, 3, 4], [1, 5])).not.toContain('rollout');
+
+  operator.declare('server', 'mini1', 'mini5');
+  operator.allowServers(5);
+  expect(await operator.run('plan')).toContain('Promote mini1 and mini5 to server.');
 });
 
 async function adoptOneServer(operator: Operator, datastore: 'sqlite' | 'etcd'): Promise<void> {

@@ -74,7 +74,10 @@ testSpecialCase('one lost server returns, and an agent replaces the other', asyn
 testSpecialCase('a recovered cluster shrinks to one server, and grows with new agents', async (operator) => {
   await recover(operator);
   operator.declare('deleted', 'mini1', 'mini3');
-  operator.allowServers(1);
+  if (operator.isOnMacs) {
+    operator.declare('server', 'mini2');
+    operator.declare('agent', 'mini4', 'mini5');
+  }
   await operator.commitAndApply();
   operator.declare('agent', 'mini6', 'mini7');
   await operator.commit();
@@ -84,7 +87,6 @@ testSpecialCase('a recovered cluster shrinks to one server, and grows with new a
   }
   await operator.apply();
   operator.declare('server', 'mini6', 'mini7');
-  operator.allowServers(3);
   await operator.commitAndApply();
   await expectRecovered(operator, [2, 6, 7], [4, 5]);
 });

@@ -79,3 +79,26 @@ testSpecialCase('--lost can follow a refused swap, and the repaired machine beco
   await operator.commitAndApply();
   await operator.expectRoles([1, 3, 4], [2, 5]);
 });
+
+for (const hosts of [3, 5])
+  testTask(
+    `a wiped Mac returns as an agent if all ${hosts} hosts are servers`,
+    async (operator) => {
+      const [servers, agents] =
+        hosts === 5
+          ? [
+              [2, 3, 4],
+              [1, 5],
+            ]
+          : [[2], [1, 3]];
+      await operator.adopt({ servers: hosts, hosts });
+      operator.happen(wipe, 'mini1');
+      operator.declare('agent', ...minis(...agents));
+      operator.allowServers(servers.length);
+      await operator.commit();
+      operator.install('mini1', { servers: minis(...servers), agents: minis(...agents) });
+      await operator.apply();
+      await operator.expectRoles(servers, agents);
+    },
+    ['on Macs'],
+  );

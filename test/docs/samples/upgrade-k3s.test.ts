@@ -30,8 +30,8 @@ import { INVENTORY } from './samples.js';
 
 const PAGE = 'docs/upgrade-k3s.md';
 const [VERSION, NEW] = ['v1.34.2+k3s1', 'v1.34.7+k3s1'];
-const [EDIT = ''] = blocks('diff', read(PAGE));
-const [SETTING = '', WORKFLOW = ''] = blocks('yaml', read(PAGE));
+const [EDIT = '', ON_MERGE = ''] = blocks('diff', read(PAGE));
+const [WORKFLOW = ''] = blocks('yaml', read(PAGE));
 
 const versions = ({ machines }: State) => [...new Set(Object.values(machines).map(({ k3s }) => k3s?.running))];
 
@@ -71,7 +71,7 @@ testPage(PAGE, async (operator) => {
 });
 
 testTask('a merge upgrades the nodes', async (operator) => {
-  await adoptRunning(operator, VERSION, { variables: `    ${SETTING}` });
+  await adoptRunning(operator, VERSION, { variables: /^\+(.*\n)/m.exec(ON_MERGE)?.[1] });
   declareNew(operator);
   await operator.commitAndApply();
   expect(versions(operator.session.state)).toEqual([NEW]);
@@ -112,7 +112,7 @@ for (const [servers, source] of [
     for (const name of minis(1, 2, 3).slice(0, servers)) operator.happen(stop, name);
     for (const [name, { k3s }] of Object.entries(operator.session.state.machines))
       operator.happen(withMachine, name, { k3s: { ...k3s, installed: NEW } });
-    // On GitHub, this commit starts no apply.
+    // On GitHub, the workflow is disabled, so this commit starts no apply.
     operator.session.revert();
     const recover = `recover ${source} --snapshot ${snapshot}`;
     expect(await operator.run(recover, { fails: true })).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);

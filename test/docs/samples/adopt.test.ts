@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { powerOff } from '../../model/events.js';
-import { minis, type Operator, testPage, testTask } from './operator.js';
+import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
 // The tutorial's test covers an ordinary adoption.
 
@@ -40,18 +40,21 @@ testTask('the first apply replaces a dead server', async (operator) => {
 });
 
 for (const servers of [2, 4])
-  testTask(`${servers} servers are adopted as they are, and then become three`, async (operator) => {
-    const hosts = minis(1, 2, 3, 4, 5);
-    await operator.start({ servers });
-    operator.declare('server', ...hosts.slice(0, servers));
-    operator.declare('agent', ...hosts.slice(servers));
-    commitFirstStep(operator);
-    await operator.init('--no-observe');
-    operator.session.commit();
-    if (operator.isOnGitHub) await mergeRefused(operator);
-    expect(await operator.run('apply')).toContain('even-servers');
-    operator.allowServers(3);
-    operator.declare(servers === 2 ? 'server' : 'agent', servers === 2 ? 'mini3' : 'mini4');
-    await operator.commitAndApply();
-    await operator.expectRoles([1, 2, 3], [4, 5]);
-  });
+  (servers === 4 ? testTask : testSpecialCase)(
+    `${servers} servers are adopted as they are, and then become three`,
+    async (operator) => {
+      const hosts = minis(1, 2, 3, 4, 5);
+      await operator.start({ servers });
+      operator.declare('server', ...hosts.slice(0, servers));
+      operator.declare('agent', ...hosts.slice(servers));
+      commitFirstStep(operator);
+      await operator.init('--no-observe');
+      operator.session.commit();
+      if (operator.isOnGitHub) await mergeRefused(operator);
+      expect(await operator.run('apply')).toContain('even-servers');
+      operator.allowServers(3);
+      operator.declare(servers === 2 ? 'server' : 'agent', servers === 2 ? 'mini3' : 'mini4');
+      await operator.commitAndApply();
+      await operator.expectRoles([1, 2, 3], [4, 5]);
+    },
+  );

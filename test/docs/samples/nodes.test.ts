@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { powerOff } from '../../model/events.js';
-import { minis, testPage, testTask } from './operator.js';
+import { minis, testPage, testSpecialCase } from './operator.js';
 
 testPage('docs/nodes.md', async (operator, page) => {
   await operator.adopt();
@@ -20,19 +20,22 @@ testPage('docs/nodes.md', async (operator, page) => {
   await operator.expectRoles([1, 2, 3], [4, 6]);
 });
 
-testTask('a server is removed in the edit that promotes an agent, and a dead agent is forgotten', async (operator) => {
-  await operator.adopt();
-  operator.declare('deleted', 'mini3');
-  operator.declare('server', 'mini4');
-  await operator.commitAndApply();
-  await operator.expectRoles([1, 2, 4], [5]);
+testSpecialCase(
+  'a server is removed in the edit that promotes an agent, and a dead agent is forgotten',
+  async (operator) => {
+    await operator.adopt();
+    operator.declare('deleted', 'mini3');
+    operator.declare('server', 'mini4');
+    await operator.commitAndApply();
+    await operator.expectRoles([1, 2, 4], [5]);
 
-  operator.happen(powerOff, 'mini5');
-  operator.declare('deleted', 'mini5');
-  await operator.commitAndApply();
-  expect(operator.session.state.nodes).not.toHaveProperty('mini5');
-  expect(await operator.run('apply')).toContain('mini5');
-  await operator.run('status');
-  await operator.run('apply --force-unreachable');
-  expect(await operator.run('apply')).not.toContain('mini5');
-});
+    operator.happen(powerOff, 'mini5');
+    operator.declare('deleted', 'mini5');
+    await operator.commitAndApply();
+    expect(operator.session.state.nodes).not.toHaveProperty('mini5');
+    expect(await operator.run('apply')).toContain('mini5');
+    await operator.run('status');
+    await operator.run('apply --force-unreachable');
+    expect(await operator.run('apply')).not.toContain('mini5');
+  },
+);

@@ -53,7 +53,7 @@ testPage(PAGE, async (operator) => {
   await operator.expectRoles([1, 2, 3], [4, 5]);
 });
 
-testTask('the lost servers are repaired', async (operator) => {
+testSpecialCase('the lost servers are repaired', async (operator) => {
   await recover(operator);
   operator.happen(reconnect, 'mini1');
   expect(await operator.run('apply', { fails: true })).toContain('unreachable');

@@ -25,7 +25,7 @@ import { type State, withMachine } from '../../model/fleet.js';
 import { withVersions } from '../../model/maintenance.js';
 import { fleetOf } from '../../model/run.js';
 import { blocks, read } from '../markdown.js';
-import { minis, type Operator, testPage, testTask } from './operator.js';
+import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 import { INVENTORY } from './samples.js';
 
 const PAGE = 'docs/upgrade-k3s.md';
@@ -99,27 +99,30 @@ for (const [servers, source] of [
   [3, 'mini2'],
   [1, 'mini1'],
 ] as const)
-  testTask(`a minor upgrade of ${servers} servers goes back by snapshot`, async (operator) => {
-    const minor = 'v1.35.4+k3s1';
-    await adoptRunning(operator, NEW, { servers });
-    operator.replace('inventory.yml', declaration(operator, NEW), declaration(operator, minor));
-    await operator.commitAndApply();
-    const upgrade = await operator.run('upgrade --ignore-preflight api-outage');
-    expect(versions(operator.session.state)).toEqual([minor]);
+  (servers === 3 ? testTask : testSpecialCase)(
+    `a minor upgrade of ${servers} servers goes back by snapshot`,
+    async (operator) => {
+      const minor = 'v1.35.4+k3s1';
+      await adoptRunning(operator, NEW, { servers });
+      operator.replace('inventory.yml', declaration(operator, NEW), declaration(operator, minor));
+      await operator.commitAndApply();
+      const upgrade = await operator.run('upgrade --ignore-preflight api-outage');
+      expect(versions(operator.session.state)).toEqual([minor]);
 
-    const [snapshot] = new RegExp(`fleet-role-${source}-\\d+`).exec(upgrade) ?? [];
-    expect(snapshot).toBeDefined();
-    for (const name of minis(1, 2, 3).slice(0, servers)) operator.happen(stop, name);
-    for (const [name, { k3s }] of Object.entries(operator.session.state.machines))
-      operator.happen(withMachine, name, { k3s: { ...k3s, installed: NEW } });
-    // On GitHub, the workflow is disabled, so this commit starts no apply.
-    operator.session.revert();
-    const recover = `recover ${source} --snapshot ${snapshot}`;
-    expect(await operator.run(recover, { fails: true })).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);
-    await operator.run(`${recover} --allow-rollback`);
-    expect(versions(operator.session.state)).toEqual([NEW]);
-    await operator.run('status');
-  });
+      const [snapshot] = new RegExp(`fleet-role-${source}-\\d+`).exec(upgrade) ?? [];
+      expect(snapshot).toBeDefined();
+      for (const name of minis(1, 2, 3).slice(0, servers)) operator.happen(stop, name);
+      for (const [name, { k3s }] of Object.entries(operator.session.state.machines))
+        operator.happen(withMachine, name, { k3s: { ...k3s, installed: NEW } });
+      // On GitHub, the workflow is disabled, so this commit starts no apply.
+      operator.session.revert();
+      const recover = `recover ${source} --snapshot ${snapshot}`;
+      expect(await operator.run(recover, { fails: true })).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);
+      await operator.run(`${recover} --allow-rollback`);
+      expect(versions(operator.session.state)).toEqual([NEW]);
+      await operator.run('status');
+    },
+  );
 
 describe('the scheduled workflow', { timeout: 60_000 }, () => {
   // The Action sets the manual's location, and other test files share this process.

@@ -209,7 +209,7 @@ test('the Renovate rule finds the version lines of the examples and the manual, 
   const documented = ['yaml', 'ini', 'diff']
     .flatMap((language) => blocks(language, pages))
     .flatMap((text) => text.match(/^.*[:=] ?"?v1\.\d+\.\d+[+-]k3s\d.*$/gm) ?? []);
-  expect(documented.length).toBeGreaterThan(5);
+  expect(documented.length).toBeGreaterThanOrEqual(8);
   const others = VERSION_VARIABLES.flatMap((name) => [`${name}: '${release}' # pinned`, `n1 ${name}=${release} a=b`]);
   const versioning = new RegExp(packageRules[0].versioning.replace('regex:', ''));
   for (const line of [...documented, ...others]) {

@@ -10,7 +10,7 @@ testPage('docs/adopt.md', async (operator) => {
   const before = starts();
   operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
   operator.show('off', await operator.commitAndApply(), ['✔ Observed', 'Stop'], ['Warnings']);
-  expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/\bnone\b( \|)?$/gm).length).toBeGreaterThanOrEqual(5);
+  expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/^\W*mini\d.* none( \|)?$/gm)).toHaveLength(5);
   expect(Object.values(operator.session.state.machines).map(({ roleFile }) => roleFile)).toEqual(Array(5).fill(null));
   expect(starts()).toEqual(before);
 });
@@ -47,11 +47,14 @@ for (const servers of [2, 4])
       await operator.start({ servers });
       operator.declare('server', ...hosts.slice(0, servers));
       operator.declare('agent', ...hosts.slice(servers));
+      if (operator.isOnMacs) expect(await operator.run('plan', { fails: true })).toMatch(/Errors\n- \[even-servers\]/);
       commitFirstStep(operator);
       await operator.init('--no-observe');
       operator.session.commit();
       if (operator.isOnGitHub) await mergeRefused(operator);
-      expect(await operator.run('apply')).toContain('even-servers');
+      expect(await operator.run('apply')).toMatch(
+        operator.isOnGitHub ? /even-servers/ : /Warnings\n- \[even-servers\]/,
+      );
       operator.allowServers(3);
       operator.declare(servers === 2 ? 'server' : 'agent', servers === 2 ? 'mini3' : 'mini4');
       await operator.commitAndApply();

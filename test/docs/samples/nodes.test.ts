@@ -9,6 +9,7 @@ testPage('docs/nodes.md', async (operator, page) => {
   if (operator.isOnMacs) operator.session.edit(addition.replace(/^ {3}/gm, ''));
   else operator.declare('agent', 'mini6');
   await operator.commit();
+  if (!operator.isOnGitHub) expect(await operator.apply({ fails: true })).toContain('[not-provisioned]');
   operator.install('mini6', { servers: minis(1, 2, 3), agents: minis(4, 5, 6) });
   operator.show('add', await operator.apply(), ['Apply this', 'Applied']);
   expect(operator.session.state.machines.mini6).toMatchObject({ roleFile: 'agent', guarded: true });

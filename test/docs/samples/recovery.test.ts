@@ -26,7 +26,9 @@ async function replaceLostServers(operator: Operator): Promise<void> {
 /** Step 6. */
 async function expectRecovered(operator: Operator, servers: readonly number[], agents: readonly number[]) {
   if ((await operator.expectRoles(servers, agents)).includes('rollout')) await operator.run('apply --rollout');
-  expect(await operator.run('status')).toContain('3 of 3 voters healthy');
+  const status = await operator.run('status');
+  expect(status).toContain(`${operator.cluster} is healthy`);
+  expect(status).toContain('3 of 3 voters healthy');
 }
 
 testPage(PAGE, async (operator) => {
@@ -56,10 +58,10 @@ testPage(PAGE, async (operator) => {
 testSpecialCase('the lost servers are repaired', async (operator) => {
   await recover(operator);
   operator.happen(reconnect, 'mini1');
-  expect(await operator.run('apply', { fails: true })).toContain('unreachable');
+  expect(await operator.run('apply', { fails: true })).toMatch(/Blocked.*\[unreachable\]/s);
   expect(operator.session.state.machines.mini1.server).toBe('runs');
   operator.happen(reconnect, 'mini3');
-  await operator.run('apply');
+  expect((await operator.run('apply')).includes('fleet-role apply --rollout')).toBe(!operator.isOnMacs);
   await expectRecovered(operator, [1, 2, 3], [4, 5]);
 });
 

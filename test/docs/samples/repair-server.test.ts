@@ -59,6 +59,7 @@ testSpecialCase('a new agent that the playbook pointed at the dead server replac
   operator.addMachine('mini6');
   operator.declare('agent', 'mini6');
   await operator.commit();
+  expect(await operator.run('apply --dry-run', { fails: true })).toContain('[not-provisioned]');
   operator.install('mini6', { servers: minis(1, 2, 3), agents: minis(4, 5, 6) });
   await operator.apply();
   await operator.run('move mini1 mini6 --lost');
@@ -70,7 +71,7 @@ testSpecialCase('--lost can follow a refused swap, and the repaired machine beco
   await operator.adopt();
   operator.happen(powerOff, 'mini2');
   await operator.run('move mini2 mini4');
-  expect(await operator.commitAndApply({ fails: true })).toContain('unreachable');
+  expect(await operator.commitAndApply({ fails: true })).toContain('[unreachable]');
   await operator.run('move mini2 mini4 --lost');
   await operator.commitAndApply();
   operator.happen(reconnect, 'mini2');

@@ -6,6 +6,8 @@ testPage('docs/status.md', async (operator) => {
   await operator.adopt();
   operator.happen(stop, 'mini3');
   operator.show('stopped', await operator.run('status', { fails: true }), ['Message codes', 'HOST']);
+  const [json = ''] = /^\{.*\}$/ms.exec(await operator.session.run('status --json', { exitCode: 1 })) ?? [];
+  expect(JSON.parse(json).clusters[0].problems[0].remedy.actions).toMatchObject([{ kind: 'apply' }]);
   await operator.run('apply');
 
   operator.happen(stop, 'mini5');

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { crashLoop, hangEngine, repair } from '../../model/events.js';
+import { crashLoop, hangEngine, powerOff, repair } from '../../model/events.js';
 import { quiesce } from '../../model/fleet.js';
 import { testPage, testSpecialCase } from './operator.js';
 
@@ -30,4 +30,14 @@ testSpecialCase('status gives the commands for a crashing k3s and a hung Docker 
   if (!operator.isOnMacs) return;
   operator.happen(hangEngine, 'mini2');
   expect(await operator.run('status', { fails: true })).toContain('colima restart');
+});
+
+testSpecialCase('a move is refused while another server is down, with one piece of advice', async (operator) => {
+  await operator.adopt();
+  await operator.run('move mini3 mini4');
+  operator.happen(powerOff, 'mini2');
+  operator.happen(quiesce);
+  const before = operator.session.state;
+  expect((await operator.commitAndApply({ fails: true })).match(/Wake\s+or\s+reconnect/g)).toHaveLength(1);
+  expect(operator.session.state).toEqual(before);
 });

@@ -58,6 +58,7 @@ testPage(PAGE, async (operator) => {
   await adoptRunning(operator, VERSION);
   declareNew(operator);
   await operator.commitAndApply();
+  await operator.run('upgrade --dry-run');
   expect(versions(operator.session.state)).toEqual([VERSION]);
   operator.show(
     'upgrade',
@@ -69,6 +70,19 @@ testPage(PAGE, async (operator) => {
   expect(versions(operator.session.state)).toEqual([NEW]);
   await operator.expectRoles([1, 2, 3], [4, 5]);
 });
+
+testTask(
+  "PyratLabs's variable declares the version too",
+  async (operator) => {
+    await operator.adopt({ variables: `    k3s_release_version: ${VERSION}\n` });
+    operator.happen(withVersions, VERSION);
+    declareNew(operator);
+    await operator.commitAndApply();
+    await operator.run('upgrade');
+    expect(versions(operator.session.state)).toEqual([NEW]);
+  },
+  ['under systemd'],
+);
 
 testTask('a merge upgrades the nodes', async (operator) => {
   await adoptRunning(operator, VERSION, { variables: /^\+(.*\n)/m.exec(ON_MERGE)?.[1] });
@@ -117,7 +131,9 @@ for (const [servers, source] of [
       // On GitHub, the workflow is disabled, so this commit starts no apply.
       operator.session.revert();
       const recover = `recover ${source} --snapshot ${snapshot}`;
-      expect(await operator.run(recover, { fails: true })).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);
+      const refusal = await operator.run(recover, { fails: true });
+      expect(refusal).toContain('quorum-restorable');
+      expect(refusal).toMatch(/would\s+restore\s+quorum.*allow-rollback/s);
       await operator.run(`${recover} --allow-rollback`);
       expect(versions(operator.session.state)).toEqual([NEW]);
       await operator.run('status');

@@ -3,7 +3,7 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { marked } from 'marked';
-import { blocks, read } from '../test/docs/markdown.js';
+import { applyDiff, blocks, read } from '../test/docs/markdown.js';
 import { runAction } from '../test/helpers/action.js';
 import { command } from '../test/helpers/command.js';
 import { pullRequestEvent } from '../test/helpers/events.js';
@@ -21,12 +21,13 @@ async function filesOfMove(): Promise<readonly Record<string, string>[]> {
   try {
     const [inventory = ''] = blocks('yaml', read('docs/tutorial.md'));
     const [diff = ''] = blocks('diff', read('README.md'));
-    const linesWith = (sign: RegExp): string => (diff.match(sign) ?? []).join('');
     await user.commit({ 'inventory.yml': inventory });
     await user.run(['init', '--yes', '--no-workflow', '--no-observe']);
     const variables = await readFile(join(user.repository, 'group_vars/all.yml'), 'utf8');
-    const edited = inventory.replace(linesWith(/(?<=^-).*\n/gm), linesWith(/(?<=^\+).*\n/gm));
-    return [inventory, edited].map((text) => ({ 'inventory.yml': text, 'group_vars/all.yml': variables }));
+    return [inventory, applyDiff(inventory, diff)].map((text) => ({
+      'inventory.yml': text,
+      'group_vars/all.yml': variables,
+    }));
   } finally {
     await user.close();
   }

@@ -11,6 +11,14 @@ export function blocks(language: string, page: string): readonly string[] {
   return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, 'gm'))].map(([, text = '']) => text);
 }
 
+/** Applies a documented diff, which has no header. */
+export function applyDiff(inventory: string, diff: string): string {
+  const side = (omitted: RegExp): string => diff.replace(omitted, '').replace(/^./gm, '');
+  const [before, after] = [side(/^\+.*\n/gm), side(/^-.*\n/gm)];
+  if (!inventory.includes(before)) throw new Error(`The diff does not fit the inventory:\n${diff}`);
+  return inventory.replace(before, after);
+}
+
 /** The fragments that lead somewhere on GitHub's rendering of a page. */
 export function anchorsOf(path: string): readonly string[] {
   const text = read(path).replace(/^```[\s\S]*?^```/gm, '');

@@ -24,6 +24,7 @@ import { temporaryFolder } from '../helpers/temporary.js';
 import { advance, etcdContentOf, type Hooks, Simulation } from '../model/clients.js';
 import { machineAt, machineOf, type State } from '../model/fleet.js';
 import { reuseGitAnswers } from './git-answers.js';
+import { applyDiff } from './markdown.js';
 
 // Runs the real CLI in this process against the model's hosts, and returns what stays on the screen of a terminal.
 // Everything that could vary between two runs is fixed: the environment, the dates of the commits, the width and the
@@ -96,14 +97,10 @@ export class Session {
     }).trim();
   }
 
-  /** Applies a documented diff, which has no header, to the inventory in the working tree. */
+  /** Applies a documented diff to the inventory in the working tree. */
   edit(diff: string): void {
-    const side = (omitted: RegExp): string => diff.replace(omitted, '').replace(/^./gm, '');
-    const [before, after] = [side(/^\+.*\n/gm), side(/^-.*\n/gm)];
     const path = join(this.#clone, 'inventory.yml');
-    const inventory = readFileSync(path, 'utf8');
-    if (!inventory.includes(before)) throw new Error(`The diff does not fit the inventory:\n${diff}`);
-    writeFileSync(path, inventory.replace(before, after));
+    writeFileSync(path, applyDiff(readFileSync(path, 'utf8'), diff));
   }
 
   pathOf(file: string): string {

@@ -153,6 +153,10 @@ export class Operator {
     writeFileSync(path, String(inventory));
   }
 
+  emptyLostHosts(): void {
+    this.replace('group_vars/all.yml', /^fleet_role_lost_hosts.*\n/m, '');
+  }
+
   /** Sets the limit that only the collection has. */
   allowServers(count: number): void {
     if (this.isOnMacs) this.replace('inventory.yml', /max_servers: \d/, `max_servers: ${count}`);

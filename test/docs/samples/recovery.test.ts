@@ -42,7 +42,7 @@ testPage(PAGE, async (operator) => {
   await operator.run(RECOVER);
   await replaceLostServers(operator);
   operator.declare('deleted', 'mini1', 'mini3');
-  operator.replace('group_vars/all.yml', /^fleet_role_lost_hosts.*\n/m, '');
+  operator.emptyLostHosts();
   await operator.commitAndApply();
   await operator.run('apply --force-unreachable');
   expect(await operator.run('apply')).not.toContain('mini1');

@@ -1,8 +1,6 @@
 import { expect } from 'vitest';
 import { loseDatastore, powerOff, reconnect, wipe } from '../../model/events.js';
-import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
-
-const undeclareLost = (operator: Operator) => operator.replace('group_vars/all.yml', /^fleet_role_lost_hosts.*\n/m, '');
+import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
 testPage('docs/repair-server.md', async (operator) => {
   await operator.adopt();
@@ -19,7 +17,7 @@ testPage('docs/repair-server.md', async (operator) => {
   await operator.commitAndApply();
   await operator.expectRoles([1, 3, 4], [5]);
 
-  undeclareLost(operator);
+  operator.emptyLostHosts();
   operator.declare('deleted', 'mini2');
   await operator.commitAndApply();
   await operator.run('apply --force-unreachable');
@@ -76,7 +74,7 @@ testSpecialCase('--lost can follow a refused swap, and the repaired machine beco
   await operator.commitAndApply();
   operator.happen(reconnect, 'mini2');
   await operator.run('apply');
-  undeclareLost(operator);
+  operator.emptyLostHosts();
   await operator.commitAndApply();
   await operator.expectRoles([1, 3, 4], [2, 5]);
 });

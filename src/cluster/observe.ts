@@ -62,7 +62,7 @@ export async function queryServer(
   const objects = rowsIn(resultFor('objects'), OBJECT_FIELDS);
   const nodes = rowsIn(resultFor('nodes'), NODE_FIELDS);
   const secrets = valueOr(rowsIn(resultFor('passwords'), PASSWORD_FIELDS), []);
-  const hashes = new Map(secrets.map((row) => [row.get('.metadata.name') ?? '', row.get('.data.hash') ?? '']));
+  const hashes = new Map(secrets.map((row) => [row.get('.metadata.name') ?? '', row.get('.data.hash') ?? ''] as const));
   return {
     identity: objects.kind === 'unknown' ? objects : findClusterIdentity(objects.value),
     members: parseMembers(resultFor('members')),

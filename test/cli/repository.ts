@@ -6,7 +6,7 @@ import { flat } from '../commands/five-hosts.js';
 import { Session } from '../docs/session.js';
 import { fleetOf } from '../model/run.js';
 
-export const encrypt = (text: string) => new Vault({ password: 'made-up' }).encryptSync(text);
+export const encrypt = (text: string) => new Vault({ password: 'made-up' }).encryptSync(text, '');
 export const WITH_PASSWORD = '--vault-password-file ../password';
 export const HOSTS = '[server]\nn1\nn2\nn3\n[agent]\nn4\nn5\n';
 export const ENABLED = `${HOSTS}[all:vars]\nfleet_role_enabled=True\nfleet_role_clusters={"k3s_cluster":{"servers":["server"],"agents":["agent"]}}\n`;
@@ -15,7 +15,7 @@ export const ENABLED = `${HOSTS}[all:vars]\nfleet_role_enabled=True\nfleet_role_
 export async function repositoryWith(files, options = { systemd: true }) {
   const session = await Session.start('', fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], options));
   onTestFinished(() => session.close());
-  const write = (more) => {
+  const write = (more: Record<string, string>) => {
     for (const [path, text] of Object.entries(more)) {
       mkdirSync(dirname(session.pathOf(path)), { recursive: true });
       writeFileSync(session.pathOf(path), text);

@@ -16,7 +16,11 @@ export async function whileWatchingDns(fleet: Fleet, work: () => Promise<void>):
 export async function dnsPods(fleet: Fleet): Promise<readonly { node: string; isReady: boolean; hasOwner: boolean }[]> {
   return ((await listPods(fleet, DNS_PODS)) ?? [])
     .filter(({ metadata }) => !metadata.deletionTimestamp)
-    .map((pod) => ({ node: pod.spec.nodeName, isReady: isReady(pod), hasOwner: 'ownerReferences' in pod.metadata }));
+    .map((pod) => ({
+      node: pod.spec.nodeName ?? '',
+      isReady: isReady(pod),
+      hasOwner: 'ownerReferences' in pod.metadata,
+    }));
 }
 
 /** The generation also reveals a change that was undone. */

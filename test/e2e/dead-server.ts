@@ -65,7 +65,7 @@ export const BROKEN_DOCKER: Death = {
 /** Lets a server die, and does only what the nightly check prints. `witness` is a server that stays. */
 export async function replaceDeadServer(operator: Operator, dead: string, witness: string, death: Death) {
   const { fleet, run, tip, edit } = operator;
-  const survivors = (await fleet.voters(witness)).filter((name) => name !== dead);
+  const survivors = ((await fleet.voters(witness)) ?? []).filter((name) => name !== dead);
   await death.strike(fleet, dead);
   await fleet.until(`${dead} is NotReady`, async () => {
     const ready = await fleet.ready(witness);

@@ -42,7 +42,7 @@ export class ManagedFleet {
   }
 
   get lastCheckRun(): CheckRun {
-    return this.github.checkRuns.at(-1);
+    return this.github.checkRuns.at(-1) as CheckRun;
   }
 
   /** For one test: closed when the test ends. */

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
@@ -15,7 +16,7 @@ export async function collectionProgram(fleet: Fleet): Promise<string> {
     try {
       const [directory, ...args] = (await text(request)).trimEnd().split('\n');
       const { values } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
-      await runCollectionPlaybook(fleet, resolve(directory, values.inventory), values.limit?.split(','));
+      await runCollectionPlaybook(fleet, resolve(directory, values.inventory ?? ''), values.limit?.split(','));
       response.end();
     } catch (error) {
       response.writeHead(500).end(String(error));
@@ -23,6 +24,6 @@ export async function collectionProgram(fleet: Fleet): Promise<string> {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
-  const url = `http://127.0.0.1:${server.address().port}`;
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return `#!/bin/sh\nprintf '%s\\n' "$PWD" "$@" | curl --silent --fail-with-body --data-binary @- ${url}\n`;
 }

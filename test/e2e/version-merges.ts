@@ -32,7 +32,7 @@ export async function expectMergeToUpgrade(
   const { fleet } = subject.managed;
   const listStarts = await watchStarts(subject);
   const proposal = await proposeUpgrade(subject, version);
-  let run: ActionResult;
+  let run!: ActionResult;
   await whileWriting(fleet, async () => {
     run = await merge(subject, proposal, options);
     expectResult(run, 'applied');

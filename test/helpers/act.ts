@@ -17,7 +17,7 @@ export interface ActOptions {
   readonly privateKey: string;
   readonly knownHosts: string;
   /** The secret FLEET_SOPS_AGE_KEY. */
-  readonly ageKey?: string;
+  readonly ageKey?: string | undefined;
   readonly token?: string;
   readonly inputs?: Readonly<Record<string, string>>;
 }

@@ -5,10 +5,10 @@ import type { Workstation } from './workstation.js';
 export async function createAgeKey(user: Workstation) {
   const text = await command('age-keygen', []);
   await user.write('../.config/sops/age/keys.txt', text);
-  const [recipient] = /age1\w+/.exec(text);
+  const [recipient = ''] = /age1\w+/.exec(text) ?? [];
   return {
     recipient,
-    key: /AGE-SECRET-KEY-\w+/.exec(text)[0],
+    key: /AGE-SECRET-KEY-\w+/.exec(text)?.[0] ?? '',
     encrypt: async (yaml: string) =>
       command('sops', ['--encrypt', '--age', recipient, await user.write('../plain.yml', yaml)]),
   };

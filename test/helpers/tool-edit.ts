@@ -6,7 +6,7 @@ import { Inventory } from '../../src/inventory/inventory.js';
 import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
 import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
-import { known } from '../../src/state/observed/known.js';
+import { known, valueOr } from '../../src/state/observed/known.js';
 import { INTENT } from '../model/explore.js';
 import { NO_INPUTS } from './commit-files.js';
 
@@ -66,9 +66,8 @@ export function observedBase({ desired }, onHosts: Variables = {}, onNodes: Vari
   const base = assumeBase(desired);
   const merged = (map, changes: Variables) =>
     new Map([...map].map(([name, each]) => [name, { ...each, ...changes[name] }]));
-  const servers = [...base.servers].map(([name, each]) => [
-    name,
-    { ...each, nodes: known(merged(each.nodes.value, onNodes)) },
-  ]);
+  const servers = [...base.servers].map(
+    ([name, each]) => [name, { ...each, nodes: known(merged(valueOr(each.nodes, []), onNodes)) }] as const,
+  );
   return { ...base, hosts: merged(base.hosts, onHosts), servers: new Map(servers) };
 }

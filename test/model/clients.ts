@@ -7,6 +7,7 @@ import type { Hosts } from '../../src/hosts/hosts.js';
 import type { Action, DatastoreAction, Step } from '../../src/operations/step.js';
 import { failed, OK, type StepResult } from '../../src/operations/step-result.js';
 import type { Clients } from '../../src/reconcile/clients.js';
+import type { RunFailure } from '../../src/reconcile/executor/ending.js';
 import type { ServerObservation } from '../../src/state/observed/cluster.js';
 import { known, notRunning, unknown, valueOr } from '../../src/state/observed/known.js';
 import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
@@ -372,7 +373,7 @@ export class Simulation implements Backend {
           return this.#hooks.verifyLock?.(this.log, options) ?? OK;
         };
         const release = async () => (this.state.former?.length === resets ? OK : failed('the Lease is gone'));
-        return { kind: 'held', lock: { verify, release } };
+        return { kind: 'held', lock: { verify, release, confirmAfterSleep: async () => OK } };
       },
       lockState: async (through) =>
         through.length > 0
@@ -386,6 +387,8 @@ export class Simulation implements Backend {
     };
   }
 }
+
+export const stepOf = (failure: RunFailure): Step | undefined => (failure.kind === 'step' ? failure.step : undefined);
 
 /** An address that belongs to no machine is a working load balancer. */
 function portState(state: State, { host, port }: Endpoint): PortState {

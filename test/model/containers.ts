@@ -3,7 +3,7 @@ import type { Step } from '../../src/operations/step.js';
 import type { HostObservation } from '../../src/state/observed/host.js';
 import { known } from '../../src/state/observed/known.js';
 import type { ImageEvidence } from '../../src/state/observed/preflight-evidence.js';
-import { isActive, type Machine, machineOf, type State, withMachine } from './fleet.js';
+import { isActive, k3sOf, type Machine, machineOf, type State, withMachine } from './fleet.js';
 
 // The variables with which the collection's containers were created. Only `withContainers` makes a fleet have them.
 
@@ -33,7 +33,7 @@ export function observeContainer(observed: HostObservation, machine: Machine, ho
     ...observed,
     containerJoinUrl: container.url,
     hasStaleJoinUrl: isActive(machine.agent) && container.url !== observed.joinUrl,
-    staleSettings: machine.server === 'runs' && host.role === 'server' ? stale.filter(Boolean) : [],
+    staleSettings: machine.server === 'runs' && host.role === 'server' ? stale.filter((each) => each !== false) : [],
   };
 }
 
@@ -48,7 +48,8 @@ export function recreateContainer(state: State, name: string, host: Host, step: 
 }
 
 /** The image with which a container restarts. `target` is the version of an upgrade, which is ready once it is staged. */
-export function describeImage({ k3s }: Machine, target: string | undefined): ImageEvidence {
+export function describeImage(machine: Machine, target: string | undefined): ImageEvidence {
+  const k3s = k3sOf(machine);
   const version = target !== undefined && k3s.staged === target ? target : k3s.installed;
   const state = version === (target ?? version) ? 'ready' : 'stale';
   return { name: 'k3s', source: 'build', state, version: known(version), command: 'build', error: null };

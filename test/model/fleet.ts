@@ -37,9 +37,9 @@ export interface Machine {
   /** The TLS SANs and the join URL among the container's variables. */
   readonly container?: { readonly sans: string; readonly url: string };
   /** The guard scripts are not installed. */
-  readonly lacksGuards?: boolean;
+  readonly lacksGuards?: boolean | undefined;
   /** `join.env` under systemd. Its token permits one start without a datastore. */
-  readonly joinFile?: { readonly host: string; readonly token: boolean } | null;
+  readonly joinFile?: { readonly host: string; readonly token: boolean } | null | undefined;
   /** `server/db.demoted` exists. It is empty once the keys are purged. */
   readonly demoted?: boolean | 'purged';
   /** `cluster-init` is set, so a SQLite datastore migrates at the next start. */
@@ -49,24 +49,26 @@ export interface Machine {
   /** k3s still works, but the disk has no room for an etcd member. */
   readonly isShortOfSpace?: boolean;
   /** The agent's `config.yaml` has flags that only a server accepts. */
-  readonly serverConfig?: boolean;
+  readonly serverConfig?: boolean | undefined;
   /** A file in which an earlier release left the token readable. */
   readonly readableSecret?: string | undefined;
   /** The host in the URL that the agent was last started with, and whether it has learnt the servers from it. */
-  readonly dialled?: { readonly host: string; readonly answered: boolean };
+  readonly dialled?: { readonly host: string; readonly answered: boolean } | undefined;
   /** The identity of the cluster whose CA the agent trusts. The default is the managed cluster. */
-  readonly trusts?: number;
+  readonly trusts?: number | undefined;
   /** The node name that the machine reports. The default is `originalNameOf`. */
   readonly hostname?: string | undefined;
   /** The name of the machine's Node and member. It follows the hostname when k3s registers anew. */
   readonly nodeName?: string | undefined;
   /** k3s's versions, and how often it has started. Left out where states are enumerated. */
-  readonly k3s?: {
-    readonly installed: string;
-    readonly running: string;
-    readonly starts: number;
-    readonly staged?: string | undefined;
-  };
+  readonly k3s?: K3s | undefined;
+}
+
+interface K3s {
+  readonly installed: string;
+  readonly running: string;
+  readonly starts: number;
+  readonly staged?: string | undefined;
 }
 
 /**
@@ -490,4 +492,10 @@ export function reboot(state: State, name: string): State {
   const enabled = (['server', 'agent'] as const).filter((role) => isActive(machine[role]) || machine[role] === 'held');
   const down = withMachine(state, name, Object.fromEntries(enabled.map((role) => [role, 'off'])));
   return enabled.reduce((next, role) => start(next, name, role), down);
+}
+
+/** The versions and starts of a machine, which only the tests of restarts and upgrades set. */
+export function k3sOf({ k3s }: Machine): K3s {
+  if (k3s === undefined) throw new Error('The machine has no k3s version. Use `withVersions`.');
+  return k3s;
 }

@@ -90,6 +90,12 @@ export class History {
     return this.descends(other, one) ? 'yes' : 'no';
   };
 
+  readonly parents = async (commit: string) => (this.#commits[indexOf(commit)] as Commit).parents;
+
+  readonly firstParents = async (): Promise<never> => {
+    throw new Error('The model has no reviews, so nothing should search its history.');
+  };
+
   readonly placeOf = async (commit: string): Promise<CommitPlace> => {
     if (!this.#isInClone(commit)) return { kind: 'missing', canPull: true };
     return this.descends(this.tip, commit) ? { kind: 'branch', name: 'main' } : { kind: 'unreferenced' };

@@ -13,7 +13,7 @@ import type { Intent, MaintenanceRequest } from '../../src/state/cluster-state.j
 import { advance, type Hooks, Simulation } from './clients.js';
 import { restart } from './events.js';
 import { INTENT } from './explore.js';
-import { isHealthy, machineOf, type State, votersOf, withMachine, withNode } from './fleet.js';
+import { isHealthy, k3sOf, machineOf, type State, votersOf, withMachine, withNode } from './fleet.js';
 import { type Change, desiredOf, fleetOf } from './run.js';
 
 export const OLD = 'v1.34.1+k3s1';
@@ -24,7 +24,7 @@ const APPLIED = { commit: 'a'.repeat(40), repository: 'fleet' };
 export type Command = (simulation: Simulation, request: CommandRequest) => StepResult | undefined;
 
 export const playbook: Command = (simulation, { host: { name, role }, version }) => {
-  const { k3s } = machineOf(simulation.state, name);
+  const k3s = k3sOf(machineOf(simulation.state, name));
   const installed = withMachine(simulation.state, name, { k3s: { ...k3s, installed: version ?? k3s.installed } });
   simulation.state = restart(installed, name, role);
 };
@@ -68,10 +68,10 @@ export class MaintainedFleet {
 
   /** `restarted` lists a host once for each start. */
   get summary() {
-    const machines = Object.entries(this.state.machines);
+    const machines = Object.entries(this.state.machines).map(([name, each]) => ({ name, ...k3sOf(each) }));
     return {
-      restarted: machines.flatMap(([name, { k3s }]) => Array(k3s.starts).fill(name)),
-      upgraded: machines.flatMap(([name, { k3s }]) => (k3s.running === OLD ? [] : name)),
+      restarted: machines.flatMap(({ name, starts }) => Array(starts).fill(name)),
+      upgraded: machines.flatMap(({ name, running }) => (running === OLD ? [] : name)),
       cordoned: Object.keys(this.state.nodes).filter((name) => this.state.nodes[name]?.cordoned),
       pending: this.record?.pending ?? null,
     };

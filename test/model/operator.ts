@@ -1,6 +1,7 @@
 import type { Role } from '../../src/fleet/fleet.js';
 import { APPLY, type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
+import { stepOf } from './clients.js';
 import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
 import {
   createContainer,
@@ -150,7 +151,7 @@ class Operator {
   async run(command: Command): ReturnType<World['run']> {
     const world = this.#world;
     const run = await world.run(command);
-    for (const name of run.failures.flatMap(({ step }) => step?.host ?? []))
+    for (const name of run.failures.flatMap((each) => stepOf(each)?.host ?? []))
       if (machineOf(world.state, name).crashes) this.#change(`fix ${name}`, repair(world.state, name));
     // A join URL that does not answer makes the operator check the addresses, as the same words in a refusal do.
     if (world.state.routes !== undefined && run.failures.some(({ reason }) => reason.includes('node_address')))
@@ -184,9 +185,7 @@ class Operator {
   /** Returns whether the remedy's next action applies. */
   #perform(action: RemedyAction, context: Context): boolean | Promise<boolean> {
     if (['declare', 'move'].includes(action.kind) && this.#pullsFirst()) return false;
-    const perform = this.#actions[action.kind] as Handler<RemedyAction> | undefined;
-    if (perform === undefined) throw new Error(`The model's operator cannot follow the remedy ${action.kind}.`);
-    return perform(action, context);
+    return (this.#actions[action.kind] as Handler<RemedyAction>)(action, context);
   }
 
   readonly #actions: { readonly [K in RemedyAction['kind']]: Handler<RemedyAction & { kind: K }> } = {
@@ -289,6 +288,10 @@ class Operator {
           }),
     ),
     'delete-node': this.#onHost((state) => state),
+    // The model has no pods or volumes.
+    'delete-pods': () => true,
+    'move-volumes': () => true,
+    'scale-dns': () => true,
     'save-snapshot': this.#onHost((state) => state),
     'create-directory': this.#onHost((state) => state),
   };

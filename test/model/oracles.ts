@@ -226,7 +226,7 @@ export function checkTakenOut({ step, machine, before, after }: Effect, command:
     isOut(before, machine) && machine in after.nodes && (!isOut(after, machine) || step.action === 'uncordon');
   if (returns && command.kind !== 'uncordon') throw new Violation('harm', `${step.action} returns ${machine}`);
   const other = votersOf(before, 0).find(({ host }) => host !== machine && isOut(before, host));
-  const stops = ['stop-service', 'restart-service'].includes(step.action) && step.role === 'server';
+  const stops = (step.action === 'stop-service' || step.action === 'restart-service') && step.role === 'server';
   const costsVoter =
     serverDefect(before, machine) === null && (stops || ['take-out', 'remove-member'].includes(step.action));
   if (other !== undefined && costsVoter && command.kind !== 'recover')
@@ -248,7 +248,7 @@ export function turnDefects(
           !hasQuorum(powerOff(state, name), 0) && `quorum needs ${name}`,
         ]
       : [cordoned && `${name} stays cordoned`, (isServer ? serverDefect : agentDefect)(state, name)];
-  return defects.filter(Boolean);
+  return defects.flatMap((each) => each || []);
 }
 
 const DISRUPTIVE = ['drain', 'stop-service', 'restart-service', 'remove-member', 'delete-node', 'set-datastore-aside'];

@@ -15,6 +15,7 @@ import type {
 } from '../../src/state/observed/host.js';
 import { known, unknown } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
+import { hostOf as plainHost, SETTINGS } from '../report/builders.js';
 import { wipe } from './events.js';
 import {
   type Death,
@@ -25,6 +26,7 @@ import {
   isHealthy,
   isOperable,
   isTiedByPasswordOnly,
+  k3sOf,
   type Machine,
   type ModelService,
   machineOf,
@@ -56,54 +58,34 @@ export const nameOf = (index: number): string => `n${index + 1}`;
 function hostOf(name: string, role: Role, servers: readonly string[]): Host {
   const [first] = servers;
   const joinUrl = name === first ? null : `https://${first}:6443`;
-  return {
-    name,
-    nodeName: name,
+  return plainHost(name, role, {
     address: name,
-    role,
     nodeRole: role,
     joinUrl,
-    serverUrl: null,
+    joinUrlFile: joinUrl,
     bootstrap: name === first,
-    declaredBootstrap: null,
     tlsSans: servers,
     serverAddresses: servers,
-    eligible: null,
-    pinned: false,
-    collectionController: false,
-    hostsHeadscale: false,
     runtime: 'native',
-    connectionProblem: null,
     directory: '',
     composeProject: '',
-    composeFiles: [],
     containers: { k3s: '', 'k3s-agent': '' },
-    dockerContext: null,
     dataDir: '',
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
-    joinUrlFile: joinUrl,
-    provisioning: {
-      settingsAs: () => ({ flags: [], inherited: [] }),
-      declaresEtcd: false,
-      declaresToken: false,
-      choosesPrimary: false,
-    },
     location: { file: null, line: null },
-    sources: new Map(),
-  };
+  });
 }
 
 function clusterOf(change: Change, at: 0 | 1): Cluster {
   const roles = change.map((move, index) => [nameOf(index), roleOf(move[at])] as const);
   const servers = roles.filter(([, role]) => role === 'server').map(([name]) => name);
   const hosts = roles.flatMap(([name, role]) => (role === null ? [] : [hostOf(name, role, servers)]));
-  const settings = { isEnabled: true, rollsOut: false, maxServers: 9, apiPort: 6443, datastore: 'etcd' } as const;
   return asEnabled({
     name: 'fleet',
     readable: true,
     valid: true,
     discoverySummary: '',
-    settings,
+    settings: { ...SETTINGS, maxServers: 9 },
     isEnabled: true,
     datastore: 'etcd',
     bootstrap: servers[0] ?? null,
@@ -313,7 +295,7 @@ function observeNode(state: State, name: string): ReachedHost {
     token: known(machine.token),
     trustedCa: machine.agent === 'absent' || isUnanswered ? undefined : authorityOf(machine.trusts),
     serverCa: machine.data === null ? undefined : authorityOf(identityOf(state, machine.data.cluster)),
-    hasStaleJoinUrl: machine.systemd && isActive(machine.agent) && machine.dialled?.host !== machine.join,
+    hasStaleJoinUrl: machine.systemd === true && isActive(machine.agent) && machine.dialled?.host !== machine.join,
     readableSecrets: machine.readableSecret === undefined ? [] : [machine.readableSecret],
     serverLeftovers: [
       ...(machine.serverConfig ? ['tls-san in /etc/rancher/k3s/config.yaml'] : []),
@@ -479,9 +461,9 @@ export function applyStep(state: State, step: Step): Outcome {
         return start(state, name, step.role);
       });
     case 'restart-service':
-      if (step.version !== undefined && machine.k3s.installed !== step.version) {
-        if (machine.k3s.staged !== step.version) return { failed: 'the release has not been staged' };
-        const k3s = { ...machine.k3s, installed: step.version, staged: undefined };
+      if (step.version !== undefined && k3sOf(machine).installed !== step.version) {
+        if (k3sOf(machine).staged !== step.version) return { failed: 'the release has not been staged' };
+        const k3s = { ...k3sOf(machine), installed: step.version, staged: undefined };
         return onHost(() => applyStep(withMachine(state, name, { k3s }), step));
       }
       if (machine.systemd && !machine.guarded && step.role === 'server')

@@ -375,7 +375,7 @@ function killServer(world: World, { kind, host, before }: ValueOf<typeof death>)
   if (acceptsLogin && (before !== null || agent === undefined || isTiedByPasswordOnly(state) || state.routes))
     return null;
   const ownFault = machineOf(state, name).systemd ? 'read-only disk' : 'broken engine';
-  const cause = kind === 'its own fault' ? ownFault : kind === 'an agent' ? { takenBy: agent } : kind;
+  const cause = kind === 'its own fault' ? ownFault : kind === 'an agent' ? { takenBy: agent ?? '' } : kind;
   const after = quiesce(events.die(state, name, cause));
   if (!world.isAdopted || serverDefect(state, name) !== null || !hasQuorum(after, 0)) return null;
   world.story.push(`! ${name} dies: ${JSON.stringify(cause)}`);

@@ -18,7 +18,7 @@ import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
-import { advance, type Hooks, Simulation } from './clients.js';
+import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
 import { INTENT } from './explore.js';
 import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
@@ -151,6 +151,7 @@ export class World {
     let recovery: RecoveryOptions = {
       run: `run ${this.story.length}`,
       snapshot: (command.kind === 'recover' && command.snapshot) || null,
+      rewinds: command.kind === 'recover' && command.snapshot !== undefined && command.allowRollback === true,
       abandons: command.abandon === true,
       timeoutSeconds: 60,
     };
@@ -188,7 +189,7 @@ export class World {
     this.story.push(
       `${words.join(' ')}: ${signal.aborted ? 'killed' : result} ${summarize([...plan.cluster.problems, ...plan.refusals])}`,
       ...(log.length > 0 ? [`    ${log.join(', ')}`] : []),
-      ...(signal.aborted ? [] : failures).map(({ step, reason }) => `    failed ${step?.action ?? 'run'}: ${reason}`),
+      ...(signal.aborted ? [] : failures).map((each) => `    failed ${stepOf(each)?.action ?? 'run'}: ${each.reason}`),
     );
     for (const effect of trace.filter((each) => hasData(each.before))) {
       checkStep(effect, command.forceUnreachable === true);

@@ -1,8 +1,10 @@
 import fc from 'fast-check';
+import type { MaintenanceMode } from '../../src/operations/restart-record.js';
 import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
 import type { ClusterState } from '../../src/state/cluster-state.js';
 import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
-import { known } from '../../src/state/observed/known.js';
+import type { HostObservation } from '../../src/state/observed/host.js';
+import { known, valueOr } from '../../src/state/observed/known.js';
 import { NO_PENDING_WORK } from '../../src/state/observed/last-applied-record.js';
 import { toolEdit } from '../helpers/tool-edit.js';
 import { INTENT } from '../model/explore.js';
@@ -15,11 +17,11 @@ const agentService = (host, change: object) => ({
   ...host,
   services: known({ ...host.services.value, agent: { ...host.services.value.agent, ...change } }),
 });
-const ASLEEP = { kind: 'unreachable', message: 'It sleeps.' };
+const ASLEEP = { kind: 'unreachable', message: 'It sleeps.' } as const;
 const TAKEN_OUT = { unschedulable: true, takenOut: { since: null, keepsCordon: false } };
 
 /** What can be unusual about an agent: on its host, on its Node, in the cluster's record or in the run. */
-const QUIRKS = {
+const QUIRKS: Record<string, { host?: (host) => HostObservation; node?: object }> = {
   asleep: { host: () => ASLEEP, node: { ready: false } },
   notReady: { node: { ready: false } },
   stopped: { host: (host) => agentService(host, { state: 'stopped' }), node: { ready: false } },
@@ -87,27 +89,30 @@ export function stateOf(fleet: Fleet, { desired } = inputOf(fleet)): ClusterStat
   const assumed = assumeBase(desired, isApply);
   if (isApply && !isLive) return { desired, intent: { ...INTENT, drain }, observed: assumed };
 
-  const hosts = new Map(
+  const hosts = new Map<string, HostObservation>(
     [...assumed.hosts].map(([name, host]) => [name, { ...host, nodeName: name, serverCa: 'ca', trustedCa: 'ca' }]),
   );
   const [response] = assumed.servers.values();
-  const nodes = new Map([...response.nodes.value].map(([name, node]) => [name, { ...node, version: OLD }]));
+  const nodes = new Map(
+    [...valueOr(response.nodes, new Map())].map(([name, node]) => [name, { ...node, version: OLD }]),
+  );
   const having = (quirk: string) =>
     quirks.flatMap(([at, each]) => (each === quirk ? `n${servers + 1 + (at % agents)}` : []));
   for (const [quirk, change] of Object.entries(QUIRKS)) {
     for (const name of having(quirk)) {
-      if (hosts.get(name).kind === 'reached' && change.host) hosts.set(name, change.host(hosts.get(name)));
+      if (hosts.get(name)?.kind === 'reached' && change.host) hosts.set(name, change.host(hosts.get(name)));
       nodes.set(name, { ...PLAIN_NODE, ...nodes.get(name), ...change.node });
     }
   }
   for (const name of having('withoutNode')) nodes.delete(name);
 
   const mode = isApply ? 'apply' : run === 'restart' ? 'restart' : 'upgrade';
-  const invocation = { mode, host: null, usesCommand, clusters: [desired.cluster.name] };
+  const invocation = { mode: mode as MaintenanceMode, host: null, usesCommand, clusters: [desired.cluster.name] };
   // The inventory has been reordered since the upgrade began, and has lost a host.
   const pending = ['gone', ...hosts.keys()].reverse();
-  const record = response.record.value && {
-    ...response.record.value,
+  const applied = valueOr(response.record, null);
+  const record = applied && {
+    ...applied,
     pending: { ...NO_PENDING_WORK, unverified: having('unverified') },
     ...(run === 'resumed upgrade' && {
       maintenance: { ...invocation, target: NEW, snapshot: null, pending, finished: [], active: null },

@@ -1,5 +1,5 @@
 import type { Change } from '../../src/fleet/diff/change.js';
-import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
+import type { Cluster, ClusterSettings, Host, Role } from '../../src/fleet/fleet.js';
 import { declaredGoals } from '../../src/plan/outline/goals.js';
 import { NO_IMPACT } from '../../src/plan/outline/impact.js';
 import type { ClusterPlan, Plan } from '../../src/plan/plan.js';
@@ -8,6 +8,15 @@ import type { RunReport } from '../../src/report/run-report.js';
 
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';
 export const BASE = 'ba5eba11ba5eba11ba5eba11ba5eba11ba5eba11';
+
+export const SETTINGS: ClusterSettings = {
+  isEnabled: true,
+  rollsOut: false,
+  upgradesOnApply: false,
+  maxServers: 5,
+  apiPort: 6443,
+  datastore: 'etcd',
+};
 
 export function hostOf(name: string, role: Role = 'agent', overrides: Partial<Host> = {}): Host {
   const joinUrl = role === 'server' && name === 'node1' ? null : 'https://node1.example.ts.net:6443';
@@ -20,16 +29,26 @@ export function hostOf(name: string, role: Role = 'agent', overrides: Partial<Ho
     nodeRole: null,
     declaredBootstrap: null,
     joinUrl,
+    joinAddressVariable: null,
+    joinPortVariable: null,
+    k3sVersion: null,
     serverUrl: null,
     serverAddresses: ['node1.example.ts.net'],
     tlsSans: ['node1.example.ts.net'],
     eligible: null,
     pinned: false,
+    collectionController: false,
+    hostsHeadscale: false,
+    headscale: null,
+    etcdLan: null,
     runtime: 'compose',
+    tool: 'unknown',
+    token: { kind: 'set' },
     connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: '/keys/one', options: [] },
     directory: '~/.github-runner',
     composeProject: 'github-runner',
     composeFiles: [],
+    declaresOverride: false,
     containers: { k3s: 'github-runner-k3s', 'k3s-agent': 'github-runner-k3s-agent' },
     dockerContext: null,
     dataDir: '/var/lib/rancher/k3s',
@@ -53,7 +72,7 @@ export function clusterOf(overrides: Partial<Cluster> = {}): Cluster {
     readable: true,
     valid: true,
     discoverySummary: 'The hosts of the group github_runner_cluster, in order.',
-    settings: { isEnabled: true, rollsOut: false, maxServers: 5, apiPort: 6443, datastore: 'etcd' },
+    settings: SETTINGS,
     isEnabled: true,
     datastore: 'etcd',
     bootstrap: 'node1',

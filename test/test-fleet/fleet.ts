@@ -42,7 +42,8 @@ export const isNative = (name: ToolName): boolean => !('compose' in TOOLS[name])
 
 /** Installs k3s on a host under all its names. */
 function k3sFiles({ supplied }: K3sSource, { binary }: Tool): Left {
-  const program = readFileSync(supplied ?? new URL('k3s/k3s', import.meta.url));
+  // Real k3s is a binary. It is only written, and never read as text.
+  const program = readFileSync(supplied ?? new URL('k3s/k3s', import.meta.url)) as unknown as string;
   const names = ['kubectl', 'crictl', 'ctr', ...(binary === undefined ? [] : ['k3s'])];
   const links = Object.fromEntries(names.map((name) => [`/usr/local/bin/${name}`, binary ?? 'k3s']));
   return { files: { [binary ?? '/usr/local/bin/k3s']: file(program, 0o755) }, enabled: [], links };
@@ -442,7 +443,8 @@ export class Fleet {
   }
 
   /** A server's JSON response, or null if the request fails. Cheaper than kubectl. */
-  async get<T>(path: string, through = first(this.cluster).name): Promise<T | null> {
+  // biome-ignore lint/suspicious/noExplicitAny: Like JSON.parse.
+  async get<T = any>(path: string, through = first(this.cluster).name): Promise<T | null> {
     const { status, body } = await this.#request('GET', path, through);
     return status === 200 && /^[{[]/.test(body) ? JSON.parse(body) : null;
   }

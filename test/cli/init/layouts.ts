@@ -9,7 +9,7 @@ export const INI = '# Lab\n[k3s_servers]\nn1\n[k3s_workers]\nn2\nn3\n[storage]\n
 export const COLLECTION = '[github_runner_cluster]\nn1\nn2\n';
 export const VAULT_PASSWORD = 'password';
 const YAML = 'server:\n  hosts: { n1: }\nagent:\n  hosts:\n    n2:   # spare\n';
-export const VAULT_FILE = new Vault({ password: VAULT_PASSWORD }).encryptSync('token: secret\n');
+export const VAULT_FILE = new Vault({ password: VAULT_PASSWORD }).encryptSync('token: secret\n', '');
 const VAULTED = { 'group_vars/all.yml': VAULT_FILE };
 const ini = (others: Files): Files => ({ 'hosts.ini': INI, ...others });
 

@@ -4,6 +4,8 @@ import { parse } from 'yaml';
 /** The fields that a user fills in for a manual run. */
 export type Form = Readonly<Record<string, string | boolean>>;
 
+type Job = { readonly steps: readonly { readonly with?: object }[] };
+
 interface Field {
   readonly description: string;
   readonly type?: string;
@@ -20,7 +22,7 @@ export function fieldsOf(workflow: string): Readonly<Record<string, Field>> {
  * null for an event without a form, such as a push. Secrets and variables are empty.
  */
 export function inputsOf(workflow: string): (form: Form | null) => Readonly<Record<string, string>> {
-  const given = Object.entries(Object.values(parse(workflow).jobs).at(-1).steps.at(-1).with);
+  const given = Object.entries(Object.values<Job>(parse(workflow).jobs).at(-1)?.steps.at(-1)?.with ?? {});
   const defaults = Object.fromEntries(
     Object.entries(fieldsOf(workflow)).map(([name, field]) => [name, field.type === 'boolean' ? false : field.default]),
   );

@@ -56,7 +56,7 @@ export class Operator {
   /** The name of the cluster. */
   readonly cluster: string;
   readonly samples: Record<string, string> = {};
-  session: Session;
+  session!: Session;
   github: OnGitHub | undefined;
   #pullRequests = 0;
   #unmerged: string | undefined;
@@ -74,7 +74,7 @@ export class Operator {
     const groups = [names.slice(0, servers), names.slice(servers)];
     const inventory = this.isOnMacs
       ? MAC_INVENTORY.replace(/( +mini\d:\n)+/, list(names, '    ')).replace('servers: 3', `servers: ${servers}`)
-      : INVENTORY.replace(/( +node\d:\n)+/g, () => list(groups.shift(), '        '));
+      : INVENTORY.replace(/( +node\d:\n)+/g, () => list(groups.shift() ?? [], '        '));
     const example = { prefix: 'mini', servers, agents: hosts - servers, systemd: !this.isOnMacs };
     this.session = await unadopted({ ...example, inventory: inventory + variables });
     if (this.isOnMacs) this.session.state = withContainers(this.session.state, names.slice(0, servers));
@@ -121,7 +121,7 @@ export class Operator {
   /** Applies the last commit, or merges its pull request. */
   async apply({ fails = false, ...hooks }: Outcome = {}): Promise<string> {
     if (this.github === undefined) return this.run('apply', { fails, ...hooks });
-    return reportOf(await this.github.merge(this.#unmerged, 'squash', hooks), fails);
+    return reportOf(await this.github.merge(this.#unmerged ?? '', 'squash', hooks), fails);
   }
 
   async commitAndApply(outcome?: Outcome): Promise<string> {

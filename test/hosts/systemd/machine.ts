@@ -51,6 +51,7 @@ export function machineOf(
     ...files,
   };
   const connection: Connection = {
+    send: () => Promise.reject(new Error('This host takes no uploads.')),
     async run(script, input) {
       if (script === DIGEST_SCRIPT) {
         const text = entries[input.trim()];

@@ -8,7 +8,7 @@
 import { type Host, ROLES, type Role } from '../fleet/fleet.js';
 import type { StepResult } from '../operations/step-result.js';
 import type { HostObservation, ReachedHost, ServiceState } from '../state/observed/host.js';
-import type { Known } from '../state/observed/known.js';
+import { type Known, unknown } from '../state/observed/known.js';
 import type { UrlProbe } from '../state/observed/observation.js';
 import type { HostEvidence, StartEvidence } from '../state/observed/preflight-evidence.js';
 import type { DatastoreEvidence } from '../state/observed/status-evidence.js';
@@ -27,6 +27,7 @@ import { readMetrics } from './probes/metrics.js';
 import { type ProbeRequest, probeHost } from './probes/preflight.js';
 import { listSnapshotFiles } from './probes/snapshot-files.js';
 import { type DatastoreQuery, readAuthority } from './recovery/datastore.js';
+import { asFailure, asUnknown, onHostError } from './remote/command.js';
 import type { ConnectedHost, HostStep, PrepareStep, Runtime, StartRequest } from './runtime.js';
 import type { Connection, Connector } from './ssh/connection.js';
 import { systemd } from './systemd/runtime.js';
@@ -111,7 +112,8 @@ export function createHosts(
   const cache = new HostCache(connector, { isStatus });
 
   const runtimeOf = (host: Host): Runtime => runtimes[cache.withDetectedSettings(host).runtime];
-  const connectTemplate = (template: Host | null): ConnectedHost | null => template && cache.connect(template);
+  const asUnknownSentence = onHostError(({ message }) => unknown(message));
+  const connect = (template: Host | null): ConnectedHost | null => template && cache.connect(template);
   /** The words that run a command where k3s runs in this role: `docker exec …` under Compose, and none otherwise. */
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, cache.observedService(host, role)?.name ?? '');
@@ -119,16 +121,14 @@ export function createHosts(
   return {
     connection: (host) => cache.connection(host),
     observe: (host) => observeHost(host, { cache, runtimes, findsOwnMachine }),
-    executeStep(host, step, observed, template) {
-      const { connection, host: detected, inspections } = cache.connect(host);
-      return runtimeOf(host).executeStep(connection, detected, step, observed, connectTemplate(template), inspections);
-    },
-    checkConfig(host, step, template) {
-      return runtimeOf(host).checkConfig(cache.connect(host), step, connectTemplate(template));
-    },
-    inspectStart(host, request, template) {
-      return runtimeOf(host).inspectStart(cache.connect(host), { ...request, releases }, connectTemplate(template));
-    },
+    executeStep: (host, step, observed, template) =>
+      runtimeOf(host).executeStep(cache.connect(host), step, observed, connect(template)).catch(asFailure),
+    checkConfig: (host, step, template) =>
+      runtimeOf(host).checkConfig(cache.connect(host), step, connect(template)).catch(asUnknownSentence),
+    inspectStart: (host, request, template) =>
+      runtimeOf(host)
+        .inspectStart(cache.connect(host), { ...request, releases }, connect(template))
+        .catch(asUnknown),
     probe(host, request) {
       const role = chooseProbeRole(cache, host);
       const { dataDir } = cache.withDetectedSettings(host);
@@ -160,12 +160,11 @@ export function createHosts(
       return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);
     },
     log: (host, service) => readLog(cache.connection(host), cache.withDetectedSettings(host), service),
-    inspectDatastore(host, query) {
-      return runtimeOf(host).inspectDatastore(cache.connection(host), cache.withDetectedSettings(host), query);
-    },
-    listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)),
-    inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request),
-    listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(cache.connect(host), role),
+    inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(cache.connect(host), query).catch(asUnknown),
+    listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)).catch(asUnknown),
+    inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request).catch(asUnknown),
+    listLeftoverVolumes: (host, role) =>
+      runtimeOf(host).listLeftoverVolumes(cache.connect(host), role).catch(asUnknown),
     authority(host) {
       const { dataDir } = cache.withDetectedSettings(host);
       return readAuthority(cache.connection(host), execPrefixOf(host, 'agent'), dataDir);

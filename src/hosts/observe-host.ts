@@ -23,15 +23,13 @@ export async function observeHost(host: Host, context: Context): Promise<HostObs
   // The inventory's connection settings are unusable, or could reach the wrong machine.
   if (host.connectionProblem !== null) return { kind: 'unreachable', message: host.connectionProblem.message };
 
-  const { connection, inspections, host: detected } = cache.connect(host);
+  const own = cache.connect(host);
   const sentAt = Date.now();
-  let detection: Detection = {
-    runtime: detected.runtime,
-    observed: await context.runtimes[detected.runtime].observe(connection, detected, inspections),
-  };
+  const { runtime } = own.host;
+  let detection: Detection = { runtime, observed: await context.runtimes[runtime].observe(own) };
   // A host without a k3s unit may run k3s in Docker, although the inventory does not say so.
   if (detection.runtime === 'native' && hasK3sService(detection.observed) === false) {
-    const inDocker = await context.runtimes.compose.observe(connection, host, inspections);
+    const inDocker = await context.runtimes.compose.observe({ ...own, host });
     if (isComposeNode(inDocker)) detection = { runtime: 'compose', observed: inDocker };
   }
   // If the services could not be read, the earlier detection stays in force.

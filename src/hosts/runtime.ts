@@ -34,17 +34,15 @@ export interface ConnectedHost {
   readonly inspections?: Inspections | undefined;
 }
 
-/** A way of running k3s: systemd or Docker Compose. */
+/** A way of running k3s: systemd or Docker Compose. Every method but `observe` may throw a HostError. */
 export interface Runtime {
   /** Always inspects the host, and records the result in `inspections`. */
-  observe(connection: Connection, host: Host, inspections?: Inspections): Promise<HostObservation>;
+  observe(own: ConnectedHost): Promise<HostObservation>;
   executeStep(
-    connection: Connection,
-    host: Host,
+    own: ConnectedHost,
     step: HostStep,
     observed: ReachedHost,
     template: ConnectedHost | null,
-    inspections?: Inspections,
   ): Promise<StepResult>;
   /** Finds what would go wrong in a `prepare-service` step. Changes nothing, and works while the old role runs. */
   checkConfig(
@@ -59,7 +57,7 @@ export interface Runtime {
     template: ConnectedHost | null,
   ): Promise<Known<StartEvidence>>;
   /** Checks the data that a recovery would start from. Changes nothing, and works while the server is stopped. */
-  inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
+  inspectDatastore(own: ConnectedHost, query: DatastoreQuery): Promise<Known<SourceEvidence>>;
   /** Lists what a former server has left on an agent. Changes nothing. */
   listKeys(own: ConnectedHost): Promise<Known<LeftoverKeys>>;
   /** What a new container does to the node's files. Changes nothing, and works while the old role runs. */

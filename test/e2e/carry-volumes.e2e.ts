@@ -63,10 +63,9 @@ async function agent({ serverData = 'server', serverVolume = {} } = {}) {
   const connection = connector.connect('n1', host.connection);
   const attempt = async (action: HostAction, through: Connection = connection) =>
     runtime.executeStep(
-      through,
-      host,
+      { connection: through, host },
       { host: 'n1', why: '', ...action },
-      await runtime.observe(connection, host),
+      await runtime.observe({ connection, host }),
       null,
     );
   const start = (role: Role) => compose('up', '--detach', `k3s-${role}`);

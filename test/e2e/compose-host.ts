@@ -1,5 +1,6 @@
 import type { Host, Role } from '../../src/fleet/fleet.js';
 import { compose } from '../../src/hosts/compose/runtime.js';
+import { asFailure } from '../../src/hosts/remote/command.js';
 import type { ConnectedHost } from '../../src/hosts/runtime.js';
 import type { Connection, Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
@@ -43,7 +44,7 @@ export class ComposeHost {
   }
 
   async observe(): Promise<ReachedHost> {
-    const observed = await compose.observe(this.#connection, this.#host);
+    const observed = await compose.observe(this.peer);
     if (observed.kind !== 'reached') throw new Error(observed.message);
     return observed;
   }
@@ -70,13 +71,9 @@ export class ComposeHost {
   /** Executes one step and returns its failure, or null. */
   async try(action: HostAction, observed?: ReachedHost): Promise<string | null> {
     const step = { host: this.#host.name, why: '', ...action };
-    const result = await compose.executeStep(
-      this.#connection,
-      this.#host,
-      step,
-      observed ?? (await this.observe()),
-      null,
-    );
+    const result = await compose
+      .executeStep(this.peer, step, observed ?? (await this.observe()), null)
+      .catch(asFailure);
     return result.ok ? null : result.reason;
   }
 

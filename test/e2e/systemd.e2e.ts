@@ -55,7 +55,7 @@ async function reach(testFleet: Fleet): Promise<(name: string) => Reached> {
 }
 
 async function observe({ connection, host, inspections }: Reached): Promise<ReachedHost> {
-  const seen = await systemd.observe(connection, host, inspections);
+  const seen = await systemd.observe({ connection, host, inspections });
   if (seen.kind !== 'reached') throw new Error(seen.message);
   return seen;
 }
@@ -71,14 +71,7 @@ async function states(reached: Reached): Promise<Record<Role, string>> {
 async function execute(reached: Reached, steps: readonly HostAction[], like: Reached | null = null): Promise<void> {
   const seen = await observe(reached);
   for (const step of steps) {
-    const result = await systemd.executeStep(
-      reached.connection,
-      reached.host,
-      { ...step, host: reached.host.name, why: '' },
-      seen,
-      like,
-    );
-    if (!result.ok) throw new Error(`${step.action}: ${result.reason}`);
+    await systemd.executeStep(reached, { ...step, host: reached.host.name, why: '' }, seen, like);
   }
 }
 

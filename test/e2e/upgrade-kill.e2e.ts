@@ -1,6 +1,8 @@
 // Kills the upgrade of one systemd host before each of its changes, then has systemd start both units.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
+import { asFailure } from '../../src/hosts/remote/command.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/state/observed/host.js';
@@ -48,10 +50,17 @@ function connect(prelude = ''): Connection {
   };
 }
 
-const observe = async () => (await systemd.observe(connect(), HOST)) as ReachedHost;
+const observe = async () => (await systemd.observe({ connection: connect(), host: HOST })) as ReachedHost;
 const attemptedChanges = async () => (await machine.run('cat /run/changes')).trim().split('\n');
 const installGuards = (seen: ReachedHost, prelude = '') =>
-  systemd.executeStep(connect(prelude), HOST, { action: 'install-guards', host: HOST.name, why: '' }, seen, null);
+  systemd
+    .executeStep(
+      { connection: connect(prelude), host: HOST },
+      { action: 'install-guards', host: HOST.name, why: '' },
+      seen,
+      null,
+    )
+    .catch(asFailure);
 
 /** Both units are enabled, so systemd keeps their old definitions until it is reloaded. */
 async function adopt(format: Format, role: Role): Promise<void> {

@@ -85,7 +85,7 @@ const manifests = async (): Promise<readonly string[]> =>
 
 stage("role taints are read from a container's configuration and arguments", async () => {
   const taints = ['node-role.kubernetes.io/etcd:NoSchedule', 'CriticalAddonsOnly=true:NoExecute'];
-  expect(await compose.observe(peer.connection, peer.host)).toMatchObject({
+  expect(await compose.observe(peer)).toMatchObject({
     services: { value: { server: { taints } } },
     nodePasswords: [],
   });
@@ -118,7 +118,9 @@ stage("the check reports a static pod that names the peer, and a promotion copie
   );
   await host.machine.run('rm /opt/peer/data/agent/pod-manifests/router.yaml');
   expect(await compose.checkConfig({ connection, host: own }, PREPARE, peer)).toEqual(known([]));
-  expect(await compose.executeStep(connection, own, PREPARE, await host.observe(), peer)).toEqual({ ok: true });
+  expect(await compose.executeStep({ connection, host: own }, PREPARE, await host.observe(), peer)).toEqual({
+    ok: true,
+  });
   expect((await manifests()).filter((path) => !path.includes('.demoted'))).toEqual([
     'agent/pod-manifests/kube-vip.yaml',
     'server/manifests/traefik.yaml.skip',

@@ -75,7 +75,7 @@ test.each([
 ])('a fence before $situation marks the host as checked: $isChecked', async ({ files, isChecked }) => {
   const { connection, host } = await hostWith({ files });
   const step = { action: 'write-role', role: 'nobody', host: host.name, why: '' } as const;
-  expect(await systemd.executeStep(connection, host, step, {} as ReachedHost, null)).toEqual({ ok: true });
+  expect(await systemd.executeStep({ connection, host }, step, {} as ReachedHost, null)).toEqual({ ok: true });
   expect((await inspectMachine(connection, host)).files.has(CHECKED)).toBe(isChecked);
 });
 

@@ -5,7 +5,7 @@ import { quote } from '../../text/quoting.js';
 import { describeFailure } from '../remote/command.js';
 import type { Runtime } from '../runtime.js';
 import { FILE_FUNCTIONS, overrideText } from './files.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { observe } from './observe.js';
 import { INSTALLED_ENTRYPOINT, mayReplaceEntrypoint, type Project, projectPreamble } from './project.js';
 import { compose } from './runtime.js';
@@ -16,13 +16,13 @@ const SCRIPT = 'node-entrypoint.sh';
 export const composeWithEntrypoint: Runtime = {
   ...compose,
 
-  observe: (connection, host, inspections) => observe(connection, host, inspections, true),
+  observe: (own) => observe(own, true),
 
-  async executeStep(connection, host, step, observed, template, inspections) {
-    const result = await compose.executeStep(connection, host, step, observed, template, inspections);
+  async executeStep(own, step, observed, template) {
+    const { connection, host } = own;
+    const result = await compose.executeStep(own, step, observed, template);
     if (!result.ok || step.action !== 'install-guards') return result;
     const project = await inspectProject({ connection, host });
-    if (isUnreachable(project)) return failed(project.message);
     const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
     const script = isWanted ? installScript(project) : restoreScript(project);
     const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);

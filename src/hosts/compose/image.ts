@@ -20,7 +20,7 @@ import { parseTokenDigest, TOKEN_DIGEST } from '../probes/token-digest.js';
 import { describeFailure } from '../remote/command.js';
 import type { ConnectedHost, StartRequest } from '../runtime.js';
 import { composeCommand } from './advice.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { currentContainer, type Project, projectPreamble } from './project.js';
 import { type ImageUpgrade, selectImageScript, stageImageCommand, stageImageScript } from './upgrade-image.js';
 
@@ -37,8 +37,6 @@ type Inspection = StartEvidence & { readonly image: ImageEvidence };
 /** Reads the image and the token that a service will start with. No node container is touched. */
 export async function inspectStart(target: ConnectedHost, request: StartRequest): Promise<Known<StartEvidence>> {
   const project = await inspectProject(target);
-  // The reason becomes part of another sentence, so it loses its full stop.
-  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const service = project.definitions[request.step.role]?.service;
   // The configuration check reports a missing service.
   if (service === undefined) return known({ image: null, token: null });

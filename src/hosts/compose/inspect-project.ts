@@ -8,7 +8,7 @@ import { OVERRIDE } from '../../fleet/tools/collection-override.js';
 import type { Unreachable } from '../../state/observed/host.js';
 import { quote } from '../../text/quoting.js';
 import { INSPECT_FORMAT_1, readFormat1 } from '../format-migration/compose.js';
-import { confirmingTimeouts, describeFailure } from '../remote/command.js';
+import { confirmingTimeouts, describeFailure, HostError } from '../remote/command.js';
 import { firstLine } from '../remote/output.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
@@ -27,14 +27,11 @@ import {
 
 export const PROJECT_SECONDS = 60;
 
-/** Whether an inspection has failed. */
-export function isUnreachable(result: Project | Unreachable): result is Unreachable {
-  return 'kind' in result;
-}
-
-/** Like `readProject`, except that a status reuses the project that it has observed. */
-export async function inspectProject(own: ConnectedHost): Promise<Project | Unreachable> {
-  return own.inspections?.project ?? readProject(own);
+/** Like `readProject`, except that a status reuses the project that it has observed, and a failure is thrown. */
+export async function inspectProject(own: ConnectedHost): Promise<Project> {
+  const project = own.inspections?.project ?? (await readProject(own));
+  if ('kind' in project) throw new HostError(project.message);
+  return project;
 }
 
 /** Always asks the host. Only an `Unreachable` has the key `kind`, by which callers tell the two results apart. */

@@ -3,7 +3,7 @@
 
 import { dockerCommand } from '../../fleet/fleet.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { type Known, known, unknown } from '../../state/observed/known.js';
+import { type Known, known } from '../../state/observed/known.js';
 import { type ConfigProblem, configFailure } from '../../state/role-change/config-problem.js';
 import {
   checkDataDirectory,
@@ -12,9 +12,9 @@ import {
   setManifestsAside,
 } from '../data-directory/manifests.js';
 import { checkSnapshotDir, listSnapshotFiles } from '../probes/snapshot-files.js';
+import { HostError } from '../remote/command.js';
 import type { ConnectedHost, PrepareStep } from '../runtime.js';
-import { HostError } from '../systemd/commands.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, type Project } from './project.js';
 
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
@@ -36,7 +36,6 @@ function dataDirectoryIn({ host, connection }: ConnectedHost, container: Contain
 /** Throws a HostError if the project cannot be inspected or used. */
 async function requireProject(peer: ConnectedHost): Promise<Project> {
   const project = await inspectProject(peer);
-  if (isUnreachable(project)) throw new HostError(project.message);
   const error = project.dockerError ?? project.composeError;
   if (error !== null) throw new HostError(`The Compose project on ${peer.host.name} cannot be used: ${error}.`);
   return project;
@@ -54,18 +53,13 @@ export async function moveManifests(
   step: PrepareStep,
   template: ConnectedHost | null,
 ): Promise<StepResult> {
-  try {
-    const [{ containers }, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
-    const container = containers.server ?? containers.agent;
-    if (container === null) return failed(`Compose did not create a k3s container on ${own.host.name}.`);
-    const directory = dataDirectoryIn(own, container);
-    if (step.role === 'agent') await setManifestsAside(directory, peer);
-    else if (peer !== null) await copyManifests(directory, peer, step.wasServer === true);
-    return OK;
-  } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    return failed(`The manifests could not be moved. ${error.message}`);
-  }
+  const [{ containers }, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
+  const container = containers.server ?? containers.agent;
+  if (container === null) return failed(`Compose did not create a k3s container on ${own.host.name}.`);
+  const directory = dataDirectoryIn(own, container);
+  if (step.role === 'agent') await setManifestsAside(directory, peer);
+  else if (peer !== null) await copyManifests(directory, peer, step.wasServer === true);
+  return OK;
 }
 
 /** The Compose files configure both roles, so only the service's existence and the data directory need checking. */
@@ -75,22 +69,17 @@ export async function checkProject(
   template: ConnectedHost | null,
 ): Promise<Known<readonly ConfigProblem[]>> {
   if (step.toEtcd) return known([]);
-  try {
-    const [project, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
-    const { containers, definitions } = project;
-    if (definitions[step.role] === null) {
-      const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
-      return known([configFailure('no-template', evidence, 'Add that service.')]);
-    }
-    const container = containers.server ?? containers.agent;
-    return known([
-      ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
-      ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
-    ]);
-  } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    return unknown(error.message);
+  const [project, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
+  const { containers, definitions } = project;
+  if (definitions[step.role] === null) {
+    const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
+    return known([configFailure('no-template', evidence, 'Add that service.')]);
   }
+  const container = containers.server ?? containers.agent;
+  return known([
+    ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
+    ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
+  ]);
 }
 
 /**

@@ -3,11 +3,10 @@
 
 import type { Host } from '../../fleet/fleet.js';
 import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
-import type { Inspections } from '../inspections.js';
 import { confirmingTimeouts } from '../remote/command.js';
-import type { Connection } from '../ssh/connection.js';
+import type { ConnectedHost } from '../runtime.js';
 import { locateDatastore } from './datastore.js';
-import { asUnreachable, isUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';
+import { asUnreachable, PROJECT_SECONDS, readProject } from './inspect-project.js';
 import { buildObservation, isUnprobed } from './observation.js';
 import { parseProbe, probeScript, volumeProbeScript } from './probe.js';
 import {
@@ -26,14 +25,13 @@ const ATTEMPTS = 3;
  * set if installing the guards may replace the services' entrypoint (see entrypoint.ts).
  */
 export async function observe(
-  connection: Connection,
-  host: Host,
-  inspections?: Inspections,
+  own: ConnectedHost,
   managesEntrypoint = false,
   attempts = ATTEMPTS,
 ): Promise<HostObservation> {
-  const project = await readProject({ connection, host, inspections });
-  if (isUnreachable(project)) return project;
+  const { connection, host, inspections } = own;
+  const project = await readProject(own);
+  if ('kind' in project) return project;
   inspections?.recordProject(project);
   const replacesEntrypoint = managesEntrypoint && mayReplaceEntrypoint(project);
   if (project.dockerError !== null) return buildObservation(host, project, '', replacesEntrypoint);
@@ -45,7 +43,7 @@ export async function observe(
   const result = await confirmingTimeouts(connection).run(script, '', PROJECT_SECONDS);
   if (result.kind !== 'done') return asUnreachable(host, result);
   const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
-  if (hasExited && attempts > 1) return observe(connection, host, inspections, managesEntrypoint, attempts - 1);
+  if (hasExited && attempts > 1) return observe(own, managesEntrypoint, attempts - 1);
   for (const each of containers) inspections?.memory.rememberDefinition(each, result.stdout);
 
   const observed = buildObservation(host, project, [result.stdout, ...remembered].join('\n'), replacesEntrypoint);

@@ -10,14 +10,13 @@ import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import { locateDatastore } from './datastore.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, instanceOf, isUp, type Project, projectPreamble } from './project.js';
 
 const FUNCTIONS = remoteScript('hosts/compose/purge-keys.sh', { ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
 
 export async function listKeys(own: ConnectedHost): Promise<Known<LeftoverKeys>> {
   const project = await inspectProject(own);
-  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const found = await runOnServerFiles(own, project, null);
   if (found.kind === 'unknown' || found.value.paths.length === 0) return found;
   // The server's service stays in the project, and takes its token from there.
@@ -32,7 +31,6 @@ export async function purgeKeys(
   observed: ReachedHost,
 ): Promise<StepResult> {
   const project = await inspectProject(own);
-  if (isUnreachable(project)) return failed(project.message);
   const { server } = project.containers;
   const before = valueOr(observed.services, null)?.server;
   if (server !== null && isUp(server)) {

@@ -17,10 +17,11 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
+import { asUnknown } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { ConnectedHost } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, isUp, projectPreamble, ROLE_MOUNT } from './project.js';
 
 const WRAPPER = 'reset-container.sh';
@@ -36,7 +37,6 @@ interface Server {
 
 async function findServer(own: ConnectedHost): Promise<Known<Server>> {
   const project = await inspectProject(own);
-  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const [definition, container] = [project.definitions.server, project.containers.server];
   if (definition === null || container === null)
     return unknown(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');
@@ -70,7 +70,7 @@ export async function inspectDatastore(own: ConnectedHost, query: DatastoreQuery
 }
 
 export async function changeDatastore(own: ConnectedHost, step: DatastoreAction): Promise<StepResult> {
-  const found = await findServer(own);
+  const found = await findServer(own).catch(asUnknown);
   if (found.kind === 'unknown') return failed(`The datastore cannot be reached: ${found.why}.`);
   const server = found.value;
   const run = async (script: string): Promise<StepResult> =>

@@ -6,12 +6,12 @@ import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { describeFailure } from '../remote/command.js';
+import { describeFailure, onHostError } from '../remote/command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import type { Result } from '../ssh/connection.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
-import { inspectProject, isUnreachable } from './inspect-project.js';
+import { inspectProject } from './inspect-project.js';
 import { checkProject, moveManifests } from './manifests.js';
 import { observe } from './observe.js';
 import { HOLDER_FILE, projectDirectory, projectPreamble } from './project.js';
@@ -37,10 +37,9 @@ export const compose: Runtime = {
 
   checkConfig: checkProject,
 
-  inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
+  inspectDatastore: ({ connection, host }, query) => inspectDatastore({ connection, host }, query),
 
-  async executeStep(connection, host, step, observed, template, inspections) {
-    const own = { connection, host, inspections };
+  async executeStep(own, step, observed, template) {
     switch (step.action) {
       case 'write-role':
         return step.role === 'nobody' ? fence(own, observed) : writeRole(own, step.role, observed);
@@ -48,7 +47,7 @@ export const compose: Runtime = {
         return carryVolumes(own, step.role, observed);
       case 'write-identity': {
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
-        const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(host)}`;
+        const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
         return runInProject(own, writeRoleFilesScript({ cluster: step.identity }) + recordServers);
       }
       case 'mark-recovery':
@@ -84,7 +83,6 @@ async function inspectAndExecute(
   const changesGuards = step.action === 'install-guards' || step.action === 'remove-guards';
   if (changesGuards) own.inspections?.memory.forget();
   let project = await inspectProject(own);
-  if (isUnreachable(project)) return failed(project.message);
 
   // A project in an earlier stored format is upgraded before its guards change.
   const upgrade = changesGuards ? upgradeScript(project) : '';
@@ -93,19 +91,19 @@ async function inspectAndExecute(
     if (!upgraded.ok) return upgraded;
     // The upgrade can shift the line numbers of .env.
     project = await inspectProject(own);
-    if (isUnreachable(project)) return failed(project.message);
   }
 
   const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
-  if (peer !== null && isUnreachable(peer)) return failed(peer.message);
   const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
   const result = 'script' in work ? await runInProject(own, work.script, work.seconds) : work.result;
   if (!result.ok || step.action !== 'prepare-service') return result;
 
   // A server that keeps its datastore also keeps its manifests.
   const keepsDatastore = step.role === 'server' && valueOr(observed.datastore, null) !== 'none';
-  return keepsDatastore ? OK : moveManifests(own, step, template);
+  return keepsDatastore ? OK : moveManifests(own, step, template).catch(notMoved);
 }
+
+const notMoved = onHostError(({ message }) => failed(`The manifests could not be moved. ${message}`));
 
 /** Empties the role file, after recording which role has the node's volumes. */
 async function fence({ connection, host }: ConnectedHost, observed: ReachedHost): Promise<StepResult> {

@@ -5,10 +5,10 @@
 
 import { type ConfigProblem, configFailure } from '../../state/role-change/config-problem.js';
 import { quote } from '../../text/quoting.js';
+import { run } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { PrepareStep } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
-import { run } from '../systemd/commands.js';
 import { AGENT_PODS, ETCD_DIRECTORY } from './paths.js';
 import { DIRECTORY_FUNCTIONS } from './set-datastore-aside.js';
 

@@ -1,6 +1,6 @@
 // Upgrades a systemd host from stored format 1. See docs/development/compatibility.md.
 
-import { run } from '../systemd/commands.js';
+import { run } from '../remote/command.js';
 import { filesOf, valueOfFlag } from '../systemd/config/service-settings.js';
 import type { TextFile } from '../systemd/config/settings-files.js';
 import { ensureFiles } from '../systemd/files.js';

@@ -9,10 +9,9 @@ import type { DatastoreEvidence } from '../../state/observed/status-evidence.js'
 import { type ConfigProblem, configFailure } from '../../state/role-change/config-problem.js';
 import { quote } from '../../text/quoting.js';
 import type { DataDirectory } from '../data-directory/manifests.js';
-import { describeFailure } from '../remote/command.js';
+import { describeFailure, run } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { Connection } from '../ssh/connection.js';
-import { run } from '../systemd/commands.js';
 
 /** Listing the directory of a stopped container streams its content. */
 const SNAPSHOT_LIST_SECONDS = 120;

@@ -1,8 +1,8 @@
 // Reads and writes text files on a systemd host.
 
+import { run } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { Connection } from '../ssh/connection.js';
-import { run } from './commands.js';
 import { asPrivate, holdsSecret } from './config/secrets.js';
 import type { TextFile } from './config/settings-files.js';
 import { type Machine, ROLE_DIRECTORY } from './machine.js';

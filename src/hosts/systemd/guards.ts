@@ -9,7 +9,7 @@ import { quoteWords } from '../../text/quoting.js';
 import { isReleased } from '../format-migration/released.js';
 import { needsUpgrade, upgrade } from '../format-migration/systemd.js';
 import { RECOVERY_FILES } from '../recovery/files.js';
-import { HostError, run } from './commands.js';
+import { HostError, run } from '../remote/command.js';
 import type { TextFile } from './config/settings-files.js';
 import { ensureFiles } from './files.js';
 import { inspectMachine } from './inspect.js';

@@ -11,11 +11,10 @@ import { AGENT_PODS, DATASTORE_PATHS, DEMOTED_DATASTORE } from '../data-director
 import { K3S_CONTAINERD, podFunctions } from '../pods/pod-processes.js';
 import { nodeFactsFunction } from '../probes/node-facts.js';
 import { RESET_JOB } from '../recovery/datastore.js';
-import { confirmingTimeouts } from '../remote/command.js';
+import { confirmingTimeouts, HostError } from '../remote/command.js';
 import { maskTrailingText, rememberSecret } from '../remote/redact-secrets.js';
 import { remoteScript } from '../remote/script.js';
 import type { Connection } from '../ssh/connection.js';
-import { HostError } from './commands.js';
 import { DEFAULT_CONFIG, findContainerdSocket, settingsOf, valueOfFlag } from './config/service-settings.js';
 import {
   type K3sService,

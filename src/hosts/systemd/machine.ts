@@ -1,6 +1,6 @@
 import type { Host, Role } from '../../fleet/fleet.js';
+import { run } from '../remote/command.js';
 import type { Connection } from '../ssh/connection.js';
-import { run } from './commands.js';
 import type { K3sService, TextFile } from './config/settings-files.js';
 
 /** Holds the role file and fleet-role's other state. The collection exadev.github_runner uses the same directory. */

@@ -1,11 +1,11 @@
 // Lists and deletes the cluster keys that a former server has left on a systemd agent. ../purge-keys.sh does both.
 
-import { type Known, unknown } from '../../state/observed/known.js';
+import type { Known } from '../../state/observed/known.js';
 import type { LeftoverKeys } from '../../state/purge-keys.js';
 import { quote } from '../../text/quoting.js';
 import { ADMIN_KUBECONFIG, keysArguments, LIST_SECONDS, PURGE_SECONDS, parseKeys } from '../purge-keys.js';
+import { HostError, run } from '../remote/command.js';
 import type { ConnectedHost } from '../runtime.js';
-import { HostError, run } from './commands.js';
 import { valueOfFlag } from './config/service-settings.js';
 import { inspectMachine } from './inspect.js';
 import { CONFIG_DIRECTORY, type Machine } from './machine.js';
@@ -16,12 +16,7 @@ export async function listKeys({ connection, host }: ConnectedHost): Promise<Kno
   // Most agents have never been servers, and one command shows that.
   const found = await list(`sh ${keysArguments(host.dataDir, null)}`);
   if (found.kind === 'unknown' || found.value.paths.length === 0) return found;
-  try {
-    return await list(scriptFor(await inspectMachine(connection, host), null));
-  } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    return unknown(error.message.replace(/\.$/, ''));
-  }
+  return list(scriptFor(await inspectMachine(connection, host), null));
 }
 
 export async function purgeKeys(machine: Machine, confirmed: readonly string[]): Promise<void> {

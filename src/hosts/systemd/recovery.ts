@@ -16,8 +16,8 @@ import {
   parseInspection,
   RESET_JOB,
 } from '../recovery/datastore.js';
+import { HostError } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
-import { HostError } from './commands.js';
 import { valueOfFlag } from './config/service-settings.js';
 import { type K3sService, quoteUnitWord } from './config/settings-files.js';
 import { unitVariables } from './config/unit-variables.js';

@@ -1,21 +1,15 @@
-import type { Host, Role } from '../../fleet/fleet.js';
+import type { Role } from '../../fleet/fleet.js';
 import { assertNever } from '../../messages/errors.js';
 import type { RoleFile } from '../../operations/host-files.js';
-import type { HostAction, Step } from '../../operations/step.js';
-import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import type { HostAction } from '../../operations/step.js';
+import { OK } from '../../operations/step-result.js';
 import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
-import { type Known, known, unknown } from '../../state/observed/known.js';
-import type { StartEvidence } from '../../state/observed/preflight-evidence.js';
-import type { SourceEvidence } from '../../state/recovery/request.js';
-import type { ConfigProblem } from '../../state/role-change/config-problem.js';
+import { known } from '../../state/observed/known.js';
 import { UNAFFECTED_STORAGE } from '../../state/volumes.js';
 import { protectSecrets, readableSecrets, secretsCheckedFile } from '../format-migration/readable-secrets.js';
-import type { Inspections } from '../inspections.js';
-import type { DatastoreQuery } from '../recovery/datastore.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import type { ConnectedHost, PrepareStep, StartRequest } from '../runtime.js';
-import type { Connection } from '../ssh/connection.js';
-import { HostError } from './commands.js';
+import { HostError, onHostError } from '../remote/command.js';
+import type { ConnectedHost, Runtime } from '../runtime.js';
 import { filesOf } from './config/service-settings.js';
 import { ensureFiles } from './files.js';
 import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgradeIfNeeded } from './guards.js';
@@ -36,68 +30,35 @@ import { newRoleToken, restartToken } from './start-token.js';
 import { type Installation, inspectBinary, installBinary } from './upgrade-binary.js';
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
-export const systemd = {
-  observe,
+export const systemd: Runtime = {
+  observe: (own) =>
+    observe(own).catch(
+      onHostError((error) => error.unreachable ?? unknownObservation(error.message, own.host.dataDir)),
+    ),
 
-  async executeStep(
-    connection: Connection,
-    host: Host,
-    step: Step & HostAction,
-    observed: ReachedHost,
-    peer: ConnectedHost | null,
-  ): Promise<StepResult> {
-    try {
-      const templateFor = (role: Role): Promise<Machine | null> => inspectTemplate(peer, role);
-      await executeAction(await inspectMachine(connection, host), step, observed, templateFor);
-      return OK;
-    } catch (error) {
-      if (!(error instanceof HostError)) throw error;
-      return failed(error.message);
-    }
+  async executeStep({ connection, host }, step, observed, peer) {
+    await executeAction(await inspectMachine(connection, host), step, observed, (role) => inspectTemplate(peer, role));
+    return OK;
   },
 
-  async inspectStart(
-    own: ConnectedHost,
-    request: StartRequest,
-    peer: ConnectedHost | null,
-  ): Promise<Known<StartEvidence>> {
+  async inspectStart(own, request, peer) {
     const { step } = request;
-    try {
-      if (step.action !== 'prepare-service') {
-        const machine = await inspectMachine(own.connection, own.host);
-        const binary = await inspectBinary(describeInstallation(machine, step.role), request);
-        return known({ image: null, ...(await restartToken(machine, step.role)), binary });
-      }
-      const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
-      return known({ image: null, ...(await newRoleToken(machine, step, template)) });
-    } catch (error) {
-      if (!(error instanceof HostError)) throw error;
-      return unknown(error.message.replace(/\.$/, ''));
+    if (step.action !== 'prepare-service') {
+      const machine = await inspectMachine(own.connection, own.host);
+      const binary = await inspectBinary(describeInstallation(machine, step.role), request);
+      return known({ image: null, ...(await restartToken(machine, step.role)), binary });
     }
+    const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
+    return known({ image: null, ...(await newRoleToken(machine, step, template)) });
   },
 
-  async checkConfig(
-    own: ConnectedHost,
-    step: PrepareStep,
-    peer: ConnectedHost | null,
-  ): Promise<Known<readonly ConfigProblem[]>> {
-    try {
-      const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
-      return known(await checkPreparation(machine, step, template));
-    } catch (error) {
-      if (!(error instanceof HostError)) throw error;
-      return unknown(error.message);
-    }
+  async checkConfig(own, step, peer) {
+    const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
+    return known(await checkPreparation(machine, step, template));
   },
 
-  async inspectDatastore(connection: Connection, host: Host, query: DatastoreQuery): Promise<Known<SourceEvidence>> {
-    try {
-      return await inspectDatastore(await inspectMachine(connection, host), query);
-    } catch (error) {
-      if (!(error instanceof HostError)) throw error;
-      return unknown(error.message.replace(/\.$/, ''));
-    }
-  },
+  inspectDatastore: async ({ connection, host }, query) =>
+    inspectDatastore(await inspectMachine(connection, host), query),
 
   listKeys,
 
@@ -105,22 +66,17 @@ export const systemd = {
   inspectStorage: async () => known(UNAFFECTED_STORAGE),
   listLeftoverVolumes: async () => known([]),
 
-  execPrefix: (): readonly string[] => [],
+  execPrefix: () => [],
 };
 
-async function observe(connection: Connection, host: Host, inspections?: Inspections): Promise<HostObservation> {
-  try {
-    const machine = await inspectMachine(connection, host);
-    inspections?.recordMachine(machine);
-    return {
-      ...buildObservation(machine),
-      agentCommands: agentCommands(machine),
-      readableSecrets: await readableSecrets(machine),
-    };
-  } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    return error.unreachable ?? unknownObservation(error.message, host.dataDir);
-  }
+async function observe({ connection, host, inspections }: ConnectedHost): Promise<HostObservation> {
+  const machine = await inspectMachine(connection, host);
+  inspections?.recordMachine(machine);
+  return {
+    ...buildObservation(machine),
+    agentCommands: agentCommands(machine),
+    readableSecrets: await readableSecrets(machine),
+  };
 }
 
 /** Preflight checks that run at the same time share one inspection. */

@@ -11,12 +11,11 @@ import { valueOr } from '../../state/observed/known.js';
 import type { BinaryEvidence, BinaryObstacle } from '../../state/observed/preflight-evidence.js';
 import { quote } from '../../text/quoting.js';
 import { installedVersion } from '../probes/preflight.js';
-import { describeFailure } from '../remote/command.js';
+import { CommandError, describeFailure, HostError, run } from '../remote/command.js';
 import { remoteScript } from '../remote/script.js';
 import type { StartRequest } from '../runtime.js';
 import type { Connection } from '../ssh/connection.js';
 import { parseArchitecture } from '../upgrade/releases.js';
-import { CommandError, HostError, run } from './commands.js';
 
 /** The k3s binary that a unit starts. */
 export interface Installation {

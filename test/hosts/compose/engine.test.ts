@@ -66,7 +66,7 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
     bin,
     scripts,
     write,
-    observe: () => observe({ run }, host),
+    observe: () => observe({ connection: { run }, host }),
     async listen(path: string) {
       const server = createServer().listen(join(home, path));
       onTestFinished(() => void server.close());

@@ -74,7 +74,7 @@ describe('the critical flags of a server that has no container yet', () => {
     ['another entrypoint than the agent has', { script: COLLECTION, defined: '/other' }, null],
   ])('with %s', async (_, setup, args) => {
     const { host, connection } = await composeHost(setup);
-    const { server } = (await compose.observe(connection, host)).services.value;
+    const { server } = (await compose.observe({ connection, host })).services.value;
     expect(server.criticalFlags).toEqual(args === null ? undefined : parseCriticalFlags(args.split(' ')));
   });
 });
@@ -92,23 +92,23 @@ describe('an entrypoint without guards', () => {
     ['while a replacement is pending', composeWithEntrypoint, { defined: INSTALLED }],
   ])("in the collection's project asks only for an update %s", async (_, runtime, setup) => {
     const { host, connection, dir } = await composeHost({ script, env, ...setup });
-    const observed = await runtime.observe(connection, host);
+    const observed = await runtime.observe({ connection, host });
     expect(observed.obstacle).toMatch(/ignores the role file\. Update the collection .* and run its playbook\.$/);
-    await runtime.executeStep(connection, host, INSTALL, { ...observed, obstacle: null }, null);
+    await runtime.executeStep({ connection, host }, INSTALL, { ...observed, obstacle: null }, null);
     expect(existsSync(join(dir, 'fleet-role.d/node-entrypoint.sh'))).toBe(false);
   });
 
   test('in another project is replaced with install-guards: always', async () => {
     const { host, connection, dir } = await composeHost({ script });
-    const observed = await composeWithEntrypoint.observe(connection, host);
+    const observed = await composeWithEntrypoint.observe({ connection, host });
     expect(observed).toMatchObject({ obstacle: null, hasGuards: false });
-    await composeWithEntrypoint.executeStep(connection, host, INSTALL, observed, null);
+    await composeWithEntrypoint.executeStep({ connection, host }, INSTALL, observed, null);
     expect(readFileSync(join(dir, 'fleet-role.d/node-entrypoint.sh'), 'utf8')).toBe(OURS);
   });
 
   test("that an earlier release has replaced in the collection's project stays replaced", async () => {
     const { host, connection } = await composeHost({ script: OURS, env, running: INSTALLED });
     for (const runtime of [compose, composeWithEntrypoint])
-      expect(await runtime.observe(connection, host)).toMatchObject({ obstacle: null, hasGuards: true });
+      expect(await runtime.observe({ connection, host })).toMatchObject({ obstacle: null, hasGuards: true });
   });
 });

@@ -46,7 +46,7 @@ async function composeHost(overrides = {}) {
   const inspections = new Inspections();
   const look = async () => {
     write({ calls: '' });
-    const observed = await observe({ run }, host, inspections);
+    const observed = await observe({ connection: { run }, host, inspections });
     // On a slow machine, the watchdog of `docker ps` also starts the CLI.
     return { observed, calls: readFileSync(join(dir, 'calls'), 'utf8').match(/^\w+/gm) };
   };

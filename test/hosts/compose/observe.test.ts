@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
-import { observe } from '../../../src/hosts/compose/observe.js';
+import { compose } from '../../../src/hosts/compose/runtime.js';
 import { staleServerSettings } from '../../../src/hosts/compose/server-settings.js';
 import { createHosts } from '../../../src/hosts/hosts.js';
 import { issue } from '../../helpers/certificates.js';
 import { factsFor } from '../../helpers/node-facts.js';
 import { desiredOf } from '../../model/run.js';
+
+const observe = (connection, host) => compose.observe({ connection, host });
 
 const CONTAINER = {
   id: 'a1',

@@ -35,8 +35,7 @@ async function server(docker: string, variables = {}) {
     read: (name: string) => readFileSync(join(dir, 'fleet-role.d', name), 'utf8'),
     execute: (step) =>
       compose.executeStep(
-        { run },
-        host,
+        { connection: { run }, host },
         { ...step, host: 'n1' },
         { services: SERVICES, datastore: known('none') },
         null,

@@ -57,7 +57,8 @@ async function agent({ env = OLD_ENV, project = BUILT, images = { node: OLD } as
       const evidence = await compose.inspectStart({ connection: { run }, host }, request, null);
       return checkImages(null, [{ host: { name: 'n1' }, role: 'agent', version, evidence }], new Map());
     },
-    restart: (version = NEW) => compose.executeStep({ run }, host, step(version), { services: known({}) }, null),
+    restart: (version = NEW) =>
+      compose.executeStep({ connection: { run }, host }, step(version), { services: known({}) }, null),
     state: () => ({
       env: read('.env'),
       images: Object.fromEntries(readdirSync(join(dir, 'images')).map((name) => [name, read(`images/${name}`).trim()])),

@@ -120,7 +120,10 @@ test.each([
   { check: { kind: 'unreachable', message: 'The connection was lost.' }, kind: 'unreachable' },
 ])('after an inspection times out, a host whose next command is $check.kind is $kind', async ({ check, kind }) => {
   const results = [{ kind: 'timed-out', seconds: 30 }, check];
-  const observed = await systemd.observe({ run: async () => results.shift() }, { dataDir: '/var/lib/rancher/k3s' });
+  const observed = await systemd.observe({
+    connection: { run: async () => results.shift() },
+    host: { dataDir: '/var/lib/rancher/k3s' },
+  });
   expect({ kind: observed.kind, answersSsh: observed.answersSsh }).toEqual({ kind });
 });
 

@@ -18,7 +18,7 @@ import type { ReachedHost } from '../../../state/observed/host.js';
 import { valueOr } from '../../../state/observed/known.js';
 import { quote } from '../../../text/quoting.js';
 import { capitalize } from '../../../text/sentences.js';
-import { describeFailure } from '../../remote/command.js';
+import { asUnknown, describeFailure } from '../../remote/command.js';
 import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
 import { BUILD_SECONDS } from '../image.js';
@@ -60,7 +60,7 @@ async function copy(own: ConnectedHost, role: Role, before: ReachedHost): Promis
   return withContainer(own, role, async (container) => {
     const staged = await run(own, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
     if (!staged.ok) return staged;
-    const after = await observe(own.connection, own.host, own.inspections);
+    const after = await observe(own);
     if (after.kind !== 'reached') return failed(after.message);
     if (after.services.kind === 'unknown') return notCopied(after.services.why);
     if (after.roleFile !== 'nobody' || ROLES.some((each) => mayWrite(after, each) || mayHaveRun(before, after, each)))
@@ -127,7 +127,7 @@ async function withContainer(
   work: (container: StorageContainer) => Promise<StepResult>,
   mayCreate = true,
 ): Promise<StepResult> {
-  const layout = await readLayout(own, role);
+  const layout = await readLayout(own, role).catch(asUnknown);
   if (layout.kind === 'unknown') return notCopied(layout.why);
   const { container, project } = layout.value;
   if (container === null) return IDLE;

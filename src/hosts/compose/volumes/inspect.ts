@@ -12,7 +12,7 @@ import { describeFailure } from '../../remote/command.js';
 import { remoteScript } from '../../remote/script.js';
 import type { ConnectedHost } from '../../runtime.js';
 import { composeCommand } from '../advice.js';
-import { inspectProject, isUnreachable } from '../inspect-project.js';
+import { inspectProject } from '../inspect-project.js';
 import { CONTAINER_DATA_DIR, otherRole, type Project, projectPreamble } from '../project.js';
 import { leftoverCommand, reclaimCommand, runArguments, type StorageContainer } from './helper-container.js';
 import { type MountChange, mountChange, storagePlaces, survives, unchangedMounts } from './mounts.js';
@@ -35,7 +35,6 @@ interface Layout {
 /** The host's mounts for a change to `role`, or for a restart in it. */
 export async function readLayout(own: ConnectedHost, role: Role, isRestart = false): Promise<Known<Layout>> {
   const project = await inspectProject(own);
-  if (isUnreachable(project)) return unknown(project.message.replace(/\.$/, ''));
   const error = project.dockerError ?? project.composeError;
   const node = project.containers[otherRole(role)] ?? project.containers[role];
   if (error !== null || node === null) return unknown(error ?? 'the host has no k3s container');

@@ -1,6 +1,6 @@
 // Saves an agent's files before a promotion overwrites them, so that a rollback restores exactly that agent.
 
-import { HostError, run } from '../commands.js';
+import { HostError, run } from '../../remote/command.js';
 import type { TextFile } from '../config/settings-files.js';
 import { ensureFiles, readFiles } from '../files.js';
 import { type Machine, ROLE_DIRECTORY, systemctl } from '../machine.js';

@@ -6,9 +6,9 @@
 
 import { posix } from 'node:path';
 import { type ConfigProblem, configFailure } from '../../../state/role-change/config-problem.js';
+import { ConfigError } from '../../remote/command.js';
 import { maskTrailingText } from '../../remote/redact-secrets.js';
 import { sha256 } from '../../sha256.js';
-import { ConfigError } from '../commands.js';
 import { filesOf } from '../config/service-settings.js';
 import type { K3sService, SettingsFile, TextFile } from '../config/settings-files.js';
 import { digestOfFile } from '../files.js';

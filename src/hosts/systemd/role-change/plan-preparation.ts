@@ -14,8 +14,8 @@ import { type ConfigProblem, configFailure } from '../../../state/role-change/co
 import { checkCriticalFlags, type JoiningServer } from '../../../state/role-change/critical-flags.js';
 import type { DataDirectory } from '../../data-directory/manifests.js';
 import { checkSnapshotDir, customSnapshotDir } from '../../probes/snapshot-files.js';
+import { ConfigError } from '../../remote/command.js';
 import { redactSecrets, rememberSecret } from '../../remote/redact-secrets.js';
-import { ConfigError } from '../commands.js';
 import { planNamedFiles } from '../config/named-files.js';
 import { withoutSecretsInUnit } from '../config/secrets.js';
 import {

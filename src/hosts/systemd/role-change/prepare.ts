@@ -6,8 +6,8 @@ import type { ConfigProblem } from '../../../state/role-change/config-problem.js
 import { quoteWords } from '../../../text/quoting.js';
 import { checkDataDirectory, copyManifests, setManifestsAside } from '../../data-directory/manifests.js';
 import { DATASTORE_PATHS } from '../../data-directory/paths.js';
+import { ConfigError, HostError } from '../../remote/command.js';
 import type { PrepareStep } from '../../runtime.js';
-import { ConfigError, HostError } from '../commands.js';
 import { ensureFiles } from '../files.js';
 import { JOIN_FILE, type Machine, persistentUnits, systemctl } from '../machine.js';
 import { AGENT_BACKUP, restoreAgentBackup, saveAgentBackup } from './agent-backup.js';

@@ -30,7 +30,7 @@ test.each<[string, Setup]>([
   const problems = await problemsOf(setup);
   expect(problems).toMatchObject([{ severity: 'warning', evidence: expect.stringContaining(text) }]);
   const { connection, host } = await machineOf(2, 'agent', setup);
-  expect(await systemd.observe(connection, host)).toMatchObject({ agentCommands: [problems[0]?.command] });
+  expect(await systemd.observe({ connection, host })).toMatchObject({ agentCommands: [problems[0]?.command] });
 });
 
 test('a command that the server runs already is no reason to warn', async () => {

@@ -132,9 +132,17 @@ function resolveState(state: ClusterState): ResolvedState {
   // A plan simulates the state after each of its steps. Those states reuse the mapping of the real observation.
   if (state.observed.nodeMapping !== undefined) return applyMapping(state, state.observed.nodeMapping);
 
-  const correctedState = markUnusableLostHostsUnreachable(state);
-  return inferMapping(correctedState);
+  return inferOnce(state.observed)(state.desired)(state.intent);
 }
+
+/** A run wraps one observation in many state objects, so the result is kept for the parts. */
+const inferOnce = memoize((observed: ClusterState['observed']) =>
+  memoize((desired: ClusterState['desired']) =>
+    memoize((intent: ClusterState['intent']) =>
+      inferMapping(markUnusableLostHostsUnreachable({ desired, intent, observed })),
+    ),
+  ),
+);
 
 /**
  * The operator can declare a failed host lost, so that a run continues without it. Its address may still answer SSH.

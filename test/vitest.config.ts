@@ -21,6 +21,7 @@ export default defineConfig({
     isolate: false,
     // Sweeps and tests that run git can exceed the default five seconds on a busy machine.
     testTimeout: 60_000,
+    hookTimeout: 60_000,
     // This package imports JSON in a way that only bundlers support.
     server: { deps: { inline: ['@actions/workflow-parser'] } },
   },

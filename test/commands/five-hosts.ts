@@ -23,6 +23,6 @@ export const flat = (text: string): string => text.replace(/\s+/g, ' ');
 export async function adopted(systemd = true): Promise<Session> {
   const session = await Session.start(INVENTORY, fleetOf(['SS', 'SS', 'SS', 'AA', 'AA'], { systemd }));
   onTestFinished(() => session.close());
-  await session.run('apply');
+  await session.adopt({ runsInit: false });
   return session;
 }

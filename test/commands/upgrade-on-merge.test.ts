@@ -28,9 +28,7 @@ async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers 
   const hosts = withVersions(exampleHosts({ ...layout, servers, agents: 5 - servers }), version);
   const session = await Session.start(`${layout.inventory}${setting}${line(version)}`, hosts);
   onTestFinished(() => session.close());
-  await session.run('init --no-workflow --no-observe');
-  session.commit();
-  await session.run('apply');
+  await session.adopt();
   session.state = withVersions(session.state, version);
 
   const each = <T>(key: string): T[] => Object.values(session.state.machines).map(({ k3s }) => k3s?.[key]);

@@ -129,20 +129,20 @@ export class Session {
    * Runs `init`, commits and applies. Many tests start like that, and nothing in a session varies, so
    * a session with the same commit and hosts as an earlier one takes over its result.
    */
-  async adopt(): Promise<void> {
-    const key = JSON.stringify([this.#git('rev-parse', 'HEAD'), this.state]);
+  async adopt({ runsInit = true } = {}): Promise<void> {
+    const key = JSON.stringify([this.#git('rev-parse', 'HEAD'), this.state, runsInit]);
     const earlier = adoptions.get(key);
     if (earlier !== undefined) {
-      this.shell(`git apply <<'END'\n${earlier.patch}\nEND`);
-      this.commit();
+      if (runsInit) this.shell(`git apply <<'END'\n${earlier.patch}\nEND`);
+      if (runsInit) this.commit();
       [this.state, this.#record, this.#savedSnapshots, this.#snapshotContents] = structuredClone(earlier.cluster);
       return;
     }
-    await this.run('init --no-workflow --no-observe');
-    this.commit();
+    if (runsInit) await this.run('init --no-workflow --no-observe');
+    if (runsInit) this.commit();
     await this.run('apply');
     const cluster = structuredClone([this.state, this.#record, this.#savedSnapshots, this.#snapshotContents]);
-    adoptions.set(key, { patch: this.shell('git diff HEAD^ HEAD'), cluster });
+    adoptions.set(key, { patch: runsInit ? this.shell('git diff HEAD^ HEAD') : '', cluster });
   }
 
   /** Saves an etcd snapshot with this file name, as k3s does on its schedule. */

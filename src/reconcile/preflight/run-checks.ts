@@ -64,13 +64,16 @@ export async function runPreflight(scope: Scope, clients: Clients, { builds = fa
   // An upgrade that is blocked already stages no release, unless it goes on to repair the node that has failed.
   const isRefused = isBlocked({ ran: true, results: decideOutcomes(scope, maintenanceResults) });
   const mayBuild = builds && (!isRefused || scope.hostsAllowedToRepair.length > 0);
-  const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
+  const [nodeResults, nameResults] = await Promise.all([
+    scope.changing.length === 0 ? [] : checkHostsAndPods(scope, clients, mayBuild),
+    checkJoinNames(scope, clients),
+  ]);
   const results = decideOutcomes(scope, [
     ...checkMembership(scope),
     ...maintenanceResults,
     ...nodeResults,
     ...(await checkNewJoinUrls(scope, clients)),
-    ...(await checkJoinNames(scope, clients)),
+    ...nameResults,
     ...checkClientEndpoints(scope),
   ]);
   const preflight = { ran: results.length > 0, results };
@@ -94,11 +97,11 @@ export async function recheckTokens(scope: Scope, clients: Clients, earlier: Pre
 async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
   const { disruptedNodes, facts } = scope;
   const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
-  const [hostResults, workloads] = await Promise.all([
-    checkHosts(scope, clients, builds),
-    affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS,
-  ]);
-  const storageResults = await checkStorage(scope, workloads, clients);
+  const checkingHosts = checkHosts(scope, clients, builds);
+  const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : NO_WORKLOADS;
+  // A build takes disk space, so only a run without builds measures the storage beside the other checks.
+  const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
+  const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
   return [
     ...hostResults,
     ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, storageResults),
@@ -108,12 +111,13 @@ async function checkHostsAndPods(scope: Scope, clients: Clients, builds: boolean
 async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Promise<readonly CheckResult[]> {
   // A build takes time and disk space, so everything else is measured after it.
   const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
-  const [starts, cluster, configs] = await Promise.all([
+  const probingCluster = clients.cluster.probe(scope.facts.members.apiServers);
+  const [starts, cluster, configs, probes] = await Promise.all([
     builtStarts ?? inspectStarts(scope, clients, { builds: false }),
-    clients.cluster.probe(scope.facts.members.apiServers),
+    probingCluster,
     readConfigs(scope, clients),
+    probingCluster.then((evidence) => probeHosts(scope, listRoutes(scope, evidence), clients)),
   ]);
-  const probes = await probeHosts(scope, listRoutes(scope, cluster), clients);
   // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));

@@ -13,7 +13,12 @@ export const GROUPS = {
 const CONNECTS = `${GROUPS.Inventory} ${GROUPS.Connection} json verbose detailed-exitcode`;
 const PLANS = `${CONNECTS} drain runner-selector rollout force-unreachable allow-rollback ignore-preflight`;
 const WRITES = `${PLANS} drain-timeout step-timeout lock-timeout`;
-const MAINTAINS = WRITES.replace(' rollout force-unreachable', '');
+const MAINTAINS = without(WRITES, 'rollout force-unreachable');
+
+function without(options: string, omitted: string): string {
+  const isKept = (name: string): boolean => !omitted.split(' ').includes(name);
+  return options.split(' ').filter(isKept).join(' ');
+}
 
 export interface CommandHelp {
   /** The heading under which `fleet-role --help` lists the command. */
@@ -33,14 +38,14 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
     description: "Show the cluster's health, and how to fix each problem",
     page: 'docs/status.md',
     common: 'inventory json',
-    others: `${CONNECTS.replace(' base-ref branch', '')} drain runner-selector ignore-preflight`,
+    others: `${without(CONNECTS, 'base-ref branch')} drain runner-selector ignore-preflight`,
   },
   move: {
     group: 'Everyday',
     description: 'Edit the inventory so that NEW replaces the server OLD',
     page: 'docs/operations.md#move-a-server',
     common: 'inventory lost dry-run',
-    others: `${GROUPS.Inventory.replace(' ref base-ref', '')} verbose`,
+    others: `${without(GROUPS.Inventory, 'ref base-ref')} verbose`,
   },
   plan: {
     group: 'Everyday',
@@ -131,14 +136,14 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
     description: 'Set up this repository: its variables and the workflow',
     page: 'docs/tutorial.md',
     common: 'inventory observe network runs-on action no-workflow yes dry-run',
-    others: `${GROUPS.Inventory.replace(' ref base-ref', '')} ${GROUPS.Connection} plan-runs-on comment overwrite`,
+    others: `${without(GROUPS.Inventory, 'ref base-ref')} ${GROUPS.Connection} plan-runs-on comment overwrite`,
   },
   export: {
     group: 'Setup',
     description: 'Save the hosts of an inventory plugin or script',
     page: 'docs/inventory.md#dynamic-inventories',
     common: 'inventory dry-run',
-    others: GROUPS.Inventory.replace(' ref base-ref branch', ''),
+    others: without(GROUPS.Inventory, 'ref base-ref branch'),
   },
   completion: {
     group: 'Setup',

@@ -80,8 +80,10 @@ export interface Settings {
   readonly stepTimeout: number;
   readonly lockTimeout: number;
   readonly parallelism: number;
-  /** An apply refuses a role change that the plan of the merged pull request did not show. */
-  /** With `merges`, a direct push and a manual run need no review. */
+  /**
+   * An apply refuses a role change that the plan of the merged pull request did not show. With `merges`, a direct push
+   * and a manual run need no review.
+   */
   readonly requireReviewedPlan: boolean | 'merges';
   /** Allows an unreachable server to be removed. */
   readonly forceUnreachable: boolean;

@@ -5,11 +5,11 @@ import { readFleet } from '../../src/fleet/read-fleet.js';
 import { deprecationNotices } from '../../src/settings/deprecated-inputs.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
-import { fleetOf, sketchInventory, type Variables } from '../helpers/inventory.js';
+import { sketchFleet, sketchInventory, type Variables } from '../helpers/inventory.js';
 
 const reader = (inputs: Readonly<Record<string, string>>) => (name: string) => inputs[name] ?? '';
 const clusterWith = (groupVars: Variables) =>
-  fleetOf('head', { groupVars, hosts: { n1: {}, n2: {}, n3: {} } }).clusters[0];
+  sketchFleet('head', { groupVars, hosts: { n1: {}, n2: {}, n3: {} } }).clusters[0];
 
 describe('inputs', () => {
   test.each<[Record<string, string>, RegExp]>([
@@ -78,10 +78,10 @@ test('data_dir sets the data directory', () => {
 test('server_pinned selects a server only together with the deprecated controller variable', () => {
   const hosts = { n1: {}, n2: { server_pinned: true } };
   const sketch = { groupVars: { controller: true }, hosts };
-  expect(explainHost(fleetOf('head', sketch), sketchInventory(sketch), 'n2')?.role[0]).toMatch(
+  expect(explainHost(sketchFleet('head', sketch), sketchInventory(sketch), 'n2')?.role[0]).toMatch(
     /a server because of \w+server_pinned/,
   );
-  expect(fleetOf('head', { groupVars: { role_controller: true }, hosts }).clusters).toMatchObject([
+  expect(sketchFleet('head', { groupVars: { role_controller: true }, hosts }).clusters).toMatchObject([
     { valid: true, servers: ['n1'] },
   ]);
 });

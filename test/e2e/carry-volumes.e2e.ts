@@ -9,7 +9,7 @@ import type { HostAction } from '../../src/operations/step.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';
 import { command } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
-import { fleetOf } from '../helpers/inventory.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { standInImage } from '../helpers/stand-in.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -59,7 +59,7 @@ async function agent({ serverData = 'server', serverVolume = {} } = {}) {
   });
   const names = { container_name: `${project}-server`, agent_container_name: `${project}-agent` };
   const variables = { ansible_connection: 'local', dir, compose_project: project, ...names };
-  const host = fleetOf('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
+  const host = sketchFleet('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
   const connection = connector.connect('n1', host.connection);
   const attempt = async (action: HostAction, through: Connection = connection) =>
     runtime.executeStep(

@@ -9,7 +9,7 @@ import type { HostAction } from '../../src/operations/step.js';
 import type { ReachedHost } from '../../src/state/observed/host.js';
 import { until } from '../helpers/command.js';
 import { docker } from '../helpers/docker.js';
-import { fleetOf } from '../helpers/inventory.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { standInImage } from '../helpers/stand-in.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -55,7 +55,7 @@ test('install-guards: always replaces only an entrypoint without guards, at the 
     container_name: `${project}-k3s-1`,
     agent_container_name: `${project}-k3s-agent-1`,
   };
-  const host = fleetOf('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
+  const host = sketchFleet('head', { hosts: { n1: variables } }).clusters[0]?.hosts[0] as Host;
   const hosts = createHosts(connector, { replaceEntrypoint: true });
   const observe = async () => (await hosts.observe(host)) as ReachedHost;
   const run = async (action: HostAction) =>

@@ -6,7 +6,7 @@ import { asFailure } from '../../src/hosts/remote/command.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import type { ReachedHost } from '../../src/state/observed/host.js';
-import { fleetOf } from '../helpers/inventory.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
 import type { Machine } from '../test-fleet/machine.js';
 import { installed } from '../test-fleet/tools/install-script.js';
@@ -19,7 +19,7 @@ const JOIN_URL = 'https://node2.invalid:6443';
 const STALE_URL = 'https://node1.invalid:6443';
 const DB = '/var/lib/rancher/k3s/server/db';
 const UNITS = { server: 'k3s', agent: 'k3s-agent' } as const;
-const HOST = fleetOf('a', { hosts: { node: { node_mode: 'native', node_address: 'node' } } }).clusters[0]
+const HOST = sketchFleet('a', { hosts: { node: { node_mode: 'native', node_address: 'node' } } }).clusters[0]
   ?.hosts[0] as Host;
 
 let fleet: Fleet;

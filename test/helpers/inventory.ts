@@ -53,7 +53,7 @@ export function sketchInventory(...sketches: readonly InventorySketch[]): Invent
 }
 
 /** Reads a fleet in which each of these groups is a cluster. */
-export function fleetOf(commit: string, ...sketches: readonly InventorySketch[]): Fleet {
+export function sketchFleet(commit: string, ...sketches: readonly InventorySketch[]): Fleet {
   const clusterGroups = sketches.map(({ group = 'github_runner_cluster' }) => group);
   const { clusters } = declareClusters(sketchInventory(...sketches), { ...NO_INPUTS, clusterGroups });
   return { commit, inventory: 'inventory.yml', clusters };

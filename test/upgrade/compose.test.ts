@@ -7,7 +7,7 @@ import { removeManagedFilesScript } from '../../src/hosts/compose/files.js';
 import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-project.js';
 import { INSPECT_FORMAT_1, readFormat1, upgradeScript } from '../../src/hosts/format-migration/compose.js';
 import { tryCommand } from '../helpers/command.js';
-import { fleetOf } from '../helpers/inventory.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { killBeforeChange } from './kill.js';
 import { composeFiles, composeListing, FORMATS, type Format, OVERRIDE, PROJECT } from './releases.js';
@@ -107,7 +107,7 @@ test.each(FORMATS)('controller off keeps a join URL that format %s wrote only to
   const { path, read, run } = await createProject(format);
   await writeFile(path('.env'), 'K3S_JOIN_SERVER_URL=https://gone:6443\n');
   const hosts = { node2: {}, node1: { dir: path('.'), node_role: 'server' }, node3: {} };
-  const host = fleetOf('commit', { groupVars: { tailnet_domain: 'example.ts.net' }, hosts }).clusters[0].hosts[1];
+  const host = sketchFleet('commit', { groupVars: { tailnet_domain: 'example.ts.net' }, hosts }).clusters[0].hosts[1];
   const { stdout } = await run(`docker() { exit 9; }\n${inspectScript(host)}`);
   await run(removeManagedFilesScript(host, parseProject({ kind: 'done', stdout })));
   expect(await readdir(path('fleet-role.d'))).not.toContain('join-url');

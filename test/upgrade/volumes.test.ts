@@ -5,7 +5,7 @@ import { inspectScript, parseProject } from '../../src/hosts/compose/inspect-pro
 import { STORAGE_SCRIPT } from '../../src/hosts/compose/volumes/helper-container.js';
 import { observeStorage } from '../../src/hosts/compose/volumes/owning-role.js';
 import { tryCommand } from '../helpers/command.js';
-import { fleetOf } from '../helpers/inventory.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { COPIED_VOLUMES } from './releases.js';
 
@@ -19,7 +19,7 @@ test('a copy of volumes that 2756eb0 began is finished, and the volumes that it 
   const sh = async (script: string, ...args: string[]) =>
     (await tryCommand('sh', ['-c', script, 'sh', ...args], { cwd })).stdout;
 
-  const [host] = fleetOf('commit', { hosts: { node1: { dir: cwd } } }).clusters[0].hosts;
+  const [host] = sketchFleet('commit', { hosts: { node1: { dir: cwd } } }).clusters[0].hosts;
   const project = parseProject({ kind: 'done', stdout: await sh(`docker() { exit 9; }\n${inspectScript(host)}`) });
   const stopped = { server: { state: 'stopped' }, agent: { state: 'stopped' } };
   expect(observeStorage(project, stopped)).toMatchObject({ holder: 'agent', phase: 'copied' });

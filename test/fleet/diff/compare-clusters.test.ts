@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { type Comparison, compareClusters } from '../../../src/fleet/diff/compare-clusters.js';
 import type { Cluster } from '../../../src/fleet/fleet.js';
-import { fleetOf, type Variables } from '../../helpers/inventory.js';
+import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 
 /** Host names (on lines 10, 20, …), host variables and group variables. */
 type Side = readonly [hosts: string, own?: Readonly<Record<string, Variables>>, groupVars?: Variables];
 
 function clusterOf([names, own = {}, groupVars = {}]: Side): Cluster {
   const hosts = Object.fromEntries(names.split(' ').map((name) => [name, own[name] ?? {}]));
-  const [cluster] = fleetOf('c', { groupVars: { role_controller: true, ...groupVars }, hosts }).clusters;
+  const [cluster] = sketchFleet('c', { groupVars: { role_controller: true, ...groupVars }, hosts }).clusters;
   expect(cluster?.problems).toEqual([]);
   return cluster as Cluster;
 }

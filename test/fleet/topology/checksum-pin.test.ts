@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 
 const [GROUP, OWN] = ['a'.repeat(64), 'b'.repeat(64)];
 
@@ -12,7 +12,7 @@ test.each([
   [`sha256:${OWN}`, null],
   [{ amd64: OWN }, null],
 ])("a host's own pin %j is %s, and blocks no plan", (value, expected) => {
-  const [cluster] = fleetOf('head', {
+  const [cluster] = sketchFleet('head', {
     groupVars: { k3s_version: 'v1.34.2+k3s1', native_k3s_sha256: GROUP, k3s_arm_sum: OWN, k3s_no_sum: '' },
     hosts: { n1: {}, n2: { native_k3s_sha256: value }, n3: {} },
   }).clusters;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Host } from '../../../src/fleet/fleet.js';
-import { fleetOf, type Variables } from '../../helpers/inventory.js';
+import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 import { planEdit } from '../plan-edit.js';
 
 function hostWith(variables: Variables): Host {
-  const [cluster] = fleetOf('c', { hosts: { n1: variables } }).clusters;
+  const [cluster] = sketchFleet('c', { hosts: { n1: variables } }).clusters;
   // Connection problems do not prevent role assignment.
   expect(cluster).toMatchObject({ valid: true, servers: ['n1'] });
   return cluster?.hosts[0] as Host;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withContinuityProblems } from '../../../src/fleet/diff/continuity.js';
 import type { ProblemCode } from '../../../src/messages/problem.js';
-import { fleetOf, type Variables } from '../../helpers/inventory.js';
+import { sketchFleet, type Variables } from '../../helpers/inventory.js';
 
 type Hosts = Readonly<Record<string, Variables>>;
 
@@ -9,7 +9,7 @@ type Hosts = Readonly<Record<string, Variables>>;
 const COLLECTION_VARS = { groupVars: { api_port: 6443 } };
 const THREE: Hosts = { n1: {}, n2: {}, n3: {} };
 const problemsOf = (groupVars: Variables, hosts: Hosts) =>
-  fleetOf('c', { groupVars, hosts: { ...THREE, ...hosts } }).clusters[0]?.problems ?? [];
+  sketchFleet('c', { groupVars, hosts: { ...THREE, ...hosts } }).clusters[0]?.problems ?? [];
 
 /** Each case has a problem code, group variables, host variables, and the expected line and hosts. */
 const CASES: readonly (readonly [ProblemCode, Variables, Hosts, line: number, hosts: string])[] = [
@@ -72,7 +72,7 @@ test.each<[string, Variables, boolean]>([
 });
 
 test('a host in two clusters invalidates only those two', () => {
-  const { clusters } = fleetOf(
+  const { clusters } = sketchFleet(
     'c',
     { group: 'a', ...COLLECTION_VARS, hosts: { n1: {} } },
     { group: 'b', ...COLLECTION_VARS, hosts: { n1: {} } },
@@ -83,19 +83,19 @@ test('a host in two clusters invalidates only those two', () => {
 });
 
 test('reports an empty group as a problem at its line', () => {
-  const [cluster] = fleetOf('c', { hosts: {} }).clusters;
+  const [cluster] = sketchFleet('c', { hosts: {} }).clusters;
   expect(cluster).toMatchObject({ readable: false, valid: false, problems: [{ code: 'no-hosts', line: 1 }] });
 });
 
 test('reports a missing managed cluster instead of removing its hosts', () => {
-  const base = fleetOf('b', { groupVars: { role_controller: true }, hosts: THREE });
-  const other = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { x: {} } });
+  const base = sketchFleet('b', { groupVars: { role_controller: true }, hosts: THREE });
+  const other = sketchFleet('h', { group: 'other', ...COLLECTION_VARS, hosts: { x: {} } });
   expect(withContinuityProblems(other, base, () => true).clusters).toMatchObject([
     { name: 'other', valid: true },
     { name: 'github_runner_cluster', valid: false, problems: [{ code: 'no-such-group' }] },
   ]);
-  const renamed = fleetOf('h', { group: 'other', ...COLLECTION_VARS, hosts: { n2: {} } });
-  const off = fleetOf('b', { hosts: THREE });
+  const renamed = sketchFleet('h', { group: 'other', ...COLLECTION_VARS, hosts: { n2: {} } });
+  const off = sketchFleet('b', { hosts: THREE });
   expect({
     renamed: withContinuityProblems(renamed, base, () => false),
     other: withContinuityProblems(other, off, () => true),

@@ -8,7 +8,7 @@ import { parseProject } from '../../../src/hosts/compose/inspect-project.js';
 import { observe } from '../../../src/hosts/compose/observe.js';
 import { recordHolderScript, writeHolderScript } from '../../../src/hosts/compose/volumes/owning-role.js';
 import { command, tryCommand } from '../../helpers/command.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { isAlive, temporaryFolder } from '../../helpers/temporary.js';
 import { onPath, shells } from '../../node/shells.js';
 import { OLD_BASH } from '../../test-fleet/programs.js';
@@ -55,7 +55,7 @@ async function createMac({ onTestFinished }: TestContext, options: MacOptions) {
   for (const tool of ['grep', 'sed', 'tr', 'readlink']) await symlink(onPath(tool), join(bin, tool));
   await write('node/fleet-role.d/role', 'server\n');
   for (const profile of profiles) await write(`.colima/${profile}/colima.yaml`, 'runtime: docker\n');
-  const host = fleetOf('commit', { hosts: { n1: { dir: '~/node' } } }).clusters[0].hosts[0];
+  const host = sketchFleet('commit', { hosts: { n1: { dir: '~/node' } } }).clusters[0].hosts[0];
   const scripts: string[] = [];
   const run = async (script: string) => {
     scripts.push(script);

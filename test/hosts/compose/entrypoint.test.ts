@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseCriticalFlags } from '../../../src/fleet/critical-flags.js';
 import { composeWithEntrypoint } from '../../../src/hosts/compose/entrypoint.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -45,7 +45,7 @@ async function composeHost({ script, running = '/entry', defined = running, serv
     'cp.answer': script,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
-  const [host] = fleetOf('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
+  const [host] = sketchFleet('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
   const run = async (text: string) => {
     return { kind: 'done', stdout: spawnSync('sh', ['-c', `${DOCKER}\n${text}`], { encoding: 'utf8' }).stdout };
   };

@@ -11,7 +11,7 @@ import {
   writeRoleFilesScript,
 } from '../../../src/hosts/compose/files.js';
 import { inspectScript, parseProject } from '../../../src/hosts/compose/inspect-project.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project/extra.yml\n';
@@ -20,7 +20,7 @@ const ENV = 'K3S_TOKEN=secret\nCOMPOSE_FILE=/project/docker-compose.yml:/project
 async function adoptedProject(variables = {}, env = ENV) {
   const dir = await temporaryFolder('compose-files');
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const host = fleetOf('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0]?.hosts[0];
+  const host = sketchFleet('commit', { hosts: { n1: { dir, ...variables } } }).clusters[0]?.hosts[0];
   assert(host);
   const sh = (script: string) =>
     execFileSync('sh', ['-c', `docker() { exit 9; }\n${script}`], { cwd: dir, encoding: 'utf8' });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { observe } from '../../../src/hosts/compose/observe.js';
 import { Inspections } from '../../../src/hosts/inspections.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 /** Logs each command, and answers with the file that has the command's name. */
@@ -38,7 +38,7 @@ async function composeHost(overrides = {}) {
     'cp.answer': '# fleet-role-guards 2\n',
     ...overrides,
   });
-  const [host] = fleetOf('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
+  const [host] = sketchFleet('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
   const run = async (script: string) => ({
     kind: 'done',
     stdout: spawnSync('sh', ['-c', `${DOCKER}\n${script}`], { encoding: 'utf8' }).stdout,

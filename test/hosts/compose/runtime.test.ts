@@ -6,7 +6,7 @@ import { inspectProject } from '../../../src/hosts/compose/inspect-project.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { missingPeerAddress } from '../../../src/hosts/compose/server-settings.js';
 import { known } from '../../../src/state/observed/known.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 const SERVICES = known({ server: { name: 'k3s', guarded: true, state: 'running' }, agent: { state: 'stopped' } });
@@ -18,7 +18,7 @@ const SLEEP = 'request=; sleep() { [ -z "$request" ] || exec sleep "$@"; }';
 async function server(docker: string, variables = {}) {
   const dir = await temporaryFolder('compose-runtime');
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const [host] = fleetOf('commit', { hosts: { n1: { dir, ...variables }, n2: {}, n3: {} } }).clusters[0].hosts;
+  const [host] = sketchFleet('commit', { hosts: { n1: { dir, ...variables }, n2: {}, n3: {} } }).clusters[0].hosts;
   mkdirSync(join(dir, 'fleet-role.d'));
   writeFileSync(join(dir, 'fleet-role.d/role'), 'server\n');
   const run = async (script: string) => {

@@ -14,7 +14,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { checkImages } from '../../../src/preflight/starts.js';
 import { known } from '../../../src/state/observed/known.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 
 // The real scripts, with upgrade-docker.sh as `docker`.
@@ -30,7 +30,7 @@ const UPGRADED = { env: NEW_ENV, images: { node: NEW }, container: NEW };
 async function agent({ env = OLD_ENV, project = BUILT, images = { node: OLD } as object } = {}) {
   const dir = await temporaryFolder('upgrade-image');
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const [host] = fleetOf('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
+  const [host] = sketchFleet('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
   const write = (name: string, text = '') => writeFileSync(join(dir, name), text);
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
   mkdirSync(join(dir, 'images'));

@@ -6,7 +6,7 @@ import { describeDisruption } from '../../../src/report/summary/impact.js';
 import type { NodeObservation } from '../../../src/state/observed/cluster.js';
 import type { ReachedHost, ServiceObservation } from '../../../src/state/observed/host.js';
 import { known, valueOr } from '../../../src/state/observed/known.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { INTENT } from '../../model/explore.js';
 
 const MASTER = 'node-role.kubernetes.io/master=true:NoSchedule';
@@ -25,7 +25,7 @@ function fleet(roles: string) {
     `n${index + 1}`,
     { node_name: `n${index + 1}`, node_role: role === 's' ? 'server' : 'agent' },
   ]);
-  return fleetOf('commit', { groupVars: { role_controller: true }, hosts: Object.fromEntries(hosts) });
+  return sketchFleet('commit', { groupVars: { role_controller: true }, hosts: Object.fromEntries(hosts) });
 }
 
 /** The plan for a healthy fleet with these changes to its observation. */

@@ -3,14 +3,14 @@ import { assumeBase } from '../../../src/plan/inputs/offline-assumptions.js';
 import { planInputs } from '../../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { known, unknown } from '../../../src/state/observed/known.js';
-import { fleetOf } from '../../helpers/inventory.js';
+import { sketchFleet } from '../../helpers/inventory.js';
 import { INTENT } from '../../model/explore.js';
 
 const ON = { role_controller: true };
 const SWAP = { n2: { node_role: 'agent' }, n4: { node_role: 'server' } };
 
 const fleet = (groupVars, hosts = {}) =>
-  fleetOf('commit', { groupVars, hosts: { n1: {}, n2: {}, n3: {}, n4: {}, ...hosts } });
+  sketchFleet('commit', { groupVars, hosts: { n1: {}, n2: {}, n3: {}, n4: {}, ...hosts } });
 const inputOf = (base, head) => planInputs(head, { commit: 'base', fleet: base, unreadable: null })[0];
 const planOf = (base, head, observed = null, intent = {}) =>
   makePlan(inputOf(base, head), { ...INTENT, ...intent }, observed);

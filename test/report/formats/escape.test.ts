@@ -8,7 +8,7 @@ import {
 } from '../../../src/report/formats/escape.js';
 import { cellsOf, commandsIn, forgedIn, HOSTILE, hiddenIn, outsideCode } from '../hostile.js';
 
-describe('visible', () => {
+describe('escapeInvisible', () => {
   test.each([
     ['node1', 'node1'],
     ['Küche', 'Küche'],
@@ -28,7 +28,7 @@ describe('visible', () => {
   });
 });
 
-describe('prose', () => {
+describe('escapeProse', () => {
   test.each([
     ['two servers are left, one short of quorum.', 'two servers are left, one short of quorum.'],
     ['set `P_node_role: agent` on node4', 'set `P_node_role: agent` on node4'],
@@ -73,7 +73,7 @@ describe('code', () => {
   });
 });
 
-describe('logText', () => {
+describe('escapeForLog', () => {
   test.each([
     ['plain', 'plain'],
     ['::error::x', '\\x3a:error::x'],

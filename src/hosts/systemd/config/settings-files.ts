@@ -68,7 +68,6 @@ export function textOf({ head, settings, tail }: SettingsFile): string {
   return [head, ...settings.map(({ text }) => text), tail].join('');
 }
 
-/** Parses a unit's ExecStart. Returns null unless it runs `k3s server` or `k3s agent`. */
 interface Word {
   /** The source text, with the whitespace before it. */
   readonly text: string;

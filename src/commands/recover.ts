@@ -30,6 +30,7 @@ import { EXPERIMENTAL_RECOVERY_NOTICE } from '../report/commands/recover.js';
 import { buildDocument } from '../report/document.js';
 import { toTerminal } from '../report/formats/terminal.js';
 import type { Failure, RunReport } from '../report/run-report.js';
+import type { Settings } from '../settings/settings.js';
 import { withClients } from './shared/clients.js';
 import { checkSource, describeRiskOfRecording } from './shared/commit-checks.js';
 import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
@@ -54,7 +55,7 @@ export async function recover(context: CommandContext): Promise<RunReport> {
       assessRecovery(await access.assess(input, clients), options, clients);
 
     // The first observation chooses the recovery. The later ones get its request, so that they continue the same one.
-    let assessment = await io.during(`Observing ${name}`, () => observe(declared, createOptions(context)));
+    let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
     const { request } = assessment;
     plan = planAssessed(assessment);
     const preview = createPreview(context, [plan]);
@@ -109,8 +110,7 @@ function selectCluster(context: CommandContext): PlanInput {
 }
 
 /** `run` identifies this run in the markers that it writes on the hosts, so that it notices a takeover by another. */
-function createOptions({ settings }: CommandContext): RecoveryOptions {
-  const { snapshot, allowRollback, abandon, stepTimeout } = settings;
+export function createRecoveryOptions({ snapshot, allowRollback, abandon, stepTimeout }: Settings): RecoveryOptions {
   const rewinds = snapshot !== null && allowRollback;
   return { run: randomUUID(), snapshot, rewinds, abandons: abandon, timeoutSeconds: stepTimeout };
 }

@@ -126,20 +126,24 @@ export class Session {
   }
 
   /**
-   * Runs `init`, commits and applies. Many tests start like that, and nothing in a session varies, so
-   * a session with the same commit and hosts as an earlier one takes over its result.
+   * Runs `init` and commits, unless `runsInit` is false, and applies. Many tests start like that, and nothing in a
+   * session varies, so a session with the same commit and hosts as an earlier one takes over its result.
    */
   async adopt({ runsInit = true } = {}): Promise<void> {
     const key = JSON.stringify([this.#git('rev-parse', 'HEAD'), this.state, runsInit]);
     const earlier = adoptions.get(key);
     if (earlier !== undefined) {
-      if (runsInit) this.shell(`git apply <<'END'\n${earlier.patch}\nEND`);
-      if (runsInit) this.commit();
+      if (runsInit) {
+        this.shell(`git apply <<'END'\n${earlier.patch}\nEND`);
+        this.commit();
+      }
       [this.state, this.#record, this.#savedSnapshots, this.#snapshotContents] = structuredClone(earlier.cluster);
       return;
     }
-    if (runsInit) await this.run('init --no-workflow --no-observe');
-    if (runsInit) this.commit();
+    if (runsInit) {
+      await this.run('init --no-workflow --no-observe');
+      this.commit();
+    }
     await this.run('apply');
     const cluster = structuredClone([this.state, this.#record, this.#savedSnapshots, this.#snapshotContents]);
     adoptions.set(key, { patch: runsInit ? this.shell('git diff HEAD^ HEAD') : '', cluster });

@@ -5,7 +5,7 @@ import { makePlan } from '../../src/plan/make-plan.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { commitOf } from '../helpers/commit-files.js';
 import type { Files } from '../helpers/edits.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 /** An INI inventory from one line: `[server] a b x=1 [agent] c`. */
 export function ini(words: string): Files {

@@ -7,7 +7,7 @@ import { assumeBase } from '../../src/plan/inputs/offline-assumptions.js';
 import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known, valueOr } from '../../src/state/observed/known.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 import { NO_INPUTS } from './commit-files.js';
 
 const SIGNS = {

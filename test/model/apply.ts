@@ -4,8 +4,8 @@ import { observe } from '../../src/reconcile/observe/observe-cluster.js';
 import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import { type Hooks, Simulation } from './clients.js';
-import { INTENT } from './explore.js';
 import type { State } from './fleet.js';
+import { INTENT, recoveryOptions } from './requests.js';
 import { type Change, desiredOf, fleetOf } from './run.js';
 
 export { DATASTORE } from './clients.js';
@@ -46,11 +46,7 @@ export async function applyToModel(change: Change, scenario: Scenario = {}) {
   };
   const input = { desired, preview: false, baseCommit: 'base', changes: [], notes: [] };
   let recovery = scenario.recovery && {
-    run: `run ${++runs}`,
-    snapshot: null,
-    rewinds: false,
-    abandons: false,
-    timeoutSeconds: 300,
+    ...recoveryOptions(`run ${++runs}`, { stepTimeout: 300 }),
     ...scenario.recovery,
   };
   const assess = async () => {

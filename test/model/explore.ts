@@ -16,6 +16,7 @@ import {
   transitions,
   votersOf,
 } from './fleet.js';
+import { INTENT } from './requests.js';
 import { applyStep, type Change, clusterStateOf, desiredOf, fleetOf } from './run.js';
 
 export interface Options {
@@ -47,19 +48,6 @@ interface Trace {
   readonly from: Trace | null;
   readonly label: string;
 }
-
-export const INTENT: Intent = {
-  mode: 'apply',
-  host: null,
-  rollout: false,
-  drain: 'wait',
-  forceUnreachable: false,
-  allowRollback: false,
-  head: 'head',
-  repository: 'fleet',
-  relation: 'forward',
-  runsOn: [],
-};
 
 /**
  * Explores every interleaving of steps, k3s transitions and faults, with the fewest faults first. From every reachable

@@ -12,8 +12,8 @@ import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent, MaintenanceRequest } from '../../src/state/cluster-state.js';
 import { advance, type Hooks, Simulation } from './clients.js';
 import { restart } from './events.js';
-import { INTENT } from './explore.js';
 import { isHealthy, k3sOf, machineOf, type State, votersOf, withMachine, withNode } from './fleet.js';
+import { INTENT, maintenanceRequest } from './requests.js';
 import { type Change, desiredOf, fleetOf } from './run.js';
 
 export const OLD = 'v1.34.1+k3s1';
@@ -110,16 +110,14 @@ export class MaintainedFleet {
         return command?.(simulation, request) ?? OK;
       },
     };
-    const request = {
+    const settings = {
       host,
-      abandons,
-      allowsUnchanged,
-      usesCommand: command !== undefined,
-      timeoutSeconds: 600,
-      ansibleRun: null,
-      clusters: ['fleet'],
+      abandon: abandons,
+      allowUnchanged: allowsUnchanged,
+      command: command ? 'a command' : null,
     };
-    const intent = { mode, host, ...(mode !== 'apply' && { maintenance: { mode, ...request } }), ...invocation.intent };
+    const maintenance = mode === 'apply' ? undefined : maintenanceRequest(mode, 'fleet', settings);
+    const intent = { mode, host, maintenance, ...invocation.intent };
     const assess = () => this.#assess(intent, clients);
     const first = await assess();
     const { plan, failures } = await applyCluster(first, {

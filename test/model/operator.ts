@@ -185,7 +185,9 @@ class Operator {
   /** Returns whether the remedy's next action applies. */
   #perform(action: RemedyAction, context: Context): boolean | Promise<boolean> {
     if (['declare', 'move'].includes(action.kind) && this.#pullsFirst()) return false;
-    return (this.#actions[action.kind] as Handler<RemedyAction>)(action, context);
+    const perform = this.#actions[action.kind] as Handler<RemedyAction> | undefined;
+    if (perform === undefined) throw new Error(`The model's operator cannot follow the remedy ${action.kind}.`);
+    return perform(action, context);
   }
 
   readonly #actions: { readonly [K in RemedyAction['kind']]: Handler<RemedyAction & { kind: K }> } = {

@@ -1,6 +1,5 @@
 import type { Cluster, Host, Role } from '../../src/fleet/fleet.js';
 import { parseJoinUrl } from '../../src/fleet/join-urls.js';
-import { asEnabled } from '../../src/fleet/topology/declare-cluster.js';
 import { assertNever } from '../../src/messages/errors.js';
 import type { Step } from '../../src/operations/step.js';
 import type { ClusterState, Intent } from '../../src/state/cluster-state.js';
@@ -15,7 +14,7 @@ import type {
 } from '../../src/state/observed/host.js';
 import { known, unknown } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
-import { hostOf as plainHost, SETTINGS } from '../report/builders.js';
+import { sketchFleet } from '../helpers/inventory.js';
 import { wipe } from './events.js';
 import {
   type Death,
@@ -55,45 +54,26 @@ const roleOf = (letter: string | undefined): Role | null =>
   letter === 'S' ? 'server' : letter === 'A' ? 'agent' : null;
 export const nameOf = (index: number): string => `n${index + 1}`;
 
-function hostOf(name: string, role: Role, servers: readonly string[]): Host {
-  const [first] = servers;
-  const joinUrl = name === first ? null : `https://${first}:6443`;
-  return plainHost(name, role, {
-    address: name,
-    nodeRole: role,
-    joinUrl,
-    joinUrlFile: joinUrl,
-    bootstrap: name === first,
-    tlsSans: servers,
-    serverAddresses: servers,
-    runtime: 'native',
-    directory: '',
-    composeProject: '',
-    containers: { k3s: '', 'k3s-agent': '' },
-    dataDir: '',
-    connection: { type: 'ssh', host: name, port: 22, user: null, become: false, keyFile: null, options: [] },
-    location: { file: null, line: null },
-  });
-}
+const clusters = new Map<string, Cluster>();
 
+/**
+ * The product reads the hosts from an inventory, so they have every field that it knows. The model belongs to no
+ * provisioning tool, and also plans edits that the validation of an inventory would reject.
+ */
 function clusterOf(change: Change, at: 0 | 1): Cluster {
-  const roles = change.map((move, index) => [nameOf(index), roleOf(move[at])] as const);
-  const servers = roles.filter(([, role]) => role === 'server').map(([name]) => name);
-  const hosts = roles.flatMap(([name, role]) => (role === null ? [] : [hostOf(name, role, servers)]));
-  return asEnabled({
-    name: 'fleet',
-    readable: true,
-    valid: true,
-    discoverySummary: '',
-    settings: { ...SETTINGS, maxServers: 9 },
-    isEnabled: true,
-    datastore: 'etcd',
-    bootstrap: servers[0] ?? null,
-    servers,
-    problems: [],
-    warnings: [],
-    hosts,
+  const key = change.map((move) => move[at]).join('');
+  const earlier = clusters.get(key);
+  if (earlier !== undefined) return earlier;
+  const hosts = [...key].flatMap((letter, index) => {
+    const role = roleOf(letter);
+    return role === null ? [] : [[nameOf(index), { node_role: role }]];
   });
+  const groupVars = { fleet_role_enabled: true, node_mode: 'native', datastore: 'etcd', max_servers: 9 };
+  const [declared] = sketchFleet('', { group: 'fleet', groupVars, hosts: Object.fromEntries(hosts) }).clusters;
+  const withoutTool = declared.hosts.map((host): Host => ({ ...host, tool: 'unknown' }));
+  const cluster = { ...declared, valid: true, problems: [], warnings: [], hosts: withoutTool };
+  clusters.set(key, cluster);
+  return cluster;
 }
 
 export function desiredOf(change: Change): Desired {

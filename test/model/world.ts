@@ -12,7 +12,7 @@ import { applyCluster } from '../../src/reconcile/executor/execute.js';
 import { findReplacements } from '../../src/reconcile/lost-hosts/replacements.js';
 import { skipLeaderless } from '../../src/reconcile/observe/leaderless.js';
 import { planWithPreflight } from '../../src/reconcile/preflight/run-checks.js';
-import { assessRecovery, type RecoveryOptions } from '../../src/reconcile/recovery/gather-evidence.js';
+import { assessRecovery } from '../../src/reconcile/recovery/gather-evidence.js';
 import { readStatus } from '../../src/reconcile/status/read-status.js';
 import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict } from '../../src/report/verdict.js';
@@ -20,7 +20,6 @@ import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
 import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
-import { INTENT } from './explore.js';
 import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
@@ -41,6 +40,7 @@ import {
   turnDefects,
   Violation,
 } from './oracles.js';
+import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
 
@@ -148,13 +148,12 @@ export class World {
     const { simulation } = run;
     const { signal, trace, log } = simulation;
     const clients = mode === 'recover' ? skipLeaderless(run.clients) : run.clients;
-    let recovery: RecoveryOptions = {
-      run: `run ${this.story.length}`,
+    let recovery = recoveryOptions(`run ${this.story.length}`, {
       snapshot: (command.kind === 'recover' && command.snapshot) || null,
-      rewinds: command.kind === 'recover' && command.snapshot !== undefined && command.allowRollback === true,
-      abandons: command.abandon === true,
-      timeoutSeconds: 60,
-    };
+      allowRollback: command.allowRollback === true,
+      abandon: command.abandon === true,
+      stepTimeout: 60,
+    });
     const reassess = async (input: PlanInput) => {
       const assessment = await run.assess(input, clients);
       if (mode !== 'recover') return assessment;
@@ -299,15 +298,8 @@ function requestOf(command: Command): Partial<Intent> & Pick<Intent, 'mode'> {
     const { kind: mode, ...switches } = command;
     return { mode, ...switches };
   }
-  const { mode, host = null, abandon: abandons = false } = command;
-  const settings = {
-    clusters: ['k3s_cluster'],
-    usesCommand: false,
-    allowsUnchanged: false,
-    timeoutSeconds: 600,
-    ansibleRun: null,
-  };
-  return { mode, host, maintenance: { mode, host, abandons, ...settings } };
+  const { mode, host = null, abandon = false } = command;
+  return { mode, host, maintenance: maintenanceRequest(mode, 'k3s_cluster', { host, abandon }) };
 }
 
 type Noting = { readonly notes: readonly { readonly message: string }[] };

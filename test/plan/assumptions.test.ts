@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { describeUnmanaged } from '../../src/report/sections/topology.js';
 import { observedBase, offlinePlan, toolEdit } from '../helpers/tool-edit.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 const textOf = (findings, code: string): string =>
   findings.flatMap((each) => (each.code === code ? each.message : [])).join('\n');

@@ -7,7 +7,7 @@ import type { HostObservation } from '../../src/state/observed/host.js';
 import { known, valueOr } from '../../src/state/observed/known.js';
 import { NO_PENDING_WORK } from '../../src/state/observed/last-applied-record.js';
 import { toolEdit } from '../helpers/tool-edit.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 // Fleets whose agents take turns, as states to plan from.
 

@@ -7,7 +7,7 @@ import { Facts } from '../../src/state/facts.js';
 import { PLAIN_NODE } from '../../src/state/observed/cluster.js';
 import { known } from '../../src/state/observed/known.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 const [OLD, NEW] = ['192.0.2.1', '192.0.2.2'];
 

@@ -5,7 +5,7 @@ import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
 import { sweepRuns } from '../helpers/sweeps.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 // An edit may reassign a host name to another machine, so machines are identified by address.
 

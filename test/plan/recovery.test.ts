@@ -5,8 +5,8 @@ import { planSteps } from '../../src/plan/plan-steps.js';
 import { known, notRunning, unknown } from '../../src/state/observed/known.js';
 import { DATASTORE } from '../model/apply.js';
 import { stop, uninstall } from '../model/events.js';
-import { INTENT } from '../model/explore.js';
 import { DEAD, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from '../model/recover.js';
+import { INTENT } from '../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf, UNRESPONSIVE } from '../model/run.js';
 import { runOnModel } from '../model/support.js';
 

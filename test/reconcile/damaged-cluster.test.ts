@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { nextSteps } from '../../src/plan/next-steps.js';
 import { leftoverSqlite, loseDatastore, onSqlite, playbook, restart, straySqlite, wipe } from '../model/events.js';
-import { INTENT } from '../model/explore.js';
 import { type State, withMachine, withNode } from '../model/fleet.js';
 import { DEAD, killedAt, withMachines } from '../model/recover.js';
+import { INTENT } from '../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { runOnModel } from '../model/support.js';
 

@@ -7,8 +7,8 @@ import { known, unknown } from '../../src/state/observed/known.js';
 import { NO_LEFTOVER_KEYS } from '../../src/state/purge-keys.js';
 import { Simulation } from '../model/clients.js';
 import { powerOff } from '../model/events.js';
-import { INTENT } from '../model/explore.js';
 import { withMachine } from '../model/fleet.js';
+import { INTENT } from '../model/requests.js';
 import { desiredOf, fleetOf } from '../model/run.js';
 
 const ROLES = ['SS', 'SS', 'SS', 'AA'];

@@ -9,7 +9,7 @@ import type { RunReport } from '../../src/report/run-report.js';
 export const HEAD = 'c0ffee00c0ffee00c0ffee00c0ffee00c0ffee00';
 export const BASE = 'ba5eba11ba5eba11ba5eba11ba5eba11ba5eba11';
 
-export const SETTINGS: ClusterSettings = {
+const SETTINGS: ClusterSettings = {
   isEnabled: true,
   rollsOut: false,
   upgradesOnApply: false,

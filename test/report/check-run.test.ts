@@ -10,7 +10,7 @@ import { listSummaryLines } from '../../src/report/summary/summary.js';
 import { Facts } from '../../src/state/facts.js';
 import { withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../model/run.js';
 import { clusterPlanOf, planOf, reportOf, stepOf, unreadableOf } from './builders.js';
 import { HOSTILE } from './hostile.js';

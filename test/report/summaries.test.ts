@@ -8,7 +8,7 @@ import type { RunReport } from '../../src/report/run-report.js';
 import { drawTimeline } from '../../src/report/sections/timeline.js';
 import { listSummaryLines } from '../../src/report/summary/summary.js';
 import type { Intent } from '../../src/state/cluster-state.js';
-import { INTENT } from '../model/explore.js';
+import { INTENT } from '../model/requests.js';
 
 // The summary for each kind of edit. The expected text is in summaries.md.
 

@@ -49,7 +49,11 @@ export async function createContext(
     audienceOf(io),
   );
   const inputs = createInputs(settings, event, io, fleets);
-  const intent = createIntent(settings, event, io, fleets, repository);
+  const intent = createIntent(
+    settings,
+    { mode: event.mode, head: fleets.head.commit, repository: repository.name },
+    io,
+  );
   const commitRules = chooseCommitRules(settings, event, io, fleets);
   return { settings, event, io, repository, fleets, inputs, intent, commitRules };
 }
@@ -66,24 +70,22 @@ function createInputs(settings: Settings, event: RunContext, io: Io, { head, bas
   return planInputs(head, base, { preview });
 }
 
-function createIntent(settings: Settings, event: RunContext, io: Io, fleets: Fleets, repository: Repository): Intent {
+export function createIntent(settings: Settings, run: Pick<Intent, 'mode' | 'head' | 'repository'>, io: Io): Intent {
   const skipGuards = settings.installGuards === 'never';
   // A run that may not install the guards rolls out nothing.
   const rollout = skipGuards ? 'none' : settings.rollout;
   return {
+    ...run,
     skipGuards,
     rollout: rollout === 'servers' || rollout === 'all',
     rolloutAgents: rollout === 'all',
     skipsRollout: rollout === 'none',
-    mode: event.mode,
     host: settings.host,
     drain: settings.drain,
     ignorePreflight: settings.ignorePreflight,
     forceUnreachable: settings.forceUnreachable,
     allowRollback: settings.allowRollback,
-    head: fleets.head.commit,
-    repository: repository.name,
-    isDryRun: settings.dryRun || COMMANDS[event.mode].report === 'proposal',
+    isDryRun: settings.dryRun || COMMANDS[run.mode].report === 'proposal',
     workflow: io.workstation === undefined ? readWorkflowAccess(io.env, settings) : undefined,
     // `assess` fills in these two for each cluster.
     relation: 'none',

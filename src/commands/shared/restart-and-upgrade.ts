@@ -5,6 +5,7 @@ import { type AnsibleRun, readAnsibleRun } from '../../fleet/tools/ansible-run.j
 import { FILE_LIMIT } from '../../git/repository.js';
 import type { MaintenanceMode } from '../../operations/restart-record.js';
 import type { Clients } from '../../reconcile/clients.js';
+import type { Settings } from '../../settings/settings.js';
 import type { MaintenanceRequest } from '../../state/cluster-state.js';
 import type { CommandContext } from './context.js';
 import { runOperatorCommand } from './restart-operator-command.js';
@@ -12,18 +13,24 @@ import { runOperatorCommand } from './restart-operator-command.js';
 /** Adds the options of the restart or upgrade to the intent, where the planner reads them. */
 export async function withMaintenanceRequest(mode: MaintenanceMode, context: CommandContext): Promise<CommandContext> {
   const { settings, inputs, intent } = context;
-  const { command } = settings;
-  const maintenance: MaintenanceRequest = {
-    mode,
+  const clusters = inputs.map(({ desired }) => desired.cluster.name);
+  const ansibleRun = settings.command === null ? null : await inspectCommand(settings.command, context);
+  const maintenance = createMaintenanceRequest(settings, { mode, clusters, ansibleRun });
+  return { ...context, intent: { ...intent, maintenance } };
+}
+
+export function createMaintenanceRequest(
+  settings: Settings,
+  run: Pick<MaintenanceRequest, 'mode' | 'clusters' | 'ansibleRun'>,
+): MaintenanceRequest {
+  return {
+    ...run,
     host: settings.host,
-    clusters: inputs.map(({ desired }) => desired.cluster.name),
-    usesCommand: command !== null,
+    usesCommand: settings.command !== null,
     allowsUnchanged: settings.allowUnchanged,
     abandons: settings.abandon,
     timeoutSeconds: settings.stepTimeout,
-    ansibleRun: command === null ? null : await inspectCommand(command, context),
   };
-  return { ...context, intent: { ...intent, maintenance } };
 }
 
 /** Reads the command's playbooks from the commit that it will run in, for the preflight checks. */

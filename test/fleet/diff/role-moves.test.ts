@@ -5,7 +5,7 @@ import { type Base, planInputs } from '../../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import type { ClusterPlan } from '../../../src/plan/plan.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 
 interface Move {
   readonly id: string;

@@ -5,7 +5,7 @@ import { predict } from '../../../src/plan/prediction/predict-step.js';
 import { roleFlags } from '../../../src/plan/role-change/flags.js';
 import { describeStep } from '../../../src/report/step-descriptions.js';
 import { observedBase, offlinePlan, toolEdit } from '../../helpers/tool-edit.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 
 // In the move, n4 replaces the server n3.
 const MOVE = ['sssaa', 'ssasa'] as const;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { observedBase, offlinePlan, toolEdit } from '../../helpers/tool-edit.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 
 const ETCD = { all: { k3s_etcd_datastore: true } };
 const [LONE, JOINS] = [false, true].map((joins) => ({ serverForm: { joins, initsEtcd: false } }));

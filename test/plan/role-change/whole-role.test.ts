@@ -7,7 +7,7 @@ import type { NodeObservation } from '../../../src/state/observed/cluster.js';
 import type { ReachedHost, ServiceObservation } from '../../../src/state/observed/host.js';
 import { known, valueOr } from '../../../src/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 
 const MASTER = 'node-role.kubernetes.io/master=true:NoSchedule';
 const CRITICAL = 'CriticalAddonsOnly=true:NoExecute';

@@ -4,7 +4,7 @@ import { planInputs } from '../../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { known, unknown } from '../../../src/state/observed/known.js';
 import { sketchFleet } from '../../helpers/inventory.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 
 const ON = { role_controller: true };
 const SWAP = { n2: { node_role: 'agent' }, n4: { node_role: 'server' } };

@@ -6,8 +6,8 @@ import type { ClusterState, Intent } from '../../../src/state/cluster-state.js';
 import type { NodeObservation, ServerObservation } from '../../../src/state/observed/cluster.js';
 import type { ReachedHost } from '../../../src/state/observed/host.js';
 import { known, unknown } from '../../../src/state/observed/known.js';
-import { INTENT } from '../../model/explore.js';
 import { type Machine, type State, withMachine } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
 import { leaveForeignFiles } from '../../model/wrong-hosts.js';
 

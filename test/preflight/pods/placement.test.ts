@@ -6,7 +6,7 @@ import { known } from '../../../src/state/observed/known.js';
 import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
 import { putDnsPod, putPod, READY, waiting } from '../../cluster/objects.js';
 import { observedBase, toolEdit } from '../../helpers/tool-edit.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
 
 // The servers n1 to n3 are tainted. In the move, n4 replaces n3.

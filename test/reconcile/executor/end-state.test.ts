@@ -6,8 +6,8 @@ import type { ReachedHost } from '../../../src/state/observed/host.js';
 import { known, valueOr } from '../../../src/state/observed/known.js';
 import type { Observation } from '../../../src/state/observed/observation.js';
 import { crashLoop, repair, wipe } from '../../model/events.js';
-import { INTENT } from '../../model/explore.js';
 import { withMachine } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf, observeFleet, UNRESPONSIVE } from '../../model/run.js';
 import { runOnModel, withHost } from '../../model/support.js';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { applyCluster } from '../../../src/reconcile/executor/execute.js';
 import { observe } from '../../../src/reconcile/observe/observe-cluster.js';
 import { Simulation } from '../../model/clients.js';
-import { INTENT } from '../../model/explore.js';
 import { machineOf, withNode } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf } from '../../model/run.js';
 
 const MOVE = ['SS', 'SS', 'SA', 'AS', 'AA'];

@@ -6,9 +6,9 @@ import { NO_WORKLOADS } from '../../../src/state/pods/workloads.js';
 import { adopted } from '../../commands/five-hosts.js';
 import { advance, Simulation } from '../../model/clients.js';
 import { powerOff, reconnect } from '../../model/events.js';
-import { INTENT } from '../../model/explore.js';
 import { type State, votersOf, withMachine } from '../../model/fleet.js';
 import { withVersions } from '../../model/maintenance.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf, UNRESPONSIVE } from '../../model/run.js';
 
 const MINUTE = 60_000;

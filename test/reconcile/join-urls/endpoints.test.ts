@@ -10,7 +10,7 @@ import { Facts } from '../../../src/state/facts.js';
 import type { ReachedHost } from '../../../src/state/observed/host.js';
 import { known, unknown } from '../../../src/state/observed/known.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 import { runOnModel, withHost } from '../../model/support.js';
 
 const at = (last: number, port = 6443): string => `https://192.0.2.${last}:${port}`;

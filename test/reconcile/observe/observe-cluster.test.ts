@@ -10,8 +10,8 @@ import { adopted, flat, MOVE } from '../../commands/five-hosts.js';
 import { applyToModel } from '../../model/apply.js';
 import { Simulation } from '../../model/clients.js';
 import { stopEngine } from '../../model/events.js';
-import { INTENT } from '../../model/explore.js';
 import { quiesce, votersOf, withNode } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf, observeHost, UNRESPONSIVE } from '../../model/run.js';
 
 test('only a host that left the inventory earlier counts as unreachable when Docker is down', async () => {

@@ -18,8 +18,8 @@ import { NO_WORKLOADS, type Workloads } from '../../../src/state/pods/workloads.
 import type { ConfigProblem } from '../../../src/state/role-change/config-problem.js';
 import { sweep } from '../../helpers/sweeps.js';
 import { applyToModel } from '../../model/apply.js';
-import { INTENT } from '../../model/explore.js';
 import { type State, withMachine } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
 
 const MOVE = ['SS', 'SA', 'SS', 'AS'];

@@ -8,7 +8,7 @@ import { known, unknown } from '../../../src/state/observed/known.js';
 import { NO_WORKLOADS } from '../../../src/state/pods/workloads.js';
 import { STORAGE, UNAFFECTED_STORAGE } from '../../../src/state/volumes.js';
 import { Simulation } from '../../model/clients.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf } from '../../model/run.js';
 
 const MOVE = ['SS', 'SA', 'SS', 'AS'];

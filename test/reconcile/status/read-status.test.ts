@@ -17,9 +17,9 @@ import { NO_LEFTOVER_KEYS } from '../../../src/state/purge-keys.js';
 import type { ClusterStatus } from '../../../src/status/status-json.js';
 import { command } from '../../helpers/command.js';
 import { validStatus } from '../../helpers/status-schema.js';
-import { INTENT } from '../../model/explore.js';
 import { type Machine, machineOf, type State, servedBy, start, withMachine, withNode } from '../../model/fleet.js';
 import { killedAt, outage, recoverModel, revive, THREE } from '../../model/recover.js';
+import { INTENT } from '../../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
 import { commandsIn, hiddenIn } from '../../report/hostile.js';
 

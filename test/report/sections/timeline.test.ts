@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { planSteps } from '../../../src/plan/plan-steps.js';
 import { drawTimeline } from '../../../src/report/sections/timeline.js';
-import { INTENT } from '../../model/explore.js';
 import type { State } from '../../model/fleet.js';
+import { INTENT } from '../../model/requests.js';
 import { type Change, clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
 
 test('the timeline counts the members and does not depend on the order of the etcd member list', () => {

@@ -4,7 +4,7 @@ import { Facts } from '../../../src/state/facts.js';
 import { PLAIN_NODE } from '../../../src/state/observed/cluster.js';
 import type { ReachedHost } from '../../../src/state/observed/host.js';
 import { known } from '../../../src/state/observed/known.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf, observeFleet } from '../../model/run.js';
 
 // The servers n1 to n3 and the agents n4 and n5 are listed at 10.0.0.1 to 10.0.0.5, and declare no node name.

@@ -8,7 +8,7 @@ import { toTerminal } from '../../../src/report/formats/terminal.js';
 import { buildTerminalReport } from '../../../src/report/terminal-report.js';
 import { known, valueOr } from '../../../src/state/observed/known.js';
 import { Simulation } from '../../model/clients.js';
-import { INTENT } from '../../model/explore.js';
+import { INTENT } from '../../model/requests.js';
 import { desiredOf, fleetOf } from '../../model/run.js';
 import { withHost } from '../../model/support.js';
 import { planOf, reportOf } from '../../report/builders.js';

@@ -1,6 +1,7 @@
 name: Nightly
 # Checks that are too slow for every change: the model with two faults and with new seeds, the plan benchmark and all
-# fleet layouts.
+# fleet layouts. They take several hours of runner time, which a private repository pays for. There, the schedule starts
+# no job unless the repository variable NIGHTLY is true.
 on:
   workflow_dispatch:
   schedule:
@@ -11,6 +12,7 @@ concurrency:
   cancel-in-progress: false
 jobs:
   long:
+    if: github.event_name != 'schedule' || github.event.repository.visibility == 'public' || vars.NIGHTLY == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -52,6 +54,7 @@ jobs:
         run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}
   # Seeds are played on one core, in about 0.6 seconds each, so a single job would come close to its time limit.
   sequences:
+    if: github.event_name != 'schedule' || github.event.repository.visibility == 'public' || vars.NIGHTLY == 'true'
     strategy:
       fail-fast: false
       matrix:

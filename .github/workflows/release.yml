@@ -20,6 +20,7 @@ jobs:
     needs: [check, real-k3s]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
+    environment: release
     permissions:
       contents: write # pushes the changelog, the tags and the release
     steps:
@@ -36,7 +37,17 @@ jobs:
           npm run check-dist
       - name: Install semantic-release
         run: npm ci --no-audit --no-fund --ignore-scripts --prefix .github/release
+      # A required check rejects the release's commit, and the job's own token cannot be exempted from that rule. A GitHub
+      # App can: see docs/development/contributing.md#protect-main.
+      - name: Get a token that may push to a protected main
+        id: app
+        if: vars.RELEASE_APP_CLIENT_ID != ''
+        uses: actions/create-github-app-token@1b10c78c7865c340bc4f6099eb2f838309f1e8c3 # v3.1.1
+        with:
+          client-id: ${{ vars.RELEASE_APP_CLIENT_ID }}
+          private-key: ${{ secrets.RELEASE_APP_PRIVATE_KEY }}
+          permission-contents: write
       - name: Publish the release
         env:
-          GITHUB_TOKEN: ${{ github.token }}
+          GITHUB_TOKEN: ${{ steps.app.outputs.token || github.token }}
         run: .github/release/node_modules/.bin/semantic-release --extends "$PWD/.github/release/release.config.mjs"

@@ -121,6 +121,8 @@ test('a release of any length sets the version, moves the major tag and attaches
       expect(JSON.parse(await command('git', ['-C', remote, 'show', path])).version, path).toBe(version);
     }
     expect(JSON.parse(await user.git('show', 'v1:package.json')).repository).toBe('github:octo/fleet-role');
+    // A push with an App's token starts workflows, so without this mark a release would run every check again.
+    expect(await user.git('-C', remote, 'log', '-1', '--format=%s', 'main')).toContain('[skip ci]');
     const name = `fleet-role-${version}.tgz`;
     expect(Object.keys(releases.at(-1).assets)).toEqual([name]);
     await writeFile(join(user.home, name), releases.at(-1).assets[name]);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
+import { evaluate } from '../cli/init/workflow-inputs.js';
 import { tryCommand } from '../helpers/command.js';
 import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -121,6 +122,22 @@ describe('the workflows of this repository', () => {
     }
   });
 
+  test.each([
+    ['schedule', 'public', {}, true],
+    ['schedule', 'private', {}, false],
+    ['schedule', 'internal', {}, false],
+    ['schedule', 'private', { NIGHTLY: 'true' }, true],
+    ['workflow_dispatch', 'private', {}, true],
+  ])(
+    'on %s in a %s repository with the variables %j, nightly.yml starts its jobs: %s',
+    (name, visibility, vars, starts) => {
+      const contexts = { github: { event_name: name, event: { repository: { visibility } } }, vars };
+      const jobs = Object.values(parse(read('.github/workflows/nightly.yml')).jobs);
+      const results = jobs.map((job) => evaluate(`\${{ ${job.if ?? true} }}`, contexts));
+      expect(new Set(results)).toEqual(new Set([String(starts)]));
+    },
+  );
+
   test('real-k3s.yml pins the binary and the image to the same release', () => {
     const { jobs } = parse(read('.github/workflows/real-k3s.yml')) as Workflow;
     const env = jobs.scenario?.env ?? {};
@@ -164,6 +181,23 @@ describe('a release', () => {
     expect(jobs.release?.needs).toEqual(['check', 'real-k3s']);
     const called = parse(read('.github/workflows/ci.yml')) as Workflow;
     expect(Object.keys(called.on)).toEqual(['pull_request', 'merge_group', 'workflow_call']);
+  });
+
+  test.each([
+    ['the App that the guide exempts from the required check', true, 'token of the app'],
+    ['the job, if there is no such App', false, 'token of the job'],
+  ])('pushes as %s', (_, hasApp, token) => {
+    const guide = read('docs/development/contributing.md').split('### Protect main')[1];
+    const named = (kind: string) => new RegExp(`the ${kind} \`(\\w+)\``).exec(guide)[1];
+    const stored = { vars: hasApp ? { [named('variable')]: 'id' } : {}, secrets: { [named('secret')]: 'key' } };
+    const { environment, steps } = parse(read('.github/workflows/release.yml')).jobs.release;
+    expect(environment).toBe(named('environment'));
+    const [login, publish] = steps.slice(-2);
+    const logsIn = evaluate(`\${{ ${login.if} }}`, stored) === 'true';
+    if (logsIn) expect(evaluate(`${login.with['client-id']} ${login.with['private-key']}`, stored)).toBe('id key');
+    const outputs = logsIn ? { token: 'token of the app' } : {};
+    const contexts = { steps: { [login.id]: { outputs } }, github: { token: 'token of the job' } };
+    expect(evaluate(publish.env.GITHUB_TOKEN, contexts)).toBe(token);
   });
 
   test('uses compatible versions of the changelog preset and writer', () => {

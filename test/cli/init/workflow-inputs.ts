@@ -34,7 +34,8 @@ export function inputsOf(workflow: string): (form: Form | null) => Readonly<Reco
   };
 }
 
-function evaluate(text: string, contexts: object): string {
+/** Replaces each expression in the text, as GitHub does. */
+export function evaluate(text: string, contexts: object): string {
   return text.replace(/\$\{\{(.*?)\}\}/g, (_, source) => {
     const expression = new Parser(new Lexer(source).lex().tokens, Object.keys(contexts), []).parse();
     return new Evaluator(expression, JSON.parse(JSON.stringify(contexts), data.reviver)).evaluate().coerceString();

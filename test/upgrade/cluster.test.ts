@@ -3,6 +3,7 @@ import { FakeCluster, IDENTITY, N1, until } from '../cluster/fake-cluster.js';
 import {
   clusterObjects,
   FORMATS,
+  HALTED_UPGRADE,
   LATE_RESTART,
   TAKEN_OUT_NODE,
   UNCHANGED_RESTART,
@@ -62,6 +63,16 @@ test.each([
   const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
   world.put('configmaps', { ...configMap, data: { ...configMap.data, maintenance } });
   expect((await world.api().observe(N1)).record).toMatchObject({ value: { maintenance: JSON.parse(maintenance) } });
+});
+
+test('an upgrade that 8e35238 has halted stays halted after an apply', async () => {
+  const world = new FakeCluster(1);
+  const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
+  world.put('configmaps', { ...configMap, data: { ...configMap.data, ...HALTED_UPGRADE } });
+  expect(await world.api().record([N1], true)).toEqual({ ok: true });
+  expect((await world.api().observe(N1)).record).toMatchObject({
+    value: { commit: 'a'.repeat(40), ...HALTED_UPGRADE },
+  });
 });
 
 test('a node that 2756eb0 has taken out stays out, and returns without its annotations', async () => {

@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 to 9288169) are verbatim copies.
+// format-2-recovery/ (8edb098 to 8e35238) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
@@ -190,3 +190,6 @@ export const COPIED_VOLUMES: Readonly<Record<string, string>> = {
   'server/storage.partial/pvc-1/rows': 'current',
   'server/storage.retired/pvc-1/rows': 'earlier',
 };
+
+/** The key that 8e35238 adds to the ConfigMap when an upgrade is abandoned. */
+export const HALTED_UPGRADE = { haltedUpgrade: 'v1.34.1+k3s1' };

@@ -2587,9 +2587,9 @@ function resolveState(state) {
         return applyMapping(state, (0,host_to_node_mapping/* assumeMapping */.xt)(state.desired));
     if (state.observed.nodeMapping !== undefined)
         return applyMapping(state, state.observed.nodeMapping);
-    const correctedState = markUnusableLostHostsUnreachable(state);
-    return inferMapping(correctedState);
+    return inferOnce(state.observed)(state.desired)(state.intent);
 }
+const inferOnce = (0,memoize/* memoize */.B)((observed) => (0,memoize/* memoize */.B)((desired) => (0,memoize/* memoize */.B)((intent) => inferMapping(markUnusableLostHostsUnreachable({ desired, intent, observed })))));
 function markUnusableLostHostsUnreachable(state) {
     return (0,unusable_hosts/* withoutUnusableHosts */.$)(state, inferMapping);
 }

@@ -541,8 +541,8 @@ var apply_and_upgrade = __webpack_require__(38205);
 var join_plans = __webpack_require__(35549);
 // EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 15 modules
 var run_checks = __webpack_require__(67941);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
-var clients = __webpack_require__(69619);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 128 modules
+var clients = __webpack_require__(95095);
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 // EXTERNAL MODULE: ./lib/commands/shared/measure-and-plan.js + 2 modules
@@ -668,7 +668,7 @@ function planOffline(context) {
 
 /***/ }),
 
-/***/ 69619:
+/***/ 95095:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -2992,6 +2992,48 @@ function shortenLine(line) {
 ;// CONCATENATED MODULE: ./lib/hosts/remote/command.js
 
 
+
+
+class HostError extends Error {
+    unreachable;
+    constructor(message, unreachable = null) {
+        super(message);
+        this.unreachable = unreachable;
+    }
+}
+class CommandError extends HostError {
+    output;
+    constructor(output) {
+        super(`A command failed on the host: ${output}.`);
+        this.output = output;
+    }
+}
+async function run(connection, script, input = [], seconds = 30) {
+    const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
+    if (result.kind === 'done')
+        return result.stdout;
+    if (result.kind === 'unreachable')
+        throw new HostError(result.message, result);
+    if (result.kind === 'exited')
+        throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
+    throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
+}
+class ConfigError extends HostError {
+    problem;
+    constructor(problem) {
+        super(`${problem.evidence} ${problem.fix}`);
+        this.problem = problem;
+    }
+}
+function onHostError(toResult) {
+    return (error) => {
+        if (!(error instanceof HostError))
+            throw error;
+        return toResult(error);
+    };
+}
+const asFailure = onHostError(({ message }) => (0,step_result/* failed */.g)(message));
+const asUnknown = onHostError(({ message }) => (0,known/* unknown */.L5)(message.replace(/\.$/, '')));
 const DOCKER_POINTER = /^\s*(?:(?:Run|See) 'docker [\w ]+ --help'|View build details: )/;
 function describeFailure(result) {
     switch (result.kind) {
@@ -3599,11 +3641,11 @@ function pathPrefix(names, programs) {
 
 
 const PROJECT_SECONDS = 60;
-function isUnreachable(result) {
-    return 'kind' in result;
-}
 async function inspectProject(own) {
-    return own.inspections?.project ?? readProject(own);
+    const project = own.inspections?.project ?? (await readProject(own));
+    if ('kind' in project)
+        throw new HostError(project.message);
+    return project;
 }
 async function readProject({ connection, host, inspections }) {
     const lists = inspections?.memory.lists ?? null;
@@ -4437,9 +4479,10 @@ function explainUnchangeable(host, project, probe, replacesEntrypoint) {
 
 
 const ATTEMPTS = 3;
-async function observe(connection, host, inspections, managesEntrypoint = false, attempts = ATTEMPTS) {
-    const project = await readProject({ connection, host, inspections });
-    if (isUnreachable(project))
+async function observe(own, managesEntrypoint = false, attempts = ATTEMPTS) {
+    const { connection, host, inspections } = own;
+    const project = await readProject(own);
+    if ('kind' in project)
         return project;
     inspections?.recordProject(project);
     const replacesEntrypoint = managesEntrypoint && mayReplaceEntrypoint(project);
@@ -4453,7 +4496,7 @@ async function observe(connection, host, inspections, managesEntrypoint = false,
         return asUnreachable(host, result);
     const hasExited = containers.some((each) => isUnprobed(each, parseProbe(each.role, result.stdout)));
     if (hasExited && attempts > 1)
-        return observe(connection, host, inspections, managesEntrypoint, attempts - 1);
+        return observe(own, managesEntrypoint, attempts - 1);
     for (const each of containers)
         inspections?.memory.rememberDefinition(each, result.stdout);
     const observed = buildObservation(host, project, [result.stdout, ...remembered].join('\n'), replacesEntrypoint);
@@ -4691,8 +4734,6 @@ const SCRIPT_IN_IMAGE = `${TOKEN_DIGEST}token_digest token\necho "version $(k3s 
 const ANY_VERSION = [];
 async function inspectStart(target, request) {
     const project = await inspectProject(target);
-    if (isUnreachable(project))
-        return (0,known/* unknown */.L5)(project.message.replace(/\.$/, ''));
     const service = project.definitions[request.step.role]?.service;
     if (service === undefined)
         return (0,known/* known */.eO)({ image: null, token: null });
@@ -4765,40 +4806,6 @@ function describeUpgrade(host, project, step) {
 
 // EXTERNAL MODULE: ./lib/state/role-change/config-problem.js
 var config_problem = __webpack_require__(94301);
-;// CONCATENATED MODULE: ./lib/hosts/systemd/commands.js
-
-class HostError extends Error {
-    unreachable;
-    constructor(message, unreachable = null) {
-        super(message);
-        this.unreachable = unreachable;
-    }
-}
-class CommandError extends HostError {
-    output;
-    constructor(output) {
-        super(`A command failed on the host: ${output}.`);
-        this.output = output;
-    }
-}
-async function run(connection, script, input = [], seconds = 30) {
-    const result = await connection.run(script, input.map((line) => `${line}\n`).join(''), seconds);
-    if (result.kind === 'done')
-        return result.stdout;
-    if (result.kind === 'unreachable')
-        throw new HostError(result.message, result);
-    if (result.kind === 'exited')
-        throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
-    throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
-}
-class ConfigError extends HostError {
-    problem;
-    constructor(problem) {
-        super(`${problem.evidence} ${problem.fix}`);
-        this.problem = problem;
-    }
-}
-
 ;// CONCATENATED MODULE: ./lib/hosts/data-directory/set-datastore-aside.js
 
 const DIRECTORY_FUNCTIONS = (0,remote_script/* remoteScript */.m)('hosts/data-directory/directories.sh');
@@ -4871,7 +4878,6 @@ async function checkDataDirectory({ host, role }, own, peer) {
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
 ;// CONCATENATED MODULE: ./lib/hosts/probes/snapshot-files.js
-
 
 
 
@@ -4965,8 +4971,6 @@ function dataDirectoryIn({ host, connection }, container) {
 }
 async function requireProject(peer) {
     const project = await inspectProject(peer);
-    if (isUnreachable(project))
-        throw new HostError(project.message);
     const error = project.dockerError ?? project.composeError;
     if (error !== null)
         throw new HostError(`The Compose project on ${peer.host.name} cannot be used: ${error}.`);
@@ -4979,45 +4983,31 @@ async function templateDirectory(template, { role }) {
     return container && dataDirectoryIn(template, container);
 }
 async function moveManifests(own, step, template) {
-    try {
-        const [{ containers }, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
-        const container = containers.server ?? containers.agent;
-        if (container === null)
-            return (0,step_result/* failed */.g)(`Compose did not create a k3s container on ${own.host.name}.`);
-        const directory = dataDirectoryIn(own, container);
-        if (step.role === 'agent')
-            await setManifestsAside(directory, peer);
-        else if (peer !== null)
-            await copyManifests(directory, peer, step.wasServer === true);
-        return step_result.OK;
-    }
-    catch (error) {
-        if (!(error instanceof HostError))
-            throw error;
-        return (0,step_result/* failed */.g)(`The manifests could not be moved. ${error.message}`);
-    }
+    const [{ containers }, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
+    const container = containers.server ?? containers.agent;
+    if (container === null)
+        return (0,step_result/* failed */.g)(`Compose did not create a k3s container on ${own.host.name}.`);
+    const directory = dataDirectoryIn(own, container);
+    if (step.role === 'agent')
+        await setManifestsAside(directory, peer);
+    else if (peer !== null)
+        await copyManifests(directory, peer, step.wasServer === true);
+    return step_result.OK;
 }
 async function checkProject(own, step, template) {
     if (step.toEtcd)
         return (0,known/* known */.eO)([]);
-    try {
-        const [project, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
-        const { containers, definitions } = project;
-        if (definitions[step.role] === null) {
-            const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
-            return (0,known/* known */.eO)([(0,config_problem/* configFailure */.d)('no-template', evidence, 'Add that service.')]);
-        }
-        const container = containers.server ?? containers.agent;
-        return (0,known/* known */.eO)([
-            ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
-            ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
-        ]);
+    const [project, peer] = await Promise.all([requireProject(own), templateDirectory(template, step)]);
+    const { containers, definitions } = project;
+    if (definitions[step.role] === null) {
+        const evidence = `The Compose files on ${own.host.name} define no service that runs k3s ${step.role}.`;
+        return (0,known/* known */.eO)([(0,config_problem/* configFailure */.d)('no-template', evidence, 'Add that service.')]);
     }
-    catch (error) {
-        if (!(error instanceof HostError))
-            throw error;
-        return (0,known/* unknown */.L5)(error.message);
-    }
+    const container = containers.server ?? containers.agent;
+    return (0,known/* known */.eO)([
+        ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
+        ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
+    ]);
 }
 async function checkSnapshots(own, { containers, definitions }, template) {
     const source = containers.server === null ? template : own;
@@ -5080,8 +5070,6 @@ function parseKeys(result) {
 const purge_keys_FUNCTIONS = (0,remote_script/* remoteScript */.m)('hosts/compose/purge-keys.sh', { ADMIN_KUBECONFIG: ADMIN_KUBECONFIG, DATA: CONTAINER_DATA_DIR });
 async function listKeys(own) {
     const project = await inspectProject(own);
-    if (isUnreachable(project))
-        return (0,known/* unknown */.L5)(project.message.replace(/\.$/, ''));
     const found = await runOnServerFiles(own, project, null);
     if (found.kind === 'unknown' || found.value.paths.length === 0)
         return found;
@@ -5091,8 +5079,6 @@ async function listKeys(own) {
 }
 async function purgeKeys(own, confirmed, observed) {
     const project = await inspectProject(own);
-    if (isUnreachable(project))
-        return (0,step_result/* failed */.g)(project.message);
     const { server } = project.containers;
     const before = (0,known/* valueOr */.dd)(observed.services, null)?.server;
     if (server !== null && isUp(server)) {
@@ -5305,14 +5291,13 @@ function datastoreResult(result) {
 
 
 
+
 const WRAPPER = 'reset-container.sh';
 const CONTAINER = `"$project-${RESET_JOB}"`;
 const DIRECTORY = 'fleet-role.d/reset';
 const RESET_FUNCTIONS = (0,remote_script/* remoteScript */.m)('hosts/compose/recovery-reset.sh', { RESET_JOB: RESET_JOB, DIRECTORY });
 async function findServer(own) {
     const project = await inspectProject(own);
-    if (isUnreachable(project))
-        return (0,known/* unknown */.L5)(project.message.replace(/\.$/, ''));
     const [definition, container] = [project.definitions.server, project.containers.server];
     if (definition === null || container === null)
         return (0,known/* unknown */.L5)(project.dockerError ?? project.composeError ?? 'the Compose project has no server container');
@@ -5333,7 +5318,7 @@ async function inspectDatastore(own, query) {
     return parseInspection(await runScript(own, `${shellIn(server.value)} ${inspectArguments(CONTAINER_DATA_DIR, query)}`, query.timeoutSeconds));
 }
 async function changeDatastore(own, step) {
-    const found = await findServer(own);
+    const found = await findServer(own).catch(asUnknown);
     if (found.kind === 'unknown')
         return (0,step_result/* failed */.g)(`The datastore cannot be reached: ${found.why}.`);
     const server = found.value;
@@ -5628,8 +5613,6 @@ const PROBE_PATHS = (0,remote_script/* remoteScript */.m)('hosts/compose/probe-p
 const NO_RECORDS = (0,known/* known */.eO)(() => []);
 async function readLayout(own, role, isRestart = false) {
     const project = await inspectProject(own);
-    if (isUnreachable(project))
-        return (0,known/* unknown */.L5)(project.message.replace(/\.$/, ''));
     const error = project.dockerError ?? project.composeError;
     const node = project.containers[otherRole(role)] ?? project.containers[role];
     if (error !== null || node === null)
@@ -5776,7 +5759,7 @@ async function copy(own, role, before) {
         const staged = await copy_to_new_role_run(own, container, writeHolderScript(otherRole(role), 'copying') + job(container, 'stage'));
         if (!staged.ok)
             return staged;
-        const after = await observe(own.connection, own.host, own.inspections);
+        const after = await observe(own);
         if (after.kind !== 'reached')
             return (0,step_result/* failed */.g)(after.message);
         if (after.services.kind === 'unknown')
@@ -5824,7 +5807,7 @@ function carryFromUnknown(own, role, observed) {
 }
 const holderPath = ({ host }) => `${host.directory}/fleet-role.d/${HOLDER_FILE}`;
 async function withContainer(own, role, work, mayCreate = true) {
-    const layout = await readLayout(own, role);
+    const layout = await readLayout(own, role).catch(asUnknown);
     if (layout.kind === 'unknown')
         return notCopied(layout.why);
     const { container, project } = layout.value;
@@ -5880,16 +5863,15 @@ const compose = {
     inspectStorage: inspectStorage,
     listLeftoverVolumes: listLeftoverVolumes,
     checkConfig: checkProject,
-    inspectDatastore: (connection, host, query) => inspectDatastore({ connection, host }, query),
-    async executeStep(connection, host, step, observed, template, inspections) {
-        const own = { connection, host, inspections };
+    inspectDatastore: ({ connection, host }, query) => inspectDatastore({ connection, host }, query),
+    async executeStep(own, step, observed, template) {
         switch (step.action) {
             case 'write-role':
                 return step.role === 'nobody' ? fence(own, observed) : writeRole(own, step.role, observed);
             case 'carry-volumes':
                 return carryVolumes(own, step.role, observed);
             case 'write-identity': {
-                const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(host)}`;
+                const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
                 return runInProject(own, writeRoleFilesScript({ cluster: step.identity }) + recordServers);
             }
             case 'mark-recovery':
@@ -5918,27 +5900,22 @@ async function inspectAndExecute(own, step, observed, template) {
     if (changesGuards)
         own.inspections?.memory.forget();
     let project = await inspectProject(own);
-    if (isUnreachable(project))
-        return (0,step_result/* failed */.g)(project.message);
     const upgrade = changesGuards ? upgradeScript(project) : '';
     if (upgrade !== '') {
         const upgraded = await runInProject(own, upgrade);
         if (!upgraded.ok)
             return upgraded;
         project = await inspectProject(own);
-        if (isUnreachable(project))
-            return (0,step_result/* failed */.g)(project.message);
     }
     const peer = template?.host.runtime === 'compose' ? await inspectProject(template) : null;
-    if (peer !== null && isUnreachable(peer))
-        return (0,step_result/* failed */.g)(peer.message);
     const work = planWork(step, { host: own.host, observed, project, peerEnv: peer?.env ?? [] });
     const result = 'script' in work ? await runInProject(own, work.script, work.seconds) : work.result;
     if (!result.ok || step.action !== 'prepare-service')
         return result;
     const keepsDatastore = step.role === 'server' && (0,known/* valueOr */.dd)(observed.datastore, null) !== 'none';
-    return keepsDatastore ? step_result.OK : moveManifests(own, step, template);
+    return keepsDatastore ? step_result.OK : moveManifests(own, step, template).catch(notMoved);
 }
+const notMoved = onHostError(({ message }) => (0,step_result/* failed */.g)(`The manifests could not be moved. ${message}`));
 async function fence({ connection, host }, observed) {
     const createDirectory = `mkdir -p ${projectDirectory(host)}\n`;
     const script = recordHolderScript(observed) + roleFileScript(host, '') + readBackScript('', observed);
@@ -5985,14 +5962,13 @@ function toStepResult(result) {
 const entrypoint_SCRIPT = 'node-entrypoint.sh';
 const composeWithEntrypoint = {
     ...compose,
-    observe: (connection, host, inspections) => observe(connection, host, inspections, true),
-    async executeStep(connection, host, step, observed, template, inspections) {
-        const result = await compose.executeStep(connection, host, step, observed, template, inspections);
+    observe: (own) => observe(own, true),
+    async executeStep(own, step, observed, template) {
+        const { connection, host } = own;
+        const result = await compose.executeStep(own, step, observed, template);
         if (!result.ok || step.action !== 'install-guards')
             return result;
         const project = await inspectProject({ connection, host });
-        if (isUnreachable(project))
-            return (0,step_result/* failed */.g)(project.message);
         const isWanted = mayReplaceEntrypoint(project) && !observed.hasForeignGuards;
         const script = isWanted ? installScript(project) : restoreScript(project);
         const installed = await connection.run(projectPreamble(host) + FILE_FUNCTIONS + script, '', 60);
@@ -6183,14 +6159,12 @@ async function observeHost(host, context) {
     const { cache, findsOwnMachine } = context;
     if (host.connectionProblem !== null)
         return { kind: 'unreachable', message: host.connectionProblem.message };
-    const { connection, inspections, host: detected } = cache.connect(host);
+    const own = cache.connect(host);
     const sentAt = Date.now();
-    let detection = {
-        runtime: detected.runtime,
-        observed: await context.runtimes[detected.runtime].observe(connection, detected, inspections),
-    };
+    const { runtime } = own.host;
+    let detection = { runtime, observed: await context.runtimes[runtime].observe(own) };
     if (detection.runtime === 'native' && hasK3sService(detection.observed) === false) {
-        const inDocker = await context.runtimes.compose.observe(connection, host, inspections);
+        const inDocker = await context.runtimes.compose.observe({ ...own, host });
         if (isComposeNode(inDocker))
             detection = { runtime: 'compose', observed: inDocker };
     }
@@ -7334,7 +7308,6 @@ var external_node_util_ = __webpack_require__(57975);
 
 
 
-
 const PROPERTIES = 'MainPID,ActiveState,SubState,ExecMainStartTimestampMonotonic,UnitFileState,Result,NRestarts,InvocationID,ExecCondition,FragmentPath,DropInPaths,EnvironmentFiles';
 const INSPECT_SCRIPT = (0,remote_script/* remoteScript */.m)('hosts/systemd/inspect.sh', {
     ROLE_DIRECTORY: ROLE_DIRECTORY,
@@ -8372,20 +8345,12 @@ function classifyUnit({ runs, properties }, role) {
 
 
 
-
 async function purge_keys_listKeys({ connection, host }) {
     const list = async (script) => parseKeys(await connection.run(script, '', LIST_SECONDS));
     const found = await list(`sh ${keysArguments(host.dataDir, null)}`);
     if (found.kind === 'unknown' || found.value.paths.length === 0)
         return found;
-    try {
-        return await list(scriptFor(await inspectMachine(connection, host), null));
-    }
-    catch (error) {
-        if (!(error instanceof HostError))
-            throw error;
-        return (0,known/* unknown */.L5)(error.message.replace(/\.$/, ''));
-    }
+    return list(scriptFor(await inspectMachine(connection, host), null));
 }
 async function purge_keys_purgeKeys(machine, confirmed) {
     const server = machine.units.find(({ runs }) => runs === 'server');
@@ -8794,7 +8759,6 @@ async function loadAndDownload(url, options) {
 
 
 
-
 const UPLOADS = '/var/tmp';
 const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
@@ -8930,77 +8894,39 @@ async function installBinary(installation, version, isCrashLooping) {
 
 
 const systemd = {
-    observe: runtime_observe,
-    async executeStep(connection, host, step, observed, peer) {
-        try {
-            const templateFor = (role) => inspectTemplate(peer, role);
-            await executeAction(await inspectMachine(connection, host), step, observed, templateFor);
-            return step_result.OK;
-        }
-        catch (error) {
-            if (!(error instanceof HostError))
-                throw error;
-            return (0,step_result/* failed */.g)(error.message);
-        }
+    observe: (own) => runtime_observe(own).catch(onHostError((error) => error.unreachable ?? unknownObservation(error.message, own.host.dataDir))),
+    async executeStep({ connection, host }, step, observed, peer) {
+        await executeAction(await inspectMachine(connection, host), step, observed, (role) => inspectTemplate(peer, role));
+        return step_result.OK;
     },
     async inspectStart(own, request, peer) {
         const { step } = request;
-        try {
-            if (step.action !== 'prepare-service') {
-                const machine = await inspectMachine(own.connection, own.host);
-                const binary = await inspectBinary(describeInstallation(machine, step.role), request);
-                return (0,known/* known */.eO)({ image: null, ...(await restartToken(machine, step.role)), binary });
-            }
-            const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
-            return (0,known/* known */.eO)({ image: null, ...(await newRoleToken(machine, step, template)) });
+        if (step.action !== 'prepare-service') {
+            const machine = await inspectMachine(own.connection, own.host);
+            const binary = await inspectBinary(describeInstallation(machine, step.role), request);
+            return (0,known/* known */.eO)({ image: null, ...(await restartToken(machine, step.role)), binary });
         }
-        catch (error) {
-            if (!(error instanceof HostError))
-                throw error;
-            return (0,known/* unknown */.L5)(error.message.replace(/\.$/, ''));
-        }
+        const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
+        return (0,known/* known */.eO)({ image: null, ...(await newRoleToken(machine, step, template)) });
     },
     async checkConfig(own, step, peer) {
-        try {
-            const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
-            return (0,known/* known */.eO)(await checkPreparation(machine, step, template));
-        }
-        catch (error) {
-            if (!(error instanceof HostError))
-                throw error;
-            return (0,known/* unknown */.L5)(error.message);
-        }
+        const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
+        return (0,known/* known */.eO)(await checkPreparation(machine, step, template));
     },
-    async inspectDatastore(connection, host, query) {
-        try {
-            return await recovery_inspectDatastore(await inspectMachine(connection, host), query);
-        }
-        catch (error) {
-            if (!(error instanceof HostError))
-                throw error;
-            return (0,known/* unknown */.L5)(error.message.replace(/\.$/, ''));
-        }
-    },
+    inspectDatastore: async ({ connection, host }, query) => recovery_inspectDatastore(await inspectMachine(connection, host), query),
     listKeys: purge_keys_listKeys,
     inspectStorage: async () => (0,known/* known */.eO)(volumes/* UNAFFECTED_STORAGE */.UP),
     listLeftoverVolumes: async () => (0,known/* known */.eO)([]),
     execPrefix: () => [],
 };
-async function runtime_observe(connection, host, inspections) {
-    try {
-        const machine = await inspectMachine(connection, host);
-        inspections?.recordMachine(machine);
-        return {
-            ...observation_buildObservation(machine),
-            agentCommands: agentCommands(machine),
-            readableSecrets: await readableSecrets(machine),
-        };
-    }
-    catch (error) {
-        if (!(error instanceof HostError))
-            throw error;
-        return error.unreachable ?? unknownObservation(error.message, host.dataDir);
-    }
+async function runtime_observe({ connection, host, inspections }) {
+    const machine = await inspectMachine(connection, host);
+    inspections?.recordMachine(machine);
+    return {
+        ...observation_buildObservation(machine),
+        agentCommands: agentCommands(machine),
+        readableSecrets: await readableSecrets(machine),
+    };
 }
 function inspectForChecks({ connection, host, inspections }) {
     const inspect = () => inspectMachine(connection, host);
@@ -9104,25 +9030,23 @@ function writeIdentity(machine, identity) {
 
 
 
+
+
 function createHosts(connector, { replaceEntrypoint = false, isStatus = false, releases = openReleases(), findsOwnMachine = false, } = {}) {
     const runtimes = { compose: replaceEntrypoint ? composeWithEntrypoint : compose, native: systemd };
     const cache = new HostCache(connector, { isStatus });
     const runtimeOf = (host) => runtimes[cache.withDetectedSettings(host).runtime];
-    const connectTemplate = (template) => template && cache.connect(template);
+    const asUnknownSentence = onHostError(({ message }) => (0,known/* unknown */.L5)(message));
+    const connect = (template) => template && cache.connect(template);
     const execPrefixOf = (host, role) => runtimeOf(host).execPrefix(host, cache.observedService(host, role)?.name ?? '');
     return {
         connection: (host) => cache.connection(host),
         observe: (host) => observeHost(host, { cache, runtimes, findsOwnMachine }),
-        executeStep(host, step, observed, template) {
-            const { connection, host: detected, inspections } = cache.connect(host);
-            return runtimeOf(host).executeStep(connection, detected, step, observed, connectTemplate(template), inspections);
-        },
-        checkConfig(host, step, template) {
-            return runtimeOf(host).checkConfig(cache.connect(host), step, connectTemplate(template));
-        },
-        inspectStart(host, request, template) {
-            return runtimeOf(host).inspectStart(cache.connect(host), { ...request, releases }, connectTemplate(template));
-        },
+        executeStep: (host, step, observed, template) => runtimeOf(host).executeStep(cache.connect(host), step, observed, connect(template)).catch(asFailure),
+        checkConfig: (host, step, template) => runtimeOf(host).checkConfig(cache.connect(host), step, connect(template)).catch(asUnknownSentence),
+        inspectStart: (host, request, template) => runtimeOf(host)
+            .inspectStart(cache.connect(host), { ...request, releases }, connect(template))
+            .catch(asUnknown),
         probe(host, request) {
             const role = chooseProbeRole(cache, host);
             const { dataDir } = cache.withDetectedSettings(host);
@@ -9153,12 +9077,10 @@ function createHosts(connector, { replaceEntrypoint = false, isStatus = false, r
             return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);
         },
         log: (host, service) => readLog(cache.connection(host), cache.withDetectedSettings(host), service),
-        inspectDatastore(host, query) {
-            return runtimeOf(host).inspectDatastore(cache.connection(host), cache.withDetectedSettings(host), query);
-        },
-        listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)),
-        inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request),
-        listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(cache.connect(host), role),
+        inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(cache.connect(host), query).catch(asUnknown),
+        listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)).catch(asUnknown),
+        inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request).catch(asUnknown),
+        listLeftoverVolumes: (host, role) => runtimeOf(host).listLeftoverVolumes(cache.connect(host), role).catch(asUnknown),
         authority(host) {
             const { dataDir } = cache.withDetectedSettings(host);
             return readAuthority(cache.connection(host), execPrefixOf(host, 'agent'), dataDir);
@@ -9669,6 +9591,8 @@ __webpack_require__.d(__webpack_exports__, {
   Pw: () => (/* binding */ createPreview),
   LU: () => (/* binding */ createReport)
 });
+
+// UNUSED EXPORTS: createIntent
 
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
@@ -10583,7 +10507,7 @@ async function createContext(settings, event, io, repository) {
     const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
     const fleets = await readFleets(repository, event.head, event.base, { ...settings, branch }, io.mask, sops, (0,shared_io/* audienceOf */.O)(io));
     const inputs = createInputs(settings, event, io, fleets);
-    const intent = createIntent(settings, event, io, fleets, repository);
+    const intent = createIntent(settings, { mode: event.mode, head: fleets.head.commit, repository: repository.name }, io);
     const commitRules = chooseCommitRules(settings, event, io, fleets);
     return { settings, event, io, repository, fleets, inputs, intent, commitRules };
 }
@@ -10595,23 +10519,21 @@ function createInputs(settings, event, io, { head, base }) {
     const preview = !event.contactsHosts || (command.access === 'optional' && canConnect);
     return (0,plan_inputs/* planInputs */.Zp)(head, base, { preview });
 }
-function createIntent(settings, event, io, fleets, repository) {
+function createIntent(settings, run, io) {
     const skipGuards = settings.installGuards === 'never';
     const rollout = skipGuards ? 'none' : settings.rollout;
     return {
+        ...run,
         skipGuards,
         rollout: rollout === 'servers' || rollout === 'all',
         rolloutAgents: rollout === 'all',
         skipsRollout: rollout === 'none',
-        mode: event.mode,
         host: settings.host,
         drain: settings.drain,
         ignorePreflight: settings.ignorePreflight,
         forceUnreachable: settings.forceUnreachable,
         allowRollback: settings.allowRollback,
-        head: fleets.head.commit,
-        repository: repository.name,
-        isDryRun: settings.dryRun || command_properties/* COMMANDS */.Lo[event.mode].report === 'proposal',
+        isDryRun: settings.dryRun || command_properties/* COMMANDS */.Lo[run.mode].report === 'proposal',
         workflow: io.workstation === undefined ? readWorkflowAccess(io.env, settings) : undefined,
         relation: 'none',
         runsOn: [],
@@ -10669,8 +10591,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
-var clients = __webpack_require__(69619);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 128 modules
+var clients = __webpack_require__(95095);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -13983,7 +13905,7 @@ async function recover_recover(context) {
         };
         const clients = (0,leaderless/* skipLeaderless */.q)(access.clients(showWait));
         const observe = async (input, options) => assessRecovery(await access.assess(input, clients), options, clients);
-        let assessment = await io.during(`Observing ${name}`, () => observe(declared, createOptions(context)));
+        let assessment = await io.during(`Observing ${name}`, () => observe(declared, createRecoveryOptions(settings)));
         const { request } = assessment;
         plan = (0,assess/* planAssessed */.nZ)(assessment);
         const preview = (0,shared_context/* createPreview */.Pw)(context, [plan]);
@@ -14027,8 +13949,7 @@ function recover_selectCluster(context) {
     requireManagedAndNamed(context, input);
     return input;
 }
-function createOptions({ settings }) {
-    const { snapshot, allowRollback, abandon, stepTimeout } = settings;
+function createRecoveryOptions({ snapshot, allowRollback, abandon, stepTimeout }) {
     const rewinds = snapshot !== null && allowRollback;
     return { run: (0,external_node_crypto_.randomUUID)(), snapshot, rewinds, abandons: abandon, timeoutSeconds: stepTimeout };
 }
@@ -14259,18 +14180,20 @@ function buildEnvironment({ host, version }, { env, vaultPasswordFile }) {
 
 async function withMaintenanceRequest(mode, context) {
     const { settings, inputs, intent } = context;
-    const { command } = settings;
-    const maintenance = {
-        mode,
+    const clusters = inputs.map(({ desired }) => desired.cluster.name);
+    const ansibleRun = settings.command === null ? null : await inspectCommand(settings.command, context);
+    const maintenance = createMaintenanceRequest(settings, { mode, clusters, ansibleRun });
+    return { ...context, intent: { ...intent, maintenance } };
+}
+function createMaintenanceRequest(settings, run) {
+    return {
+        ...run,
         host: settings.host,
-        clusters: inputs.map(({ desired }) => desired.cluster.name),
-        usesCommand: command !== null,
+        usesCommand: settings.command !== null,
         allowsUnchanged: settings.allowUnchanged,
         abandons: settings.abandon,
         timeoutSeconds: settings.stepTimeout,
-        ansibleRun: command === null ? null : await inspectCommand(command, context),
     };
-    return { ...context, intent: { ...intent, maintenance } };
 }
 async function inspectCommand(command, { repository, intent }) {
     const files = await repository.files(intent.head);
@@ -15049,7 +14972,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29759);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69619);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95095);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -40377,13 +40300,16 @@ async function runPreflight(scope, clients, { builds = false } = {}) {
     const maintenanceResults = (0,node_operations/* checkNodeOperation */.a)(scope);
     const isRefused = (0,check/* isBlocked */.lT)({ ran: true, results: (0,evaluate/* decideOutcomes */.M)(scope, maintenanceResults) });
     const mayBuild = builds && (!isRefused || scope.hostsAllowedToRepair.length > 0);
-    const nodeResults = scope.changing.length === 0 ? [] : await checkHostsAndPods(scope, clients, mayBuild);
+    const [nodeResults, nameResults] = await Promise.all([
+        scope.changing.length === 0 ? [] : checkHostsAndPods(scope, clients, mayBuild),
+        (0,certificate_names/* checkJoinNames */.XL)(scope, clients),
+    ]);
     const results = (0,evaluate/* decideOutcomes */.M)(scope, [
         ...(0,preflight_cluster/* checkMembership */.p1)(scope),
         ...maintenanceResults,
         ...nodeResults,
         ...(await (0,reachability/* checkNewJoinUrls */.p)(scope, clients)),
-        ...(await (0,certificate_names/* checkJoinNames */.XL)(scope, clients)),
+        ...nameResults,
         ...(0,client_endpoints/* checkClientEndpoints */.O)(scope),
     ]);
     const preflight = { ran: results.length > 0, results };
@@ -40406,11 +40332,10 @@ async function recheckTokens(scope, clients, earlier) {
 async function checkHostsAndPods(scope, clients, builds) {
     const { disruptedNodes, facts } = scope;
     const affectsPods = disruptedNodes.length + listContainerChanges(scope).length > 0;
-    const [hostResults, workloads] = await Promise.all([
-        checkHosts(scope, clients, builds),
-        affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : pods_workloads/* NO_WORKLOADS */.Lw,
-    ]);
-    const storageResults = await checkStorage(scope, workloads, clients);
+    const checkingHosts = checkHosts(scope, clients, builds);
+    const reading = affectsPods ? clients.cluster.observeWorkloads(facts.members.apiServers) : pods_workloads/* NO_WORKLOADS */.Lw;
+    const measuring = Promise.all([reading, builds && checkingHosts]).then(([all]) => checkStorage(scope, all, clients));
+    const [hostResults, workloads, storageResults] = await Promise.all([checkingHosts, reading, measuring]);
     return [
         ...hostResults,
         ...checkWorkloads(workloads, disruptedNodes, facts.state.intent.drain, scope.nodeChanges, storageResults),
@@ -40418,12 +40343,13 @@ async function checkHostsAndPods(scope, clients, builds) {
 }
 async function checkHosts(scope, clients, builds) {
     const builtStarts = builds ? await inspectStarts(scope, clients, { builds: true }) : null;
-    const [starts, cluster, configs] = await Promise.all([
+    const probingCluster = clients.cluster.probe(scope.facts.members.apiServers);
+    const [starts, cluster, configs, probes] = await Promise.all([
         builtStarts ?? inspectStarts(scope, clients, { builds: false }),
-        clients.cluster.probe(scope.facts.members.apiServers),
+        probingCluster,
         readConfigs(scope, clients),
+        probingCluster.then((evidence) => probeHosts(scope, (0,ports/* listRoutes */.B)(scope, evidence), clients)),
     ]);
-    const probes = await probeHosts(scope, (0,ports/* listRoutes */.B)(scope, cluster), clients);
     const withImage = starts.filter(({ evidence }) => (0,known/* valueOr */.dd)(evidence, null)?.image !== null).map(({ host }) => host);
     const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
     return [

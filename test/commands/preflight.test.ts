@@ -10,12 +10,12 @@ import { planToJson } from '../../src/report/formats/plan-json.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known, unknown } from '../../src/state/observed/known.js';
-import { SimulatedFleet } from '../demo/simulated-fleet.js';
 import { GitRepository } from '../helpers/git-server.js';
 import { validPlan } from '../helpers/plan-schema.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { KNOWN_HOSTS } from '../helpers/unreachable-fleet.js';
+import { SimulatedFleet } from '../model/simulated-fleet.js';
 
 let folder: string;
 let base: string;

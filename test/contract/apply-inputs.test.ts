@@ -11,12 +11,12 @@ import * as hostsModule from '../../src/hosts/hosts.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import { readSettings } from '../../src/settings/settings.js';
 import { known } from '../../src/state/observed/known.js';
-import { SimulatedFleet } from '../demo/simulated-fleet.js';
 import { pullRequestEvent, pushEvent, scheduleEvent } from '../helpers/events.js';
 import type { CheckRun } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 import { KNOWN_HOSTS, UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { type State, withMachine } from '../model/fleet.js';
+import { SimulatedFleet } from '../model/simulated-fleet.js';
 
 // Inputs that control an apply. The bundle plans the pull request, and `run` applies it to the model's cluster.
 

@@ -1,21 +1,43 @@
 import { readdir, rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { command } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
-test('npm run demo shows a move, a refusal and a rollback, and leaves no files', { timeout: 60_000 }, async () => {
+test('npm run demo shows each trigger of the Action on Macs, and leaves no files', { timeout: 300_000 }, async () => {
   const temp = await temporaryFolder('demo');
   onTestFinished(() => rm(temp, { recursive: true, force: true }));
   const output = await command('npm', ['run', '--silent', 'demo'], {
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     env: { TMPDIR: temp, NODE_DISABLE_COMPILE_CACHE: '1', npm_config_update_notifier: 'false' },
+    timeout: 300_000,
   });
-  const [introduction, move, refusal, rollback] = output.split(/== \d\. /);
-  expect(introduction).toMatch(/simulated.*etcd voters: n1, n2, n3; agents: n4, n5/s);
-  expect(move).toMatch(/✔ n4 joined etcd.*✔ n3 left etcd.*Applied: Promote n4/s);
-  expect(refusal).toContain('[even-servers]');
-  expect(rollback).toMatch(/✖ Wait for n5.*✔ Rollback: n5 is back in service/s);
-  for (const scene of [move, refusal, rollback]) expect(scene).toContain('etcd voters: n1, n2, n4; agents: n3, n5');
+  const screen = stripVTControlCharacters(output);
+  const [introduction, ...scenes] = screen.split(/^\d\. /m);
+  const [plan, merge, rollback, rejoin, off] = scenes;
+  expect(introduction).toMatch(/^This is the real Action.*simulated/);
+  expect(plan).toMatch(/\+ +mini4: .*✔ Check run "fleet-role plan".*Promote mini4.*3 → 4 → 3/s);
+  expect(merge).toMatch(/✔.*Applied: Promote mini4/s);
+  expect(rollback).toMatch(/✖.*The rollback returned mini5 to service.*✔/s);
+  expect(rejoin).toMatch(/✔.*Applied: Rejoin mini2/s);
+  expect(off).toMatch(/✔.*Applied: Stop managing/s);
+
+  const row = (title: string) => scenes.map((scene) => scene.match(`\n  ${title} +(.*)`)[1].replace(/ +/g, ' '));
+  const moved = 'server server agent server agent';
+  expect(row('k3s runs as')).toEqual(['server server server agent agent', moved, moved, moved, moved]);
+  expect(row('etcd voter ID')).toEqual([
+    '#1 #2 #3 - -',
+    '#1 #2 - #4 -',
+    '#1 #2 - #4 -',
+    '#1 #5 - #4 -',
+    '#1 #5 - #4 -',
+  ]);
+  expect(row('Compose override')).toEqual([...Array(4).fill('yes yes yes yes yes'), 'no no no no no']);
+  const [startsBeforeOff, startsAfterOff] = row('k3s starts').slice(-2);
+  expect(startsAfterOff).toBe(startsBeforeOff);
+
+  expect(screen.split('\n').length).toBeLessThan(100);
+  expect(screen).not.toMatch(/.{81}/);
   expect(await readdir(temp)).toEqual([]);
 });

@@ -1,79 +1,65 @@
-// npm run demo: runs the real CLI in a temporary git repository, against the model's hosts.
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { registerHooks } from 'node:module';
-import { devNull, tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { styleText } from 'node:util';
-import { runCli } from '../../src/cli/main.js';
-import { useClients } from './simulated-clients.js';
-import { SimulatedFleet } from './simulated-fleet.js';
+// npm run demo: runs the README's workflow on its five Macs. The Action and git are real. The hosts are those of the
+// model, and GitHub is the stand-in on a loopback port. Vitest runs this file, because its spies connect them.
 
-// The CLI loads its commands on first use, which is after this hook has been registered.
-registerHooks({
-  resolve(specifier, context, next) {
-    const isClient =
-      context.parentURL?.endsWith('/shared/clients.ts') && /\/(?:hosts|cluster|wait)\.js$/.test(specifier);
-    return next(isClient ? new URL('simulated-clients.ts', import.meta.url).href : specifier, context);
-  },
+import { expect, test } from 'vitest';
+import { inputsOf } from '../cli/init/workflow-inputs.js';
+import { blocks, read } from '../docs/markdown.js';
+import type { Job } from '../docs/on-github.js';
+import { Operator } from '../docs/samples/operator.js';
+import { type ActionEvent, pushEvent } from '../helpers/events.js';
+import { readmeWorkflows } from '../helpers/readme-workflows.js';
+import { crashLoop, loseDatastore } from '../model/events.js';
+import { announce, say, showCheckRun, showHosts } from './screen.js';
+
+const [WORKFLOW] = readmeWorkflows();
+const [EDIT] = blocks('diff', read('README.md'));
+
+function show({ check, log }: Job, { conclusion = 'success', paragraphs = 1 } = {}): void {
+  expect(check?.conclusion, log).toBe(conclusion);
+  showCheckRun(check, paragraphs);
+}
+
+test('the demo', async () => {
+  say(
+    'This is the real Action, on a simulated GitHub and five simulated Macs that run k3s in Docker Compose. Each scene shows the start of its check run, and then the hosts as read from the simulation.',
+  );
+  const operator = new Operator('on Macs from GitHub');
+  await operator.adopt();
+  const { session, github } = operator;
+  const runJob = (event: ActionEvent) => github.run(event, inputsOf(WORKFLOW)(null));
+  const push = () => {
+    session.commit();
+    return runJob(pushEvent({ before: github.sha('HEAD^'), after: github.sha() }));
+  };
+
+  announce('1. A pull request edits inventory.yml. No host changes yet.');
+  console.log(EDIT.trimEnd().replace(/^/gm, '  '));
+  show(await github.propose('move', () => session.edit(EDIT)), { paragraphs: 4 });
+  showHosts(session.state);
+
+  announce('2. The pull request is merged.');
+  show(await runJob(github.mergeWithoutJob('move')));
+  showHosts(session.state);
+
+  announce('3. A push moves the server from mini4 to mini5, where k3s crashes.');
+  operator.happen(crashLoop, 'mini5', 'server');
+  operator.declare('agent', 'mini4');
+  operator.declare('server', 'mini5');
+  show(await push(), { conclusion: 'failure' });
+  showHosts(session.state);
+  console.log('\n  The commit is reverted, as the check run advises.');
+  operator.revert();
+  show(await push());
+
+  announce('4. mini2 loses its etcd data, and "Run workflow" rejoins it.');
+  operator.happen(loseDatastore, 'mini2');
+  show(await github.dispatch(WORKFLOW, { host: 'mini2' }), { paragraphs: 2 });
+  showHosts(session.state);
+
+  announce('5. A push sets fleet_role_enabled: false.');
+  operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
+  show(await push());
+  showHosts(session.state);
+
+  console.log('\nTo do this on a cluster of your own, follow docs/tutorial.md.');
 });
-
-const directory = mkdtempSync(join(tmpdir(), 'fleet-role-demo-'));
-process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
-process.chdir(directory);
-writeFileSync('ansible.cfg', '');
-// The user's settings for git, SSH and Ansible must not apply to the example.
-const { PATH, TERM, NO_COLOR } = process.env;
-process.env = {
-  PATH,
-  TERM,
-  NO_COLOR,
-  HOME: directory,
-  'INPUT_SSH-CONFIG': 'none',
-  GIT_CONFIG_GLOBAL: devNull,
-  GIT_CONFIG_NOSYSTEM: '1',
-};
-
-function git(...args: string[]): string {
-  const identity = ['-c', 'user.name=demo', '-c', 'user.email=demo@example.org'];
-  return execFileSync('git', [...identity, ...args], { env: process.env, encoding: 'utf8' }).trimEnd();
-}
-
-/** Commits an inventory, whose groups are given as names with spaces between them. */
-function commit(servers: string, agents: string): string {
-  const groups = `[server] ${servers} [agent] ${agents}`;
-  const variables = '[all:vars] fleet_role_enabled=true api_endpoint=n1';
-  writeFileSync('hosts.ini', `${groups} ${variables} `.replaceAll(' ', '\n'));
-  git('add', '.');
-  git('commit', '--quiet', '--message', 'Edit the inventory');
-  return groups;
-}
-
-async function apply(expectedExitCode: number): Promise<void> {
-  console.log('$ fleet-role apply --yes');
-  useClients(fleet.clients({ commit: git('rev-parse', 'HEAD'), repository: '' }));
-  const exitCode = await runCli(['apply', '--yes']);
-  if (exitCode !== expectedExitCode) throw new Error(`The apply ended with the exit code ${exitCode}.`);
-  console.log(`== On the hosts: ${fleet.describe()}`);
-}
-
-function scene(title: string, servers: string, agents: string): void {
-  console.log(`\n${styleText('bold', `== ${title}`)}\n== hosts.ini: ${commit(servers, agents)}`);
-}
-
-git('init', '--quiet', '--initial-branch=main');
-commit('n1 n2 n3', 'n4 n5');
-const fleet = new SimulatedFleet({ commit: git('rev-parse', 'HEAD'), repository: '' });
-console.log('== This is the real CLI on five simulated hosts. No machine is contacted.');
-console.log(`== On the hosts: ${fleet.describe()}`);
-
-scene('1. A move: n4 replaces the server n3.', 'n1 n2 n4', 'n3 n5');
-await apply(0);
-
-scene('2. An unsafe edit: n2 is demoted without a replacement.', 'n1 n4', 'n2 n3 n5');
-await apply(1);
-
-scene('3. A failed promotion: n5 is to replace n4, but its k3s server crashes.', 'n1 n2 n5', 'n3 n4');
-fleet.breakServer('n5');
-await apply(1);
-console.log('== The rollback has made n5 an agent again, and n4 never left etcd.');

@@ -1,9 +1,8 @@
 import type { Clients } from '../../src/reconcile/clients.js';
 import type { LastAppliedRecord } from '../../src/state/observed/last-applied-record.js';
-import { advance, Simulation } from '../model/clients.js';
-import { crashLoop } from '../model/events.js';
-import { type State, votersOf } from '../model/fleet.js';
-import { fleetOf } from '../model/run.js';
+import { advance, Simulation } from './clients.js';
+import { type State, votersOf } from './fleet.js';
+import { fleetOf } from './run.js';
 
 /** In the model's notation: n1 to n3 are servers, n4 and n5 are agents. */
 const ROLES = ['SS', 'SS', 'SS', 'AA', 'AA'];
@@ -26,11 +25,6 @@ export class SimulatedFleet {
     const voters = votersOf(state, 0).map(({ host }) => host);
     const agents = Object.entries(state.machines).flatMap(([name, { agent }]) => (agent === 'runs' ? [name] : []));
     return `etcd voters: ${voters.join(', ')}; agents: ${agents.join(', ')}`;
-  }
-
-  /** From now on, k3s crashes whenever it starts as a server on this host. */
-  breakServer(host: string): void {
-    this.#simulation.state = crashLoop(this.#simulation.state, host, 'server');
   }
 
   /** The clients for a run that applies `target`. */

@@ -2,17 +2,26 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
+import { BriefReporter } from './helpers/brief-reporter.js';
 
-// A run that names files or tests tries every case of their sweeps, so it reproduces a failure in CI.
+const ALL = ['test/**/*.test.ts'];
+/** The long scenarios. Every other file belongs to the quick suite. */
+const LONG = ['test/**/*.long.test.ts', 'test/model/**/*.test.ts', 'test/docs/samples/**/*.test.ts'];
+
 const { filter, options } = parseCLI(['vitest', ...process.argv.slice(2)]);
-const isSampled = filter.length === 0 && !options.testNamePattern && process.env.FLEET_ROLE_ALL_CASES !== '1';
+// A run that names files or tests finds them in either suite.
+const isQuick = options.mode === undefined && filter.length === 0 && !options.testNamePattern;
 
-/** The suite that needs neither root nor Docker. */
+/** The tests that need neither root nor Docker: the quick suite, or else `--mode long` or `--mode all`. */
 export default defineConfig({
+  // @actions/workflow-parser ships source maps without their sources, and Vite would warn about each of its files.
+  logLevel: 'error',
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),
-    include: ['test/**/*.test.ts'],
-    provide: { isSampled },
+    include: options.mode === 'long' ? LONG : ALL,
+    exclude: isQuick ? LONG : [],
+    reporters: [new BriefReporter()],
+    silent: 'passed-only',
     globalSetup: 'test/helpers/compile-cache.ts',
     setupFiles: 'test/helpers/load-toolkit.ts',
     // Many tests wait for a timeout or a subprocess, so one more worker than cores keeps the machine busy.

@@ -1,5 +1,5 @@
 name: macOS
-# Runs the CLI, the Action and npm test with macOS's own /bin/sh and tools. The runner has no Docker.
+# Runs the CLI, the Action and both test suites with macOS's own /bin/sh and tools. The runner has no Docker.
 on:
   pull_request:
   push:
@@ -12,7 +12,7 @@ concurrency:
 jobs:
   scripts:
     runs-on: macos-15
-    timeout-minutes: 30
+    timeout-minutes: 60
     permissions:
       contents: read
     steps:
@@ -46,5 +46,7 @@ jobs:
         run: sops --version --disable-version-check
       - name: Parse the shipped scripts
         run: find dist -name '*.sh' -print0 | xargs -0 -n 1 /bin/sh -n
-      - name: Test
+      - name: Run the quick suite
         run: PATH="/usr/bin:/bin:$PATH" npm test
+      - name: Run the long scenarios
+        run: PATH="/usr/bin:/bin:$PATH" npm run test:long

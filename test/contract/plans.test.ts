@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GitRepository } from '../helpers/git-server.js';
 import type { PlanJson } from '../helpers/plan-schema.js';
 import { runHere } from '../helpers/run-here.js';
-import { sweep } from '../helpers/sweeps.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { RELEASES, type RecordedRun } from './releases.js';
 
@@ -15,7 +14,16 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-async function replay({ commits, inputs }: RecordedRun) {
+/** Most runs are recorded for several releases, and today's answer to them is the same for each. */
+const answers = new Map<string, ReturnType<typeof runHere>>();
+
+function replay(run: RecordedRun) {
+  const key = JSON.stringify([run.commits, run.inputs]);
+  if (!answers.has(key)) answers.set(key, planToday(run));
+  return answers.get(key);
+}
+
+async function planToday({ commits, inputs }: RecordedRun) {
   const base = await repository.commit(commits[0], { from: null });
   const head = await repository.commit(commits[1]);
   return runHere({ mode: 'plan', repository: folder, ref: head, 'base-ref': base, ...inputs });
@@ -53,7 +61,7 @@ function fields(value: unknown, path = ''): readonly string[] {
 }
 
 describe.each(RELEASES)('plans of release $release', ({ release, runs }) => {
-  test.each(sweep(runs))('$name', async (recorded) => {
+  test.each(runs)('$name', async (recorded) => {
     const { json, verdict } = await replay(recorded);
     expect(decisions(json)).toMatchObject(decisions(recorded.plan, release === 'f513c13'));
     expect(verdict).toMatchObject({ result: recorded.result, exitCode: recorded.exitCode });

@@ -12,7 +12,7 @@ const { jobs } = parse(readFileSync(join(ROOT, '.github/workflows/ci.yml'), 'utf
 const PARTS: readonly string[] = jobs.part.strategy.matrix.part;
 
 const NPM = `#!/bin/sh
-[ "$1" = ci ] || echo "called: $* (shells $FLEET_ROLE_ALL_SHELLS, cases $FLEET_ROLE_ALL_CASES)"
+[ "$1" = ci ] || echo "called: $* (shells $FLEET_ROLE_ALL_SHELLS)"
 [ "$*" != "$FAILING" ]
 `;
 
@@ -27,7 +27,6 @@ async function runCi(line: string, variables = {}) {
     PATH: `${cwd}:${process.env.PATH}`,
     FLEET_ROLE_ENGINE_PID: join(cwd, 'engine.pid'),
     FLEET_ROLE_ALL_SHELLS: '',
-    FLEET_ROLE_ALL_CASES: '',
     ...variables,
   };
   const result = await tryCommand('sh', ['-c', line], { cwd, env });
@@ -56,8 +55,14 @@ describe('.ci/run', () => {
   test('runs every stage in full, also after a failure, and ends with the counts', async () => {
     const { code, stdout, calls } = await runCi('bash .ci/run', { FAILING: 'run --silent lint' });
     const statics = ['lint', 'lint:shell', 'lint:workflows', 'typecheck', 'check-dist'];
-    const all = [...statics.map((name) => `run --silent ${name}`), 'test --', 'run e2e --', 'run --silent mutation'];
-    expect(calls).toEqual(all.map((call) => `${call} (shells 1, cases 1)`));
+    const all = [
+      ...statics.map((name) => `run --silent ${name}`),
+      'test --',
+      'run test:long --',
+      'run e2e --',
+      'run --silent mutation',
+    ];
+    expect(calls).toEqual(all.map((call) => `${call} (shells 1)`));
     expect(stdout).toMatch(/\nFAILED lint\n\n0 passed, 1 failed\n$/);
     expect(code).toBe(1);
   });

@@ -11,8 +11,11 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const { steps } = parse(read('.github/workflows/macos.yml')).jobs.scripts;
 
 // Homebrew's programs come first on the runner's PATH, and would hide a test that needs more than macOS has.
-test("macos.yml runs the whole of npm test, with macOS's own tools", () => {
-  expect(steps.at(-1).run).toBe('PATH="/usr/bin:/bin:$PATH" npm test');
+test("macos.yml runs both suites, with macOS's own tools", () => {
+  expect(steps.slice(-2).map(({ run }) => run)).toEqual([
+    'PATH="/usr/bin:/bin:$PATH" npm test',
+    'PATH="/usr/bin:/bin:$PATH" npm run test:long',
+  ]);
 });
 
 test("its run of the Action passes the next step's check, also on a repository's first push", async () => {

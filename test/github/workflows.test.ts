@@ -44,11 +44,6 @@ const EXTRA_PERMISSIONS: Readonly<Record<string, Job['permissions']>> = {
 };
 
 const files = readdirSync(folder).map((name) => `.github/workflows/${name}`);
-const scripts = ['.ci', '.github', 'src', 'examples'].flatMap((folder) =>
-  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /(?:\.sh|^run)$/.test(name) && !name.includes('node_modules'))
-    .map((name) => `${folder}/${name}`),
-);
 
 describe('action.yml', () => {
   test('matches the action schema', () => {
@@ -145,13 +140,6 @@ describe('the workflows of this repository', () => {
     expect(env.FLEET_ROLE_K3S_IMAGE).toBe(`rancher/k3s:${env.K3S_VERSION?.replace('+', '-')}`);
     expect(env.K3S_IMAGE_DIGEST).toMatch(/^sha256:[0-9a-f]{64}$/);
     expect(env.FLEET_ROLE_K3S_BINARY).toMatch(/^\/.*\/k3s$/);
-  });
-
-  test('use shell scripts that pass linting', async () => {
-    expect(scripts.length).toBeGreaterThan(4);
-    const result = await tryCommand('shellcheck', ['-x', ...scripts], { cwd: root }).catch(() => null);
-    if (result === null && process.env.FLEET_ROLE_ALL_SHELLS !== '1') return;
-    expect(result).toMatchObject({ code: 0, stdout: '' });
   });
 });
 

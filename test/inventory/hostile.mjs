@@ -1,4 +1,4 @@
-// Run by hostile.test.ts in a separate process. Reads each malicious commit and prints one JSON object per line.
+// Run by hostile.long.test.ts in a separate process. Reads each malicious commit and prints one JSON object per line.
 import '../../scripts/typescript.mjs';
 
 const { readFleet } = await import('../../src/fleet/read-fleet.ts');

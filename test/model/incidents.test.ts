@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';
-import { sweep } from '../helpers/sweeps.js';
 import * as events from './events.js';
 import { quiesce, reboot, type State, start, withMachine, withNode } from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
@@ -623,7 +622,7 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
   ],
 };
 
-test.each(sweep(Object.entries(INCIDENTS)))('the advice repairs %s', async (_name, [fleet, ...incident]) => {
+test.each(Object.entries(INCIDENTS))('the advice repairs %s', async (_name, [fleet, ...incident]) => {
   const world = typeof fleet === 'string' ? worldOf(fleet) : worldOf(...fleet);
   try {
     for (const event of incident) await event(world);

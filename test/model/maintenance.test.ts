@@ -3,7 +3,6 @@ import type { Step } from '../../src/operations/step.js';
 import { failed } from '../../src/operations/step-result.js';
 import { known, valueOr } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
-import { sweepSteps } from '../helpers/sweeps.js';
 import { onSqlite, restart, stop } from './events.js';
 import { type Machine, machineOf, type State, withMachine } from './fleet.js';
 import { type Command, type Invocation, MaintainedFleet, OLD, playbook } from './maintenance.js';
@@ -59,7 +58,7 @@ describe.each([
 
   test('restarts every node exactly once, wherever the first run is killed', async () => {
     let killedAt = 0;
-    for (killedAt of sweepSteps()) {
+    for (; ; killedAt++) {
       const fleet = new MaintainedFleet(undefined, systemd);
       if (!(await fleet.run(mode, { command, killedAt })).cancelled) break;
       const { record } = fleet;
@@ -161,7 +160,7 @@ describe('a command that may leave a node unchanged', () => {
 
   test('runs on every node and has the same result, wherever the first run is killed', async () => {
     let killedAt = 0;
-    for (killedAt of sweepSteps()) {
+    for (; ; killedAt++) {
       const fleet = new MaintainedFleet();
       const first = await fleet.run('restart', { ...RECIPE, killedAt });
       if (!first.cancelled) break;

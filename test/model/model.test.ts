@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SAFETY_RULES } from '../../src/plan/rules/etcd-membership.js';
 import type { SafetyRules } from '../../src/state/facts.js';
-import { sweep } from '../helpers/sweeps.js';
 import { explore } from './explore.js';
 import type { Machine, State } from './fleet.js';
 import { type Change, fleetOf } from './run.js';
@@ -25,7 +24,7 @@ const MOVES = changes(
   'SS SS SS A-',
 );
 
-test.each(sweep(MOVES).map((change) => ({ name: change.join(' '), change })))(
+test.each(MOVES.map((change) => ({ name: change.join(' '), change })))(
   '$name: no trace violates an invariant',
   ({ change }) => {
     expect(explore({ change, faults: FAULTS }).violation).toBeNull();

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known } from '../../src/state/observed/known.js';
-import { sweep } from '../helpers/sweeps.js';
 import { applyToModel } from './apply.js';
 import { faults, machineOf, type State, servedBy, votersOf } from './fleet.js';
 import { changeOf, DEAD, FIVE, killedAt, outage, recoverModel, revive, THREE, WIPED, withMachines } from './recover.js';
@@ -84,7 +83,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (title, start, snapshot, server
 
   test('killed at any step, it keeps other runs out, and the same command finishes it', async () => {
     const { trace } = await recover(start);
-    for (const [index, { step }] of sweep(trace.entries())) {
+    for (const [index, { step }] of trace.entries()) {
       const context = `killed at ${step.action} ${step.host}`;
       const { state } = await recover(start, killedAt(index));
       if (marked(state).length > 0 && step.action !== 'unmark-recovery') {
@@ -97,7 +96,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (title, start, snapshot, server
 
   test('if the lost servers return at any step, the fleet ends as one cluster', async () => {
     const { trace } = await recover(start);
-    for (const [index, { step, after }] of sweep(trace.entries())) {
+    for (const [index, { step, after }] of trace.entries()) {
       const context = `back after step ${index}, ${step.action} ${step.host}`;
       let run = await recover(revive(after));
       expectSafe(run, context);
@@ -114,7 +113,7 @@ describe.each(CASES)('%s', { timeout: 600_000 }, (title, start, snapshot, server
   // `npm run model` tries every fault. Other runs try one per step.
   test('a fault before any step breaks no safety rule', async () => {
     const { trace } = await recover(start);
-    for (const [index, { before }] of sweep(trace.entries())) {
+    for (const [index, { before }] of trace.entries()) {
       const possible = faults(before).map(([label]) => label);
       for (const fault of process.env.FLEET_ROLE_FAULTS ? possible : [possible[index % possible.length]]) {
         let steps = 0;

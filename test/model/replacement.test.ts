@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sweep } from '../helpers/sweeps.js';
 import * as events from './events.js';
 import { quiesce, type State, start, votersOf, withMachine, withNode } from './fleet.js';
 import { withLost, withRoles } from './history.js';
@@ -78,7 +77,7 @@ const CASES = [false, true].flatMap((systemd) =>
     .flatMap(([name, fault]) => Object.keys(MOMENTS).map((moment) => ({ name, fault, moment, systemd }))),
 );
 
-test.each(sweep(CASES))(
+test.each(CASES)(
   'the member stays if its replacement $name $moment (systemd: $systemd)',
   async ({ fault, moment, systemd }) => {
     const world = await declared({ systemd });
@@ -125,7 +124,7 @@ test('another agent can take the place of a replacement that is beyond repair', 
   expect(voters(world)).toEqual(['n1', 'n2', 'n5']);
 });
 
-describe.each(sweep([false, true]))('with systemd: %s', (systemd) => {
+describe.each([false, true])('with systemd: %s', (systemd) => {
   const tryingToJoin = (state: State) => {
     const server = { roleFile: 'server', server: 'off', agent: 'off', joinFile: { host: 'n1', token: true } } as const;
     return quiesce(start(withMachine(state, 'n4', server), 'n4', 'server'));
@@ -156,7 +155,7 @@ describe.each(sweep([false, true]))('with systemd: %s', (systemd) => {
   });
 });
 
-test.each(sweep([false, true]))(
+test.each([false, true])(
   'a new agent that joins through the dead server can replace it (systemd: %s)',
   async (systemd) => {
     const world = await declared({ roles: 'SSS-', dead: ['n1'], systemd });

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { phaseEndedBy } from '../../src/report/progress-phases.js';
 import { known } from '../../src/state/observed/known.js';
-import { sweepSteps } from '../helpers/sweeps.js';
 import { Simulation } from './clients.js';
 import { withContainers } from './containers.js';
 import { powerOff, stop } from './events.js';
@@ -96,7 +95,7 @@ describe.each(['restart', 'rollout'])('a %s', (how) => {
 
 describe('a rollout', () => {
   test('that is killed at any step of two turns restarts each node once, and leaves no turn open', async () => {
-    for (const killedAt of sweepSteps(16)) {
+    for (let killedAt = 0; killedAt < 16; killedAt++) {
       const { fleet, run } = start('rollout');
       expect((await run({ killedAt })).cancelled).toBe(true);
       expect((await run()).result).toBe('applied');
@@ -135,7 +134,7 @@ test.each([
   ['reverted', ['AA', 'SS', 'SS', 'SS', 'AA']],
 ])('a move with its rollout can be %s in one apply, wherever it was killed', { timeout: 300_000 }, async (_, next) => {
   const intent = { rollout: true, rolloutAgents: true, ignorePreflight: ['version-skew'] };
-  for (const killedAt of sweepSteps()) {
+  for (let killedAt = 0; ; killedAt++) {
     const fleet = new MaintainedFleet(['AS', 'SS', 'SA', 'SS', 'AA'], false);
     fleet.state = withContainers(fleet.state, ['n2', 'n3', 'n4']);
     if (!(await fleet.run('apply', { intent, killedAt })).cancelled) return expect(killedAt).toBeGreaterThan(50);

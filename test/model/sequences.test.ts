@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sweep } from '../helpers/sweeps.js';
 import { playSeed } from './sequences.js';
 
 // Seeds and ranges, separated by commas. `npm run model` plays 1-3000, and the nightly workflow adds a new range.
@@ -12,14 +11,10 @@ const seeds = SEEDS.split(',').flatMap((range) => {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 
-test.each(process.env.FLEET_ROLE_SEEDS ? seeds : sweep(seeds))(
-  'seed %i has no violation',
-  { timeout: 120_000 },
-  async (seed) => {
-    const replay = `Replay on this commit with: FLEET_ROLE_SEEDS=${seed} npm test -- test/model/sequences`;
-    const failure = await playSeed(seed, process.env.FLEET_ROLE_SHRINK !== '0').catch((error) => {
-      throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
-    });
-    expect(failure?.violation.message, [...(failure?.story ?? []), replay, ''].join('\n')).toBeUndefined();
-  },
-);
+test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) => {
+  const replay = `Replay on this commit with: FLEET_ROLE_SEEDS=${seed} npm test -- test/model/sequences`;
+  const failure = await playSeed(seed, process.env.FLEET_ROLE_SHRINK !== '0').catch((error) => {
+    throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
+  });
+  expect(failure?.violation.message, [...(failure?.story ?? []), replay, ''].join('\n')).toBeUndefined();
+});

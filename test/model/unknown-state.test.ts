@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Step } from '../../src/operations/step.js';
 import { unknown } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
-import { sweepRuns } from '../helpers/sweeps.js';
+import { propertyRuns } from '../helpers/property-runs.js';
 import { applyToModel } from './apply.js';
 import { violationOf } from './explore.js';
 import type { State } from './fleet.js';
@@ -74,6 +74,6 @@ test.each(CHANGES)('%s: unknown state causes no write, and no unfinished change 
       if (log.includes('record')) expect(outcomeOf(state)).toEqual(outcomeOf(reference.state));
       else expect([...plan.refusals, ...failures]).not.toEqual([]);
     }),
-    { seed: 6335, numRuns: sweepRuns(60) },
+    { seed: 6335, numRuns: propertyRuns(60) },
   );
 });

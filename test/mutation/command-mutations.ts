@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code
 import type { Mutation } from './mutate.js';
 
-const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.test.ts', name });
+const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.long.test.ts', name });
 const modelTest = (name: string) => ({ file: 'test/model/recover.test.ts', name });
 
 const RECOVERY: readonly Mutation[] = [
@@ -110,7 +110,7 @@ const TRUST: readonly Mutation[] = [
     file: 'src/reconcile/executor/execute.ts',
     from: 'run.observer.isOutdated ?',
     to: 'false ?',
-    test: { file: 'test/reconcile/executor/run-observer.test.ts', name: 'no server restarts' },
+    test: { file: 'test/reconcile/executor/run-observer.long.test.ts', name: 'no server restarts' },
   },
   {
     name: 'observation: a server with other members keeps its identity',
@@ -215,14 +215,14 @@ const TRUST: readonly Mutation[] = [
     file: 'src/status/purge-keys/plan.ts',
     from: 'healthy && voters?.healthy === voters?.total && ',
     to: '',
-    test: { file: 'test/commands/purge-keys.test.ts', name: 'is refused' },
+    test: { file: 'test/commands/purge-keys.long.test.ts', name: 'is refused' },
   },
   {
     name: 'trust: a purge relies on what it saw before the prompt',
     file: 'src/reconcile/purge-keys.ts',
     from: 'await assessPurge(options);',
     to: 'confirmed;',
-    test: { file: 'test/commands/purge-keys.test.ts', name: 'at the prompt' },
+    test: { file: 'test/commands/purge-keys.long.test.ts', name: 'at the prompt' },
   },
 ];
 
@@ -274,8 +274,8 @@ const NODE_RESTARTS: readonly Mutation[] = [
   },
 ];
 
-const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.test.ts', name });
-const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.test.ts', name });
+const lostTest = (name: string) => ({ file: 'test/commands/lost-hosts/replace.long.test.ts', name });
+const deadTest = (name: string) => ({ file: 'test/commands/lost-hosts/dead-server.long.test.ts', name });
 const replacementTest = (name: string) => ({ file: 'test/model/replacement.test.ts', name });
 
 const LOST_HOSTS: readonly Mutation[] = [
@@ -358,7 +358,7 @@ const LOST_HOSTS: readonly Mutation[] = [
   },
 ];
 
-const takeOutTest = (name: string) => ({ file: 'test/commands/drain-and-uncordon.test.ts', name });
+const takeOutTest = (name: string) => ({ file: 'test/commands/drain-and-uncordon.long.test.ts', name });
 
 const TAKEN_OUT: readonly Mutation[] = [
   {

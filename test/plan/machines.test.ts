@@ -4,7 +4,7 @@ import { readFleet } from '../../src/fleet/read-fleet.js';
 import { planInputs } from '../../src/plan/inputs/plan-inputs.js';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { commitOf, NO_INPUTS } from '../helpers/commit-files.js';
-import { sweepRuns } from '../helpers/sweeps.js';
+import { propertyRuns } from '../helpers/property-runs.js';
 import { INTENT } from '../model/requests.js';
 
 // An edit may reassign a host name to another machine, so machines are identified by address.
@@ -51,6 +51,6 @@ test('under any renaming, a plan ends at the declared server count and never dro
       expect(Math.min(...counts, oldCount)).toBeGreaterThanOrEqual(Math.min(oldCount, newCount));
       if (counts.length > 0) expect(counts.at(-1)).toBe(newCount);
     }),
-    { numRuns: sweepRuns(300), seed: 1 },
+    { numRuns: propertyRuns(300), seed: 1 },
   );
 });

@@ -469,10 +469,10 @@ test.each([
 
 test('every refusal code has a case here, or in the tests of preflight, the end state, recovery and maintenance', () => {
   const others = [
-    '../../reconcile/preflight/run-checks.test.ts',
+    '../../reconcile/preflight/run-checks.long.test.ts',
     '../../reconcile/executor/end-state.test.ts',
-    '../../commands/apply.test.ts',
-    '../../commands/drain-and-uncordon.test.ts',
+    '../../commands/apply.long.test.ts',
+    '../../commands/drain-and-uncordon.long.test.ts',
     '../../reconcile/purge-keys.test.ts',
     '../recovery.test.ts',
     '../../diagnosis/everyday-faults.test.ts',

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { IDLE } from '../../../src/operations/step-result.js';
 import { applyCluster } from '../../../src/reconcile/executor/execute.js';
@@ -177,4 +178,21 @@ test('a demotion that ended during its copy is finished before the next server i
     'drain n3',
     'await-ready n3',
   ]);
+});
+
+test.each([
+  ['a dry run measures the storage while it inspects the images', false],
+  ['an apply measures the storage only after its builds, which take space', true],
+])('%s', async (_, isApply) => {
+  const { clients, assess, apply } = setUp({});
+  const { inspectStart } = clients.hosts;
+  let wasMeasuredMeanwhile: boolean | undefined;
+  clients.hosts.inspectStart = async (...args) => {
+    await setImmediate();
+    wasMeasuredMeanwhile ??= clients.hosts.inspectStorage.mock.calls.length > 0;
+    return inspectStart(...args);
+  };
+  await (isApply ? apply() : planWithPreflight(await assess(), clients));
+  expect(clients.hosts.inspectStorage).toHaveBeenCalled();
+  expect(wasMeasuredMeanwhile).toBe(!isApply);
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { makePlan } from '../../src/plan/make-plan.js';
 import { known } from '../../src/state/observed/known.js';
-import { sweep } from '../helpers/sweeps.js';
 import { applyToModel, DATASTORE, type Scenario } from '../model/apply.js';
 import { crashLoop } from '../model/events.js';
 import { type State, servedBy } from '../model/fleet.js';
@@ -88,7 +87,7 @@ test('the plan warns of a server that keeps exiting, and of a node that is taken
 test('abandoned before the restored server has started, it gives the old cluster back', async () => {
   const { trace } = await rewind(WORKING);
   const reset = trace.findIndex(({ step }) => step.action === 'record-recovery');
-  for (const index of sweep(trace.slice(0, reset + 2).keys())) {
+  for (const index of trace.slice(0, reset + 2).keys()) {
     const { state } = await rewind(WORKING, killedAt(index));
     const run = await recoverModel(state, { recovery: { abandons: true } });
     expect(

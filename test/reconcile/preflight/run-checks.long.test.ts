@@ -16,7 +16,6 @@ import {
 } from '../../../src/state/observed/preflight-evidence.js';
 import { NO_WORKLOADS, type Workloads } from '../../../src/state/pods/workloads.js';
 import type { ConfigProblem } from '../../../src/state/role-change/config-problem.js';
-import { sweep } from '../../helpers/sweeps.js';
 import { applyToModel } from '../../model/apply.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';
@@ -187,7 +186,7 @@ describe('repairs', { timeout: 60_000 }, () => {
     ['finishing', MOVE],
     ['reverting', ['SS', 'SS', 'SS', 'AA']],
   ])('%s works after every step, and failing checks leave no node out of service', async (_, change) => {
-    for (const { step, after: start } of sweep((await apply({})).trace)) {
+    for (const { step, after: start } of (await apply({})).trace) {
       const when = `after ${step.action} ${step.host}`;
       expect((await apply({}, { start }, change)).plan.refusals, when).toEqual([]);
       const { state } = await apply(BROKEN, { start }, change);

@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Session } from '../docs/session.js';
-import { sweep } from '../helpers/sweeps.js';
 import { withContainers } from '../model/containers.js';
 import { powerOff, reconnect, stop, wipe } from '../model/events.js';
 import { machineOf, start, UNMANAGED, withMachine } from '../model/fleet.js';
@@ -44,7 +43,7 @@ async function apply(session: Session, exitCode = 0) {
 
 const REPOINTED = ['write-join-url n5', 'restart-service n5'];
 
-describe.for(sweep([true, false]))('with systemd %s', { timeout: 120_000 }, (systemd) => {
+describe.for([true, false])('with systemd %s', { timeout: 120_000 }, (systemd) => {
   test.for([
     ['n1', 'n1', REPOINTED],
     ['n1', 'n2', []],

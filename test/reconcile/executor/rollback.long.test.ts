@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sweep } from '../../helpers/sweeps.js';
 import { applyToModel } from '../../model/apply.js';
 import { advance } from '../../model/clients.js';
 import { stop } from '../../model/events.js';
@@ -26,7 +25,7 @@ function workingRoles({ machines, nodes, clusters }: State): string {
 
 test.each(CHANGES)('%s: a failure at any step leaves every node working', async (text) => {
   const change = text.split(' ');
-  for (const [at, { step }] of sweep((await applyToModel(change)).trace.entries())) {
+  for (const [at, { step }] of (await applyToModel(change)).trace.entries()) {
     for (const fault of ['fail', 'lost'] as const) {
       const run = await applyToModel(change, { onWait, inject: (_, index) => (index === at ? fault : undefined) });
       const context = `${fault} ${step.action} ${step.host}: ${run.log}`;
@@ -46,7 +45,7 @@ test.each(CHANGES)('%s: a failure at any step leaves every node working', async 
 test.each(CHANGES)('%s: reverting the commit works after a run was killed at any step', async (text) => {
   const change = text.split(' ');
   const reverted = change.map(([before = '']) => before + before);
-  for (const { step, after } of sweep((await applyToModel(change)).trace)) {
+  for (const { step, after } of (await applyToModel(change)).trace) {
     for (const start of new Set([after, onWait(after)])) {
       const { state, log } = await applyToModel(reverted, { start, onWait });
       expect(

@@ -3,7 +3,6 @@ import { observeWorkloads } from '../../../src/cluster/pods/workloads.js';
 import { FakeCluster, N1 } from '../../cluster/fake-cluster.js';
 import { putPod, READY } from '../../cluster/objects.js';
 import { Session } from '../../docs/session.js';
-import { sweep } from '../../helpers/sweeps.js';
 import { die, hangEngine, powerOff, reconnect, wipe } from '../../model/events.js';
 import { type Death, quiesce, UNMANAGED, votersOf, withMachine } from '../../model/fleet.js';
 import { fleetOf } from '../../model/run.js';
@@ -53,7 +52,7 @@ describe.each<[Death, string]>([
     expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
   });
 
-  test.each(sweep(['at once', 'later']))('can be deleted from the inventory %s', async (when) => {
+  test.each(['at once', 'later'])('can be deleted from the inventory %s', async (when) => {
     const session = await declare(await withDeath(death));
     if (when === 'later') await session.run('apply');
     session.edit('-        n3:\n');

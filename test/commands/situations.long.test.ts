@@ -8,7 +8,6 @@ import { NO_WORKLOADS } from '../../src/state/pods/workloads.js';
 import { Session } from '../docs/session.js';
 import { commandBlocks, pastedWords } from '../helpers/paste.js';
 import { validStatus } from '../helpers/status-schema.js';
-import { sweep, sweepSteps } from '../helpers/sweeps.js';
 import { beforeAdoption, powerOff, reconnect, stop } from '../model/events.js';
 import { machineOf, quiesce, votersOf, withMachine } from '../model/fleet.js';
 import { fleetOf } from '../model/run.js';
@@ -303,7 +302,7 @@ describe.for([true, false])('an interrupted move (systemd: %s)', (systemd) => {
 
   test('is named by status and drift, which advise only the apply', { timeout: 300_000 }, async () => {
     let tried = 0;
-    for (const step of sweepSteps()) {
+    for (let step = 0; ; step++) {
       const session = await withCommittedMove(systemd);
       if (!(await cancelAt(session, step))) break;
       tried++;
@@ -404,7 +403,7 @@ describe('status, drift, a dry run and an apply agree', () => {
     }
   });
 
-  test.for(sweep([true, false]))('on the apply for a stopped agent (systemd: %s)', async (systemd) => {
+  test.for([true, false])('on the apply for a stopped agent (systemd: %s)', async (systemd) => {
     const session = await adopted(systemd);
     session.state = stop(session.state, 'n5');
     expect(offered(await session.run('status', { exitCode: 1 }))).toEqual(['fleet-role apply']);

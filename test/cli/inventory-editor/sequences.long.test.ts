@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { planVariables } from '../../../src/cli/init/variables.js';
 import { allHosts } from '../../../src/fleet/fleet.js';
-import { sweepRuns } from '../../helpers/sweeps.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { LAYOUTS as INIT_LAYOUTS, projectOf, writeFiles } from '../init/layouts.js';
 import { draftOf, inventoryOf, LAYOUTS, versionOf } from '../move/layouts.js';
@@ -101,7 +101,7 @@ test('sequences of init and move give the requested roles and keep every comment
       rmSync(root, { recursive: true });
     }
   });
-  const numRuns = sweepRuns(80);
+  const numRuns = propertyRuns(80);
   await fc.assert(property, { seed: Number(process.env.FLEET_ROLE_SEED ?? 76), numRuns });
   expect(moves).toBeGreaterThan(numRuns);
 });

@@ -9,7 +9,6 @@ import { read } from '../../docs/markdown.js';
 import { exampleHosts } from '../../docs/samples/samples.js';
 import { Session } from '../../docs/session.js';
 import { environmentOf, plainEvent, pushEvent, scheduleEvent } from '../../helpers/events.js';
-import { sweep } from '../../helpers/sweeps.js';
 import { KNOWN_HOSTS } from '../../helpers/unreachable-fleet.js';
 import { loseDatastore } from '../../model/events.js';
 import { type Form, fieldsOf, inputsOf } from './workflow-inputs.js';
@@ -133,7 +132,7 @@ const PREPARE: Readonly<Record<string, (session: Session) => unknown>> = {
   'purge-keys': moveServer,
 };
 
-test.each(sweep(MODES.filter((mode) => commandNamed(mode)?.access === 'writes')))(
+test.each(MODES.filter((mode) => commandNamed(mode)?.access === 'writes'))(
   '%s changes the hosts only without the box dry-run',
   async (mode) => {
     const session = await adopted();

@@ -3,7 +3,6 @@ import { RETRY_COMMIT, toFailure } from '../../src/commands/shared/failures.js';
 import { checkRunOutput } from '../../src/github/publish.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { describePurpose } from '../../src/report/summary/purpose.js';
-import { sweep } from '../helpers/sweeps.js';
 import { applyToModel } from '../model/apply.js';
 import { advance } from '../model/clients.js';
 import type { State } from '../model/fleet.js';
@@ -35,7 +34,7 @@ test.each([
   { systemd: true, faults: ['cancel-and-fail', 'fail'] },
 ] as const)('a move names exactly the nodes that are out after $faults', async ({ systemd, faults }) => {
   const start = fleetOf(MOVE, { systemd });
-  for (const [at, { step }] of sweep((await applyToModel(MOVE, { start })).trace.entries())) {
+  for (const [at, { step }] of (await applyToModel(MOVE, { start })).trace.entries()) {
     for (const fault of faults) {
       const { state, title, summary } = await interrupt(start, at, fault);
       const context = `${fault} at ${step.action} ${step.host}: ${title}`;

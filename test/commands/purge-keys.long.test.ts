@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { readEvent } from '../../src/github/events.js';
 import { readSettings } from '../../src/settings/settings.js';
-import { sweep } from '../helpers/sweeps.js';
 import { powerOff } from '../model/events.js';
 import { withMachine } from '../model/fleet.js';
 import { adopted, flat, MOVE } from './five-hosts.js';
@@ -22,7 +21,7 @@ async function afterMove() {
   return session;
 }
 
-test.each(sweep([true, false]))(
+test.each([true, false])(
   'the advice of a move and of status leads to a purge, and the revert works (systemd: %s)',
   async (systemd) => {
     const session = await beforeMove(systemd);

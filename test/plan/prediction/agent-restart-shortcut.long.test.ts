@@ -4,7 +4,6 @@ import { nextSteps } from '../../../src/plan/next-steps.js';
 import { planSteps, simulateStep } from '../../../src/plan/plan-steps.js';
 import type { ClusterState } from '../../../src/state/cluster-state.js';
 import { HostFacts } from '../../../src/state/host-facts.js';
-import { sweep } from '../../helpers/sweeps.js';
 import { anyFleet, type Fleet, stateOf } from '../fleets.js';
 
 afterEach(() => {
@@ -26,7 +25,7 @@ function planRoundByRound(start: ClusterState) {
   }
 }
 
-test.each(sweep(fc.sample(anyFleet, { seed: 1, numRuns: 80 })))('excerpts do not change the plan of %j', (fleet) => {
+test.each(fc.sample(anyFleet, { seed: 1, numRuns: 80 }))('excerpts do not change the plan of %j', (fleet) => {
   const start = stateOf(fleet);
   const { steps, refused, end } = planSteps(start);
   expect({ steps, refused, observed: end.observed }).toEqual(planRoundByRound(start));

@@ -22,14 +22,14 @@ import { readSettings } from '../../../src/settings/settings.js';
 import { commitOf } from '../../helpers/commit-files.js';
 import { pullRequestEvent } from '../../helpers/events.js';
 import { validPlan } from '../../helpers/plan-schema.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
 import { RecordingLogger } from '../../helpers/recording-logger.js';
-import { sweep, sweepRuns } from '../../helpers/sweeps.js';
 import { UnreachableFleet } from '../../helpers/unreachable-fleet.js';
 
 // The marker is a short lower-case word, so that nothing but its origin identifies it as a secret.
 const MARKER = 'zqmark';
 const PASSWORD = 'test-vault-password';
-const RUNS = { seed: Number(process.env.FLEET_ROLE_SEED ?? 51), numRuns: sweepRuns(150) };
+const RUNS = { seed: Number(process.env.FLEET_ROLE_SEED ?? 51), numRuns: propertyRuns(150) };
 
 const encrypt = (text) => new Vault({ password: PASSWORD }).encryptSync(text);
 // The pattern for the context is slow, so it runs only if there is a leak.
@@ -210,7 +210,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
   test('a token that any variable refers to by mistake, even as an address', async () => {
     expect(VARIABLES).toEqual(expect.arrayContaining(['ansible_user', 'k3s_version', `${PREFIX}lan_cidr`]));
     const vault = encrypt(line('vault_token', MARKER));
-    for (const [index, name] of sweep(VARIABLES.entries())) {
+    for (const [index, name] of VARIABLES.entries()) {
       const files = { 'group_vars/all.yml': vault, 'host_vars/n4.yml': line(name, '{{ vault_token }}') };
       const { text } = await outputsOf(commitsOf(index % 2 ? 'groups' : 'collection', files), OBSERVE);
       expect(leaksIn(text), name).toBeNull();
@@ -261,7 +261,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
     const fleet = await UnreachableFleet.create();
     onTestFinished(() => fleet.close());
     const sample = { ...RUNS, numRuns: 1 };
-    const cases = sweep([
+    const cases = [
       withFile({ path: 'group_vars/all.yml', text: `ansible_become_password: !${MARKER}\n`, isEncrypted: true }),
       commitsOf('groups', PLACES['a template']('host_vars/n4.yml', 'ansible_user', MARKER)),
       ...fc
@@ -271,7 +271,7 @@ describe('no output contains', { timeout: 600_000 }, () => {
         )
         .map(withValue),
       ...fc.sample(damagedFile, sample).map(withFile),
-    ]);
+    ];
     const baseSha = await fleet.repository.commit(cases[0].base);
     for (const [index, { head }] of cases.entries()) {
       const headSha = await fleet.repository.commit(head, { branch: `edit-${index}`, from: baseSha });

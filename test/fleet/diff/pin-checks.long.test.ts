@@ -4,7 +4,7 @@ import { parse, stringify } from 'yaml';
 import { doubtedHosts, proposePins } from '../../../src/fleet/discovery/propose-pins.js';
 import { readFleet } from '../../../src/fleet/read-fleet.js';
 import { commitOf, NO_INPUTS } from '../../helpers/commit-files.js';
-import { sweepRuns } from '../../helpers/sweeps.js';
+import { propertyRuns } from '../../helpers/property-runs.js';
 import { ini, planEdit } from '../plan-edit.js';
 
 const pinned = (hosts: string, pin: object) => ({
@@ -186,7 +186,7 @@ describe('the pin that init writes', () => {
       if (free.error && bound.changes.length === 0 && free.error.code !== 'unclear-roles') return;
       expect(sorted(bound), story).toEqual(sorted(free));
     });
-    const numRuns = sweepRuns(400);
+    const numRuns = propertyRuns(400);
     await fc.assert(property, { seed: 45, numRuns });
     expect(compared).toBeGreaterThan(numRuns / 4);
   });

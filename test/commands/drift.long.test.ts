@@ -5,7 +5,6 @@ import { known, unknown, valueOr } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
 import { NO_WORKLOADS } from '../../src/state/pods/workloads.js';
 import type { Session } from '../docs/session.js';
-import { sweep } from '../helpers/sweeps.js';
 import { crashLoop, powerOff, stop } from '../model/events.js';
 import { quiesce, withMachine } from '../model/fleet.js';
 import { worldOf } from '../model/sequences.js';
@@ -102,25 +101,22 @@ test('a downgraded node and a pending rollout are the headline', async () => {
 });
 
 describe('the replacement of a dead server', () => {
-  test.each(sweep([true, false]))(
-    'needs no force after a refused merge, and ends green (systemd: %s)',
-    async (systemd) => {
-      const session = await adopted(systemd);
-      turnOff(session, 'n3');
-      session.edit(MOVE);
-      session.commit();
-      for (const command of ['drift', 'apply', 'status'])
-        expect(flat(await session.run(command, { exitCode: 1 }))).toContain('move n3 n4 --lost');
-      setVariable(session, 'fleet_role_lost_hosts: [n3]');
-      session.commit();
-      expect(await session.run('status', { exitCode: 1 })).not.toMatch(/--force|--lost/);
-      await session.run('apply');
-      expect(await drift(session, 0)).toMatchObject(rated('warning', /n3 stays set up as a server/));
-      expect(await session.run('status')).toContain('n3 has left etcd');
-      turnOff(session, 'n2');
-      expect((await drift(session, 1)).text).toContain('move n2 n5 --lost');
-    },
-  );
+  test.each([true, false])('needs no force after a refused merge, and ends green (systemd: %s)', async (systemd) => {
+    const session = await adopted(systemd);
+    turnOff(session, 'n3');
+    session.edit(MOVE);
+    session.commit();
+    for (const command of ['drift', 'apply', 'status'])
+      expect(flat(await session.run(command, { exitCode: 1 }))).toContain('move n3 n4 --lost');
+    setVariable(session, 'fleet_role_lost_hosts: [n3]');
+    session.commit();
+    expect(await session.run('status', { exitCode: 1 })).not.toMatch(/--force|--lost/);
+    await session.run('apply');
+    expect(await drift(session, 0)).toMatchObject(rated('warning', /n3 stays set up as a server/));
+    expect(await session.run('status')).toContain('n3 has left etcd');
+    turnOff(session, 'n2');
+    expect((await drift(session, 1)).text).toContain('move n2 n5 --lost');
+  });
 
   test('must pass preflight', async () => {
     const world = worldOf('SSSA', { systemd: true });
@@ -140,7 +136,7 @@ describe('the replacement of a dead server', () => {
     expect((await drift(session, 1, withNode('n5', { unschedulable: true }))).text).toContain('move n3 n4 --lost');
   });
 
-  test.each(sweep([true, false]))('is another agent for each server (systemd: %s)', async (systemd) => {
+  test.each([true, false])('is another agent for each server (systemd: %s)', async (systemd) => {
     const world = worldOf('SSSSSAA', { systemd });
     turnOff(world, 'n1', 'n2');
     const { problems } = await world.status();

@@ -2,7 +2,6 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { loginFailure } from '../../src/hosts/ssh/failures.js';
 import { Session } from '../docs/session.js';
 import { validStatus } from '../helpers/status-schema.js';
-import { sweep } from '../helpers/sweeps.js';
 import { VERSION } from '../model/clients.js';
 import { crashLoop, loseDatastore, powerOff, reconnect, restart, stop, stopEngine } from '../model/events.js';
 import { machineOf, quiesce, type State, votersOf, withMachine, withNode } from '../model/fleet.js';
@@ -29,7 +28,7 @@ const commit = (session: Session, diff: string) => {
   session.commit();
 };
 
-test.for(sweep([true, false]))(
+test.for([true, false])(
   'a server stays out through a power cycle until its uncordon (systemd: %s)',
   async (systemd) => {
     const session = await withTakenOut([], systemd);

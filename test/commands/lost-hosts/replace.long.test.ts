@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Session } from '../../docs/session.js';
-import { sweep } from '../../helpers/sweeps.js';
 import { VERSION } from '../../model/clients.js';
 import { die, powerOff, reconnect } from '../../model/events.js';
 import { quiesce, votersOf, withMachine } from '../../model/fleet.js';
@@ -39,7 +38,7 @@ const withoutSsh = (name: string) => ({
   }),
 });
 
-describe.each(sweep([true, false]))('with systemd: %s', (systemd) => {
+describe.each([true, false])('with systemd: %s', (systemd) => {
   test('the merge replaces a lost server, which blocks nothing and becomes an agent when it returns', async () => {
     const session = await merged({ systemd });
     const plan = await session.run('plan --base-ref HEAD~');

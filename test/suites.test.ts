@@ -1,0 +1,39 @@
+import { globSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { read, root } from './docs/markdown.js';
+import { command } from './helpers/command.js';
+
+const { scripts } = JSON.parse(read('package.json'));
+const ALL = globSync('test/**/*.test.ts', { cwd: root }).sort();
+
+/** The files that Vitest selects for an npm script. */
+async function filesOf(script: string, args = ''): Promise<readonly string[]> {
+  const line = `${scripts[script].replace('vitest run', 'node_modules/.bin/vitest list --filesOnly')} ${args}`;
+  return (await command('sh', ['-c', line], { cwd: root })).trim().split('\n').sort();
+}
+
+let quick: readonly string[];
+beforeAll(async () => {
+  quick = await filesOf('test');
+});
+
+test('each file is either in the quick suite or a long scenario, and one command runs them all', async () => {
+  expect([...quick, ...(await filesOf('test:long'))].sort()).toEqual(ALL);
+  expect(await filesOf('test:all')).toEqual(ALL);
+});
+
+test('a path selects its long scenarios too', async () => {
+  expect(await filesOf('test', 'test/commands/')).toEqual(ALL.filter((path) => path.startsWith('test/commands/')));
+});
+
+test('the quick suite has tests in the folder of every module, and all tests of earlier releases', () => {
+  const foldersOf = (paths) => new Set(paths.flatMap((path) => /^test\/([^/]+)\//.exec(path)?.[1] ?? []));
+  expect([...foldersOf(ALL).difference(foldersOf(quick))]).toEqual(['model']);
+  expect(quick).toEqual(expect.arrayContaining(ALL.filter((path) => /^test\/(contract|upgrade)\//.test(path))));
+});
+
+test('the quick suite has every test of a guarantee that needs no Docker', () => {
+  const [guarantees] = /^## Guarantees and their tests$.*?^## /ms.exec(read('docs/development/testing.md'));
+  const named = guarantees.match(/[\w./-]+\.test\.ts/g).map((path) => `test/${path}`);
+  expect(named.filter((path) => !quick.includes(path))).toEqual([]);
+});

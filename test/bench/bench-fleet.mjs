@@ -45,27 +45,28 @@ async function benchSystemd({ once, median }) {
   const status = await median({}, { mode: 'status' }, 'healthy');
   // A plan without changes observes the same hosts, but has nothing to check.
   const withoutChecks = await median({}, { 'dry-run': 'true' }, 'unchanged');
-  const preflight = (await median(SWAP, { 'dry-run': 'true' }, 'planned')).seconds - withoutChecks.seconds;
+  const withChecks = await median(SWAP, { 'dry-run': 'true' }, 'planned');
   const move = await once(SWAP, {}, 'applied');
   const waits = move.plan.steps
     .filter(({ action }) => action === 'settle')
     .reduce((sum, { words }) => sum + Number(/(\d+) seconds/.exec(words)[1]), 0);
   printRow('Status', status);
   printRow('Dry run without changes', withoutChecks);
-  printRow('Added by preflight', { seconds: preflight });
+  printRow('Dry run of a move', withChecks);
   printRow('Move a server', move);
   printRow('Fixed waits in that move', { seconds: waits });
-  return { status: status.seconds, preflight, waits, move: move.cost };
+  return { status: status.cost, preflight: withChecks.seconds / withoutChecks.seconds, waits, move: move.cost };
 }
 
 async function benchMacs({ once, median }) {
-  printRow('Status on Macs', await median({}, { mode: 'status' }, 'healthy'));
+  const status = await median({}, { mode: 'status' }, 'healthy');
+  printRow('Status on Macs', status);
   const move = await once(SWAP, {}, 'applied');
   printRow('Move a server on Macs', move);
-  return { macMove: move.cost };
+  return { macStatus: status.cost, macMove: move.cost };
 }
 
-/** Prints the measurements. Returns the seconds of a status, of preflight and of the fixed waits, and each move's cost. */
+/** Prints the measurements, and returns those that have a limit. */
 export async function benchFleet() {
   console.log('\n| Case | Wall time | SSH commands | kubectl | docker |\n| --- | --- | --- | --- | --- |');
   const systemd = await withAdoptedFleet('k3s-ansible', 2, benchSystemd);

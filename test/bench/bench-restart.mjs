@@ -2,21 +2,22 @@
 // node --import ./scripts/typescript.mjs test/bench/bench-restart.mjs
 import { ManagedFleet } from '../e2e/managed-fleet.js';
 import { plainEvent } from '../helpers/events.js';
+import { withCost } from '../test-fleet/cost.js';
 
 const FLEET = { tool: 'k3s-ansible', servers: 3, agents: 1, hasDefaultKeyExchange: true };
 const NODES = FLEET.servers + FLEET.agents;
 
-/** Prints the seconds per node of each kind of step, and returns those of the whole run without drains and restarts. */
+/** Prints the seconds per node of each kind of step, and returns the commands per node. */
 export async function benchRestart() {
   const managed = await ManagedFleet.start(FLEET);
   try {
     await managed.dispatch({});
-    const started = performance.now();
-    const { outputs, log } = await managed.run(plainEvent('workflow_dispatch', await managed.commit()), {
-      inputs: { mode: 'restart' },
-      env: { RUNNER_DEBUG: '1' },
+    const event = plainEvent('workflow_dispatch', await managed.commit());
+    const [{ outputs, log, total }, cost] = await withCost(managed.fleet, async () => {
+      const started = performance.now();
+      const result = await managed.run(event, { inputs: { mode: 'restart' }, env: { RUNNER_DEBUG: '1' } });
+      return { ...result, total: (performance.now() - started) / 1000 / NODES };
     });
-    const total = (performance.now() - started) / 1000 / NODES;
     if (outputs.result !== 'applied') throw new Error(`The restart failed:\n${log}`);
     const steps = Object.groupBy(log.matchAll(/^::debug::(\S+) \S+ took (\d+) ms/gm), ([, action]) => action);
     const perNode = (action) => steps[action].reduce((sum, [, , time]) => sum + Number(time), 0) / 1000 / NODES;
@@ -28,7 +29,7 @@ export async function benchRestart() {
     ];
     console.log('\n| Rolling restart | Wall time per node |\n| --- | --- |');
     for (const [title, seconds] of rows) console.log(`| ${title} | ${seconds.toFixed(1)} s |`);
-    return overhead;
+    return { ssh: cost.ssh / NODES, kubectl: cost.kubectl / NODES };
   } finally {
     await managed.close();
   }

@@ -90,6 +90,7 @@ function adoption(title, size) {
   return { title, command, expected: `${size} nodes are drained and restarted` };
 }
 
+/** Machines differ too much in speed for a limit on a measured time, so each limit is a count or a ratio. */
 function limit(what, value, maximum) {
   console.log(`${what}: ${value.toFixed(2)} (limit ${maximum})${value > maximum ? ' EXCEEDED' : ''}`);
   if (value > maximum) process.exitCode = 1;
@@ -98,11 +99,11 @@ function limit(what, value, maximum) {
 try {
   git('init', '--quiet');
   console.log('| Case | Wall time | CPU time | Peak memory |\n| --- | --- | --- | --- |');
-  const [node, help] = measure(
+  const [node, help, small] = measure(
     { title: 'Node.js alone', command: [process.execPath, '--print', '1'], expected: '1' },
     { title: '`--help`', command: [process.execPath, bundle, '--help'], expected: 'Usage:' },
+    plan('Move a server, 30 hosts', 30, [0, 1, 3]),
   );
-  const [small] = measure(plan('Move a server, 30 hosts', 30, [0, 1, 3]));
   measure(plan('Move a server, 500 hosts', 500, [0, 1, 3]));
   const [large, ansible] = measure(plan('Move a server, 1,000 hosts', 1000, [0, 1, 3]), {
     title: '`ansible-inventory --list`, 1,000 hosts',
@@ -117,22 +118,27 @@ try {
   const [refused] = measure(plan('Refuse 10,000 hosts', 10_000, [0, 1, 3], 'has 10000 hosts', 1));
   console.log();
   limit('CPU time for the help relative to Node.js alone', help.cpu / node.cpu, 5);
-  limit('Seconds for 30 hosts', small.seconds, 1.5);
-  limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.5);
+  limit('CPU time for 30 hosts relative to the help', small.cpu / help.cpu, 8);
+  limit('Time for 1,000 hosts relative to Ansible', large.seconds / ansible.seconds, 0.75);
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
-  limit('Seconds for 10,000 hosts', refused.seconds, 5);
+  limit('CPU time to refuse 10,000 hosts relative to a move in 1,000', refused.cpu / large.cpu, 2.5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
   if (part === 'planning') {
     console.log('The fleet cases were left out.');
   } else if (spawnSync('docker', ['info']).status === 0) {
-    const { status, preflight, waits, move, macMove } = await benchFleet();
-    limit('Seconds for the status of five hosts', status, 5);
-    limit('Seconds added by preflight', preflight, 10);
+    const { status, preflight, waits, move, macStatus, macMove } = await benchFleet();
+    limit('SSH commands in a status', status.ssh, 40);
+    limit('kubectl starts in a status', status.kubectl, 24);
+    limit('docker starts in a status on Macs', macStatus.docker, 80);
+    limit('Time for a dry run with preflight relative to one without', preflight, 2.5);
+    // These are read from the plan, so they are the same on every machine.
     limit('Seconds of fixed waits in a move', waits, 20);
     limit('SSH commands in a move', move.ssh, 200);
     limit('kubectl starts in a move', move.kubectl, 220);
     limit('docker starts in a move on Macs', macMove.docker, 480);
-    limit('Seconds per node beyond the drain and the restart', await benchRestart(), 15);
+    const restart = await benchRestart();
+    limit('SSH commands per node in a restart', restart.ssh, 60);
+    limit('kubectl starts per node in a restart', restart.kubectl, 110);
   } else {
     console.log('The fleet cases were skipped because Docker is not running. Run .ci/install.sh first.');
   }

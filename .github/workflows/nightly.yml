@@ -1,5 +1,5 @@
 name: Nightly
-# Checks that are too slow for every change: the model with two faults and with new seeds, the plan benchmark and all
+# Checks that are too slow for every change: the model with two faults and with new seeds, the benchmark and all
 # fleet layouts. They take several hours of runner time, which a private repository pays for. There, the schedule starts
 # no job unless the repository variable NIGHTLY is true.
 on:

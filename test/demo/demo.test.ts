@@ -34,8 +34,7 @@ test('npm run demo shows each trigger of the Action on Macs, and leaves no files
     '#1 #5 - #4 -',
   ]);
   expect(row('Compose override')).toEqual([...Array(4).fill('yes yes yes yes yes'), 'no no no no no']);
-  const [startsBeforeOff, startsAfterOff] = row('k3s starts').slice(-2);
-  expect(startsAfterOff).toBe(startsBeforeOff);
+  expect(row('Restarts so far')).toEqual(['0 0 0 0 0', '0 0 1 1 0', '0 0 1 1 2', '0 2 1 1 2', '0 2 1 1 2']);
 
   expect(screen.split('\n').length).toBeLessThan(100);
   expect(screen).not.toMatch(/.{81}/);

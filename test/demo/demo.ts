@@ -15,17 +15,19 @@ const [WORKFLOW] = readmeWorkflows();
 const [EDIT] = blocks('diff', read('README.md'));
 
 function show({ check, log }: Job, { conclusion = 'success', paragraphs = 1 } = {}): void {
-  expect(check?.conclusion, log).toBe(conclusion);
+  if (check === undefined) throw new Error(`The job posted no check run:\n${log}`);
   showCheckRun(check, paragraphs);
+  expect(check.conclusion, 'The conclusion of the check run').toBe(conclusion);
 }
 
 test('the demo', async () => {
   say(
-    'This is the real Action, on a simulated GitHub and five simulated Macs that run k3s in Docker Compose. Each scene shows the start of its check run, and then the hosts as read from the simulation.',
+    'This is the real Action, on a simulated GitHub and five simulated Macs that run k3s in Docker Compose. fleet-role has adopted them: its Compose override lets k3s start only in the declared role. Each scene shows the start of its check run, and then the hosts as read from the simulation.',
   );
   const operator = new Operator('on Macs from GitHub');
   await operator.adopt();
   const { session, github } = operator;
+  const start = session.state;
   const runJob = (event: ActionEvent) => github.run(event, inputsOf(WORKFLOW)(null));
   const push = () => {
     session.commit();
@@ -35,31 +37,31 @@ test('the demo', async () => {
   announce('1. A pull request edits inventory.yml. No host changes yet.');
   console.log(EDIT.trimEnd().replace(/^/gm, '  '));
   show(await github.propose('move', () => session.edit(EDIT)), { paragraphs: 4 });
-  showHosts(session.state);
+  showHosts(session.state, start);
 
   announce('2. The pull request is merged.');
   show(await runJob(github.mergeWithoutJob('move')));
-  showHosts(session.state);
+  showHosts(session.state, start);
 
   announce('3. A push moves the server from mini4 to mini5, where k3s crashes.');
   operator.happen(crashLoop, 'mini5', 'server');
   operator.declare('agent', 'mini4');
   operator.declare('server', 'mini5');
   show(await push(), { conclusion: 'failure' });
-  showHosts(session.state);
-  console.log('\n  The commit is reverted, as the check run advises.');
+  showHosts(session.state, start);
+  console.log('\n  The commit is reverted, and that job verifies the rollback.');
   operator.revert();
   show(await push());
 
   announce('4. mini2 loses its etcd data, and "Run workflow" rejoins it.');
   operator.happen(loseDatastore, 'mini2');
   show(await github.dispatch(WORKFLOW, { host: 'mini2' }), { paragraphs: 2 });
-  showHosts(session.state);
+  showHosts(session.state, start);
 
   announce('5. A push sets fleet_role_enabled: false.');
   operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
   show(await push());
-  showHosts(session.state);
+  showHosts(session.state, start);
 
-  console.log('\nTo do this on a cluster of your own, follow docs/tutorial.md.');
+  console.log('\nTo try this on real machines, start with docs/test-cluster.md.');
 });

@@ -29,12 +29,13 @@ export function showCheckRun({ name, conclusion, summary }: CheckRun, paragraphs
   console.log([`  ${mark} Check run "${name}"`, ...lines.map((line) => `  │ ${line}`)].join('\n'));
 }
 
-/** Shows the simulation's own state, which does not depend on what the Action has reported. */
-export function showHosts(state: State): void {
+/** Shows the simulation's own state, which does not depend on what the Action has reported. Restarts count from `start`. */
+export function showHosts(state: State, start: State): void {
+  const startsOf = (at: State, name: string): number => k3sOf(machineOf(at, name)).starts;
   const rows: Readonly<Record<string, (name: string) => string>> = {
     'On the hosts': (name) => name,
     'k3s runs as': (name) => describeRole(state, name),
-    'k3s starts': (name) => String(k3sOf(machineOf(state, name)).starts),
+    'Restarts so far': (name) => String(startsOf(state, name) - startsOf(start, name)),
     'etcd voter ID': (name) => describeVoter(state, name),
     // On a Compose host, the override is what installs the guards.
     'Compose override': (name) => (machineOf(state, name).lacksGuards ? 'no' : 'yes'),

@@ -12,6 +12,7 @@ const QUERIES = ['rev-list', 'rev-parse', 'merge-base', 'ls-tree', 'cat-file', '
 /** An object's ID stands for its content, and no query reads the index. */
 const IRRELEVANT = ['objects', 'index', 'hooks'];
 const answers = new Map<string, Promise<Buffer>>();
+const heads = new Map<string, string>();
 
 /** The names and contents of the files in a git directory, such as HEAD, the refs and the configuration. */
 function stateOf(directory: string, omitted: readonly string[] = []): readonly unknown[] {
@@ -21,6 +22,14 @@ function stateOf(directory: string, omitted: readonly string[] = []): readonly u
       const path = join(directory, entry.name);
       return [entry.name, entry.isDirectory() ? stateOf(path) : readFileSync(path, 'latin1')];
     });
+}
+
+/** The commit that is checked out. `askGit` is called only if no equal clone has been asked before. */
+export function reuseHead(clone: string, askGit: () => string): string {
+  const key = JSON.stringify(stateOf(join(clone, '.git'), IRRELEVANT));
+  const head = heads.get(key) ?? askGit();
+  heads.set(key, head);
+  return head;
 }
 
 /** Until the mocks are restored, the CLI's queries of this clone reuse the answers for an equal one. */

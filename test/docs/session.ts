@@ -23,7 +23,7 @@ import { USER_PATH } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { advance, etcdContentOf, type Hooks, Simulation } from '../model/clients.js';
 import { machineAt, machineOf, type State } from '../model/fleet.js';
-import { reuseGitAnswers } from './git-answers.js';
+import { reuseGitAnswers, reuseHead } from './git-answers.js';
 import { applyDiff } from './markdown.js';
 
 // Runs the real CLI in this process against the model's hosts, and returns what stays on the screen of a terminal.
@@ -97,6 +97,10 @@ export class Session {
     }).trim();
   }
 
+  get #head(): string {
+    return reuseHead(this.#clone, () => this.#git('rev-parse', 'HEAD'));
+  }
+
   /** Applies a documented diff to the inventory in the working tree. */
   edit(diff: string): void {
     const path = join(this.#clone, 'inventory.yml');
@@ -130,7 +134,7 @@ export class Session {
    * session varies, so a session with the same commit and hosts as an earlier one takes over its result.
    */
   async adopt({ runsInit = true } = {}): Promise<void> {
-    const key = JSON.stringify([this.#git('rev-parse', 'HEAD'), this.state, runsInit]);
+    const key = JSON.stringify([this.#head, this.state, runsInit]);
     const earlier = adoptions.get(key);
     if (earlier !== undefined) {
       if (runsInit) {
@@ -183,7 +187,7 @@ export class Session {
     };
     const restore = this.#enter(env);
     try {
-      simulateHosts(simulation, this.#git('rev-parse', 'HEAD'), this.#savedSnapshots);
+      simulateHosts(simulation, this.#head, this.#savedSnapshots);
       vi.spyOn(releaseModule, 'ownRelease').mockReturnValue({ repository: 'OWNER/fleet-role', ref: 'v1.0.0' });
       reuseGitAnswers(this.#clone);
       simulateTerminal(print, (prompt) => answer(simulation, prompt));

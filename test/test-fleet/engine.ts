@@ -16,6 +16,9 @@ const CAPABILITIES =
 const PROGRAMS = ['dockerd', 'containerd', 'containerd-shim-runc-v2', 'runc', 'docker-proxy', 'docker'];
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 
+/** A scenario starts Docker's programs thousands of times. These settings of Go save about a fifth of each start. */
+const GO_SETTINGS = ['GOGC=400', 'GOMAXPROCS=1'];
+
 let composePlugin: Promise<string> | undefined;
 
 /** Additional `docker create` options for a machine that runs Docker. */
@@ -25,6 +28,7 @@ export async function mayRunDocker(): Promise<readonly string[]> {
   composePlugin ??= docker(['info', '--format', format]);
   return [
     ...CAPABILITIES.split(' ').flatMap((name) => ['--cap-add', name]),
+    ...GO_SETTINGS.map((setting) => `--env=${setting}`),
     '--security-opt',
     'seccomp=unconfined',
     '--device-cgroup-rule',
@@ -56,6 +60,7 @@ exec runc "$@"
 
 const service = (flags: string): string => `[Service]
 Type=notify
+EnvironmentFile=/etc/environment
 ExecStartPre=/usr/sbin/groupadd -f docker
 ExecStartPre=/usr/sbin/usermod -aG docker fleet
 ExecStart=/usr/bin/env dockerd --iptables=false --ip-masq=false ${flags}
@@ -71,7 +76,12 @@ WantedBy=multi-user.target
 export function dockerService(runsRealK3s: boolean): Left {
   const flags = runsRealK3s ? '' : '--add-runtime test=/usr/local/lib/runtime --default-runtime test';
   return {
-    files: { [`${SYSTEMD}/docker.service`]: file(service(flags)), '/usr/local/lib/runtime': file(RUNTIME, 0o755) },
+    files: {
+      [`${SYSTEMD}/docker.service`]: file(service(flags)),
+      '/usr/local/lib/runtime': file(RUNTIME, 0o755),
+      // SSH sessions get these variables too.
+      '/etc/environment': file(`${GO_SETTINGS.join('\n')}\n`),
+    },
     enabled: ['docker.service'],
   };
 }

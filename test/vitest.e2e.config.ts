@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { SlowestFirst } from './e2e/slowest-first.js';
+import { ScenarioOrder } from './e2e/scenario-order.js';
 import { isNative, TOOL_NAMES, type ToolName } from './test-fleet/fleet.js';
 
 /** FLEET_ROLE_TOOLS is `all` or a comma-separated list of layouts, and selects the full suite for them. */
@@ -80,6 +80,6 @@ export default defineConfig({
     globalSetup: 'test/helpers/compile-cache.ts',
     // Each worker has one fleet, and spends much of its time waiting for it.
     maxWorkers: isFullSuite ? 4 : 3,
-    sequence: { sequencer: SlowestFirst },
+    sequence: { sequencer: ScenarioOrder },
   },
 });

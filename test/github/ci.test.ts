@@ -2,7 +2,7 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } fro
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { SECONDS } from '../e2e/slowest-first.js';
+import { ScenarioOrder, SECONDS } from '../e2e/scenario-order.js';
 import { tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
@@ -100,6 +100,12 @@ describe('the end-to-end shards', () => {
 
   test('balance the durations', async () => {
     expect(await shardOf(filesOf('ssh', 'cli', 'lifecycle', 'sops'), 1, 2)).toEqual(filesOf('lifecycle'));
+  });
+
+  test('run a CPU-bound scenario beside waiting ones, however short it is', async () => {
+    const order = new ScenarioOrder({ config: { maxWorkers: 3 } });
+    const sorted = await order.sort(filesOf('ssh', 'cli', 'drain', 'resize', 'recover'));
+    expect(sorted).toEqual(filesOf('cli', 'recover', 'resize', 'ssh', 'drain'));
   });
 
   test('do not depend on the order in which the files were found', async () => {

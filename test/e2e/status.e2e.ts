@@ -26,7 +26,8 @@ async function status(result: 'healthy' | 'unhealthy'): Promise<ClusterStatus> {
   const { outputs, exitCode, log } = await managed.dispatch({}, { mode: 'status' });
   expect.soft(outputs, log).toMatchObject({ result, changed: 'false', plan: '' });
   expect.soft(exitCode).toBe(result === 'healthy' ? 0 : 1);
-  expect.soft(log.split('\n').filter((line) => line.length > 80 && !line.startsWith('::'))).toEqual([]);
+  // A job's log has no terminal, so it is wrapped at the logger's default width.
+  expect.soft(log.split('\n').filter((line) => line.length > 120 && !line.startsWith('::'))).toEqual([]);
   return validStatus(outputs.status).clusters[0] as ClusterStatus;
 }
 

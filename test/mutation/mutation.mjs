@@ -28,6 +28,7 @@ process.env.NODE_COMPILE_CACHE = join(work, 'compiled');
 
 // The baseline runs without comments too, so that a mutant differs from it only by its edit.
 const original = (file) => withoutComments(file, readFileSync(join(ROOT, file), 'utf8'));
+const restore = (copy, file) => copy.write(file, original(file));
 
 async function runMutant(copy, mutation) {
   const path = join(copy.root, mutation.file);
@@ -39,7 +40,7 @@ async function runMutant(copy, mutation) {
   } catch (error) {
     return { result: 'error', detail: error.message };
   } finally {
-    copy.write(mutation.file, original(mutation.file));
+    restore(copy, mutation.file);
   }
 }
 
@@ -62,7 +63,7 @@ const queue = [...mutants, ...baselines];
 // Each worker has its own copy, so that no test sees another worker's mutation.
 async function runQueue() {
   const copy = await RepositoryCopy.create(ROOT, mkdtempSync(join(work, 'copy-')));
-  for (const { file } of selected) copy.write(file, original(file));
+  for (const { file } of selected) restore(copy, file);
   while (queue.length > 0) await queue.shift()(copy);
   return copy;
 }
@@ -70,6 +71,7 @@ async function runQueue() {
 const copies = await Promise.all(
   Array.from({ length: Math.min(availableParallelism(), selected.length, 4) }, runQueue),
 );
+// The copies share this process's compile cache, which closing a Vitest removes. So none closes while another runs.
 await Promise.all(copies.map((copy) => copy.close()));
 console.log(failures === 0 ? `All ${selected.length} mutations were detected.` : `Failed checks: ${failures}.`);
 process.exitCode = failures === 0 ? 0 : 1;

@@ -16,7 +16,7 @@ const CAPABILITIES =
 const PROGRAMS = ['dockerd', 'containerd', 'containerd-shim-runc-v2', 'runc', 'docker-proxy', 'docker'];
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 
-/** A scenario starts Docker's programs thousands of times. These settings of Go save about a fifth of each start. */
+/** A scenario starts Docker's programs thousands of times. These Go settings trade memory for CPU time. */
 const GO_SETTINGS = ['GOGC=400', 'GOMAXPROCS=1'];
 
 let composePlugin: Promise<string> | undefined;

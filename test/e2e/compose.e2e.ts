@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { checkProject } from '../../src/hosts/compose/manifests.js';
 import type { Connector } from '../../src/hosts/ssh/connection.js';
 import type { HostAction } from '../../src/operations/step.js';
 import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
@@ -125,6 +126,37 @@ describe('the collection', () => {
       await host.until('server', 'held');
       expect(await host.states()).toEqual({ server: 'held', agent: 'running' });
       expect(await host.instance('agent')).toBe(before);
+    });
+
+    // A test machine does not masquerade, so a node on the collection's default network cannot reach the cluster. Its
+    // entrypoint then keeps waiting, and ignores SIGTERM.
+    stage('on the bridge network, finds that another container or program has its API port', async () => {
+      const services = 'services: { k3s: { stop_signal: SIGKILL }, k3s-agent: { stop_signal: SIGKILL } }';
+      await host.shell(`docker rm -f ${CONTAINERS.server} && echo '${services}' >docker-compose.host-network.yml &&
+        docker compose up --detach k3s-agent`);
+      const prepare = PROMOTION.find(({ action }) => action === 'prepare-service');
+      const check = async () =>
+        (await checkProject(host.peer, prepare, null)).value.flatMap(({ severity, evidence }) =>
+          severity === 'failure' ? evidence : [],
+        );
+      await host.shell('docker run --detach --name k3d --publish 6443:443 --entrypoint sleep sidecar 600');
+      expect(await check()).toEqual([expect.stringContaining('6443, but the container k3d has')]);
+      await host.shell("docker rm -f k3d && sed -i 's/^K3S_API_PORT=.*/K3S_API_PORT=22/' .env");
+      expect(await check()).toEqual([expect.stringContaining('22, but another program has')]);
+      await host.shell("sed -i 's/^K3S_API_PORT=.*/K3S_API_PORT=6443/' .env");
+      expect(await check()).toEqual([]);
+    });
+
+    stage('is demoted although the network of its old agent container is gone', async () => {
+      const identity = await host.identity('agent');
+      await host.execute(...promotionThrough(SHORT_URL));
+      await host.shell('docker compose --profile server down && docker compose --profile server up --detach');
+      await expect(host.shell(`docker start ${CONTAINERS.agent}`)).rejects.toThrow(/network \w+ not found/);
+      await host.execute(...DEMOTION);
+      expect(await host.identity('agent')).toBe(identity);
+      const started = await host.instance('agent');
+      await host.shell('docker compose --profile agent up --detach');
+      expect(await host.instance('agent')).toBe(started);
     });
   });
 

@@ -124,9 +124,16 @@ export function parseProject(result: Result & { readonly kind: 'done' }): Projec
     engine: dockerProblem?.engine,
     composeError:
       missingDirectory === undefined
-        ? firstLine(configError) || null
+        ? explainComposeError(configError)
         : `the project directory ${missingDirectory} does not exist`,
   };
+}
+
+function explainComposeError(output: string): string | null {
+  // Without the plugin, Docker takes the first option after `compose` for one of its own.
+  if (/unknown flag: --project-name|'compose' is not a docker command|unknown command: docker compose/.test(output))
+    return 'Docker finds no Compose plugin. Install it, or link it into ~/.docker/cli-plugins, so that "docker compose version" works over SSH';
+  return firstLine(output) || null;
 }
 
 function byRole<T extends { readonly role: Role }>(all: readonly (T | null)[]): Record<Role, T | null> {
@@ -226,6 +233,7 @@ function readServices(services: Services): (Definition & { readonly role: Role }
       ...runs,
       words,
       hasConfigFile: CONFIG_FILE.test(JSON.stringify(definition)),
+      publishesPorts: [definition.ports ?? []].flat().length > 0,
       readsVersion: /\bK3S_VERSION\b/.test(JSON.stringify(definition)),
       volumes: (definition.volumes ?? []) as Definition['volumes'],
       profiles: profilesOf(definition),

@@ -16,6 +16,7 @@ import { HostError } from '../remote/command.js';
 import type { ConnectedHost, PrepareStep } from '../runtime.js';
 import { inspectProject } from './inspect-project.js';
 import { CONTAINER_DATA_DIR, type Container, type Project } from './project.js';
+import { checkPublishedPorts } from './published-ports.js';
 
 /** The volumes of a stopped container are reached through a temporary container of the same image. */
 function dataDirectoryIn({ host, connection }: ConnectedHost, container: Container): DataDirectory {
@@ -62,7 +63,7 @@ export async function moveManifests(
   return OK;
 }
 
-/** The Compose files configure both roles, so only the service's existence and the data directory need checking. */
+/** The Compose files configure both roles, so only the service, its ports and the data directory need checking. */
 export async function checkProject(
   own: ConnectedHost,
   step: PrepareStep,
@@ -77,6 +78,7 @@ export async function checkProject(
   }
   const container = containers.server ?? containers.agent;
   return known([
+    ...(await checkPublishedPorts(own, project, step.role)),
     ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
     ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
   ]);

@@ -70,6 +70,7 @@ export interface Definition {
   readonly words: readonly string[];
   /** It mounts or names a configuration file for k3s. */
   readonly hasConfigFile: boolean;
+  readonly publishesPorts: boolean;
   /** It refers to the variable K3S_VERSION. */
   readonly readsVersion: boolean;
   readonly volumes: readonly {

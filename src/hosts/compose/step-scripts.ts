@@ -175,7 +175,7 @@ function restartService({ host, project }: WorkContext, role: Role, version: str
   const configure =
     version === undefined ? editEnvScript(edits) : installImageScript({ host, project, role, version }, edits);
   const recordServers = role === 'server' ? recordServersScript(host) : '';
-  const recreate = createContainerScript(project, role, stopScript(project.containers[role]));
+  const recreate = createContainerScript(project, role);
   return { script: configure + recordServers + recreate + startScript(role), seconds: BUILD_SECONDS };
 }
 
@@ -220,11 +220,15 @@ function configureScript({ host, project: { env }, peerEnv }: WorkContext, role:
 
 /**
  * Creates the container `$new` from the current configuration, with the node's identity. An identity that is not on a
- * volume would be lost with the old container, so it is first saved in the other service's container. `stop` runs just
- * before the old container is replaced.
+ * volume would be lost with the old container, so it is first saved in the other service's container. The old container
+ * is stopped only after that.
+ *
+ * Compose would keep an unchanged container, even one whose network `docker compose down` has removed and which can
+ * therefore never start. Only `$spare` is kept, because it may hold the only current identity.
  */
-function createContainerScript({ containers, definitions }: Project, role: Role, stop = ''): string {
-  const make = (each: Role): string => `$(make ${quote(definitions[each]?.service ?? '')}) || exit 1\n`;
+function createContainerScript({ containers, definitions }: Project, role: Role): string {
+  const make = (each: Role, option = ''): string =>
+    `$(make ${quote(definitions[each]?.service ?? '')}${option}) || exit 1\n`;
   const old = containers[role];
   const isMounted = (path: string): boolean => old?.mounts.some(({ Destination }) => Destination === path) === true;
   const wouldLoseIdentity = old !== null && !IDENTITY_DIRECTORIES.every(isMounted);
@@ -232,7 +236,7 @@ function createContainerScript({ containers, definitions }: Project, role: Role,
     ? `spare=${make(otherRole(role))}copy_identity ${old.id} "$spare"\n`
     : `spare=${containers[otherRole(role)]?.id ?? ''}\n`;
   const restoreIdentity = '[ -z "$spare" ] || copy_identity "$spare" "$new"\n';
-  return `${CONTAINER_FUNCTIONS}${selectSpare}${stop}new=${make(role)}${restoreIdentity}`;
+  return `${CONTAINER_FUNCTIONS}${selectSpare}${stopScript(old)}new=${make(role, ' --force-recreate')}${restoreIdentity}`;
 }
 
 /** Empty unless the container is up. */
@@ -240,10 +244,7 @@ function stopScript(container: Container | null): string {
   return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
 }
 
-/**
- * Starts `$new`. That takes a restart, because a container that its guards have blocked is already up. Only an agent is
- * watched for a crash loop, since a server may rightly exit until etcd has quorum.
- */
+/** Starts `$new`. Only an agent is watched for a crash loop, since a server may rightly exit until etcd has quorum. */
 function startScript(role: Role): string {
   const watch = role === 'agent' ? `${asset('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
   return `docker restart -t 60 "$new" || exit 1\n${watch}`;

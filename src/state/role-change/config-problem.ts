@@ -8,6 +8,7 @@ export interface ConfigProblem {
     | 'unexpanded-variable'
     | 'peer-identity'
     | 'critical-flag'
+    | 'port-taken'
     | 'agent-path'
     | 'agent-command'
     | 'unsupported-setting';

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { inspectProject } from '../../../src/hosts/compose/inspect-project.js';
+import { checkPublishedPorts } from '../../../src/hosts/compose/published-ports.js';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { missingPeerAddress } from '../../../src/hosts/compose/server-settings.js';
 import { known } from '../../../src/state/observed/known.js';
@@ -123,4 +124,30 @@ test('a server whose only TLS SAN is its own name still probes the other servers
   const { execute, read } = await server('return 1', { tls_sans: ['n1'] });
   await execute({ action: 'write-identity', identity: 'id' });
   expect(read('servers')).toBe('n1 n2 n3\n');
+});
+
+test.each(['unknown flag: --project-name', "docker: 'compose' is not a docker command."])(
+  'the error "%s" is reported as a missing plugin',
+  async (error) => {
+    const { host, run } = await server(`[ "$1" != compose ] || { echo "${error}" >&2; return 125; }`);
+    expect((await inspectProject({ host, connection: { run } })).composeError).toContain('no Compose plugin');
+  },
+);
+
+test.each([
+  ['k3d 80/tcp, 0.0.0.0:6443->443/tcp, :::6443->443/tcp', '', 'the container k3d'],
+  ['range 127.0.0.1:6440-6450->6440-6450/tcp', '', 'the container range'],
+  ['', 'tcp46 0 0 *.6443 *.* LISTEN', 'another program'],
+  ['other 0.0.0.0:16443->6443/tcp, 0.0.0.0:6443->6443/udp, 6443/tcp', 'tcp4 0 0 127.0.0.1.6444 *.* LISTEN', null],
+  ['own 0.0.0.0:6443->6443/tcp', 'tcp46 0 0 *.6443 *.* LISTEN', null],
+])('with the container "%s" and the socket "%s", the API port is taken by %s', async (containers, sockets, holder) => {
+  const config = JSON.stringify({ services: { k3s: { ports: [{ target: 6443, published: '6443' }] } } }, null, 2);
+  const { host, run } = await server(`if [ "$1" = ps ]; then echo '${containers}'; else echo '${config}'; fi`);
+  const connection = { run: (script) => run(`ss() { return 127; }; netstat() { echo '${sockets}'; }\n${script}`) };
+  const project = {
+    definitions: { server: { service: 'k3s', publishesPorts: true } },
+    containers: { server: { name: 'own' }, agent: null },
+  };
+  const problems = await checkPublishedPorts({ host, connection }, project, 'server');
+  expect(problems.map(({ evidence }) => /but (.*) has/.exec(evidence)[1])).toEqual(holder ? [holder] : []);
 });

@@ -154,7 +154,7 @@ ${shared.map((line) => `        github_runner_cluster_${line}\n`).join('')}     
 ${hosts.join('')}`;
 }
 
-/** The collection exadev.github_runner as it is without further settings: two services in Compose, on the host's network. */
+/** The collection exadev.github_runner in Compose. Its default is the bridge network, but these nodes use the host's. */
 export const collectionCompose: Tool = {
   compose: { container: 'github-runner-k3s', images: [`${BASE_IMAGE}:${K3S_PIN}`, 'sidecar'] },
   inventory,

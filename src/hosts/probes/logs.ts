@@ -20,6 +20,8 @@ const MAX_LINES = 5;
 const KINDS: readonly RegExp[] = [
   // A guard has kept k3s from starting, or k3s has exited.
   /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
+  // A container's entrypoint, ours or the collection's, has refused to start k3s.
+  /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
   /level=error|^ERRO/,
   // k3s tries something again and again.
   /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
@@ -31,6 +33,11 @@ const KINDS: readonly RegExp[] = [
   // etcd logs a peer that it cannot reach as a warning.
   /^\{"level":"warn".*"error":/,
 ];
+
+/** A line of k3s, of a Go program's stack trace or of systemd. */
+const PROGRAM_LINE =
+  /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |[{\s]|Trace\[|Start|Stop|Failed to start)|\.service\b|k3s exited/;
+const TAILSCALED_LINE = /^\d{4}\/\d\d\/\d\d /;
 
 interface LogOptions {
   /** Set for the log of a unit or a container, as opposed to the output of a script. */
@@ -47,7 +54,11 @@ export function relevantLines(log: string, options: LogOptions = {}): readonly s
       .map((line) => line.replace(/^time="[^"]*" /, '').trimEnd())
       .filter((line) => line !== ''),
   );
-  const chosen = takeTurns(lines).slice(0, maxLines);
+  const ranked = takeTurns(lines);
+  // Some refusals of the collection's entrypoint have no prefix. Only the tailscaled that it has started logs after them.
+  const last = lines.findLast((line) => !TAILSCALED_LINE.test(line)) ?? '';
+  const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
+  const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
   const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
   return relevant.map(shortenLine);
 }

@@ -67,3 +67,13 @@ test('a long line keeps its end, where k3s puts the cause', () => {
   expect(line).toMatch(/^level=fatal .*….*address in use"$/);
   expect(line.length).toBeLessThan(410);
 });
+
+test.each([
+  "node-entrypoint: the role file contains 'agent', not server; idle until this is resolved",
+  'github-runner-node: this server has a tombstone',
+  'K3S_VPN_AUTH_JOIN_KEY must be set in .env',
+])("an entrypoint's refusal is quoted beside an older error: %s", (refusal) => {
+  const error = 'level=error msg="the lease was lost"';
+  const log = [error, 'node-entrypoint: k3s exited with status 1', refusal, '2026/03/01 12:00:00 wgengine: started'];
+  expect(relevantLines(log.join('\n'), { isK3sLog: true })).toEqual([error, refusal]);
+});

@@ -61,6 +61,8 @@ export interface Cluster {
   readonly settings: ClusterSettings | null;
   /** The value of `fleet_role_enabled`; null if the cluster is unreadable. */
   readonly isEnabled: boolean | null;
+  /** The inventory disables fleet-role, and `isEnabled` is true only for a preview or a status. */
+  readonly isPreview?: boolean;
   readonly datastore: Datastore | null;
   /** Inventory name of the bootstrap host; null when no host of the inventory bootstraps the cluster. */
   readonly bootstrap: string | null;
@@ -127,6 +129,8 @@ export interface Host {
   readonly previousName?: string | undefined;
   /** The name or IP address through which other nodes reach it. It can differ from the SSH address. */
   readonly address: string;
+  /** The IP addresses in the host's own variables, such as `vpn_ip`, by the variable's name. */
+  readonly otherAddresses?: Readonly<Record<string, string>>;
   readonly role: Role;
   /** Whether this host bootstraps the cluster. */
   readonly bootstrap: boolean;

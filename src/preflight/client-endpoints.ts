@@ -1,4 +1,3 @@
-import type { Host } from '../fleet/fleet.js';
 import { parseJoinUrl } from '../fleet/join-urls.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type CheckResult, createResultBuilder } from './check.js';
@@ -24,23 +23,25 @@ function stopsServingApi(scope: Scope, host: HostFacts): boolean {
   return host.desiredRole === 'server' ? takesOut(scope, host) : scope.has(host, 'confirm-removed');
 }
 
-/** The names and addresses in the join URLs before the edit. */
+/** What the join URLs led to before the edit. */
 interface Endpoints {
-  readonly all: readonly string[];
-  /** The first one that is no host's own, and so may be a load balancer or a DNS record. */
+  readonly servers: readonly string[];
+  /** The first address that is no host's own, and so may be a load balancer or a DNS record. */
   readonly shared: string | undefined;
 }
 
 function findEndpoints({ facts }: Scope): Endpoints {
-  const hostsBefore = facts.hosts.map(({ entry }) => entry.before ?? entry.host);
-  const urls = facts.hosts.map(({ entry: { before } }) => (before?.bootstrap ? null : before?.joinUrl));
-  const all = [...new Set(urls.flatMap((url) => parseJoinUrl(url ?? '')?.host ?? []))];
-  return { all, shared: all.find((endpoint) => !hostsBefore.some((host) => isAt(host, endpoint))) };
+  const urls = [
+    ...new Set(facts.hosts.flatMap(({ entry: { before } }) => (!before?.bootstrap && before?.joinUrl) || [])),
+  ];
+  const targets = urls.map((url) => facts.joinUrls.targetOf(url)?.name);
+  const shared = urls.find((_, index) => targets[index] === undefined);
+  return { servers: targets.filter((name) => name !== undefined), shared: parseJoinUrl(shared ?? '')?.host };
 }
 
-function checkServer({ name, entry, desiredRole }: HostFacts, { all, shared }: Endpoints): CheckResult {
+function checkServer({ name, entry, desiredRole }: HostFacts, { servers, shared }: Endpoints): CheckResult {
   const host = entry.before ?? entry.host;
-  const isEndpoint = all.some((endpoint) => isAt(host, endpoint)) || (host.bootstrap && shared === undefined);
+  const isEndpoint = servers.includes(name) || (host.bootstrap && shared === undefined);
   const isTemporary = desiredRole === 'server';
   if (isEndpoint && isTemporary) {
     const evidence = `While ${name} is off, kubeconfigs that point to it fail.`;
@@ -59,9 +60,4 @@ function checkServer({ name, entry, desiredRole }: HostFacts, { all, shared }: E
 /** With fewer than three servers, the API is down anyway while one is off, which the check `api-outage` reports. */
 function takesOut(scope: Scope, host: HostFacts): boolean {
   return scope.has(host, 'take-out') && scope.servers.length >= 3;
-}
-
-/** The endpoint is the host's name or address, or a domain name that begins with it, such as `n1.example.com`. */
-function isAt({ name, nodeName, address }: Host, endpoint: string): boolean {
-  return [name, nodeName, address].some((each) => each !== null && `${endpoint}.`.startsWith(`${each.toLowerCase()}.`));
 }

@@ -6,6 +6,7 @@
 
 import { NO_LOCATION } from '../../fleet/discovery/discovered-cluster.js';
 import { meansFirstServer } from '../../fleet/discovery/group-names.js';
+import { findHostAt, listHostAliases } from '../../fleet/host-aliases.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { VariableReader } from '../../fleet/variable-reader.js';
@@ -107,21 +108,25 @@ export async function keepSurvivorFirst(draft: Draft, { to, first, cluster }: Mo
 }
 
 /** An agent serves no API, so a join address that names the old server must name a remaining one instead. */
-export async function repointEndpoint(draft: Draft, { from, first, cluster }: Move): Promise<void> {
-  const newAddress = hostIn(draft.clusterOf(first), first)?.address ?? first;
-  const oldAddresses = [from, hostIn(cluster, from)?.address].map((each) => each?.toLowerCase());
+export async function repointEndpoint(draft: Draft, move: Move): Promise<void> {
+  const { from, first, cluster } = move;
+  const oldServer = hostIn(cluster, from);
+  if (oldServer === undefined) return;
+  const aliases = listHostAliases(oldServer).filter((alias) => findHostAt(cluster.hosts, alias) === oldServer);
   const names = new Set(cluster.hosts.flatMap(({ joinAddressVariable }) => joinAddressVariable ?? []));
   for (const name of names) {
     for (const { name: host } of cluster.hosts) {
       const variable = draft.after.inventory.resolve(host, name);
       if (variable?.kind !== 'known' || typeof variable.value !== 'string') continue;
       const url = parseJoinUrl(variable.value);
-      if (!oldAddresses.includes(url?.host ?? variable.value.toLowerCase())) continue;
+      const oldAddress = url?.host ?? variable.value.toLowerCase();
+      if (!aliases.includes(oldAddress)) continue;
+      const newAddress = findMatchingAddress(draft, move, oldAddress);
 
       const isLiteral = variable.written === variable.value;
       // techno-tim's playbook announces apiserver_endpoint as a virtual address, so it must not become a server's own.
       const isHostAddress = url === null && name !== 'apiserver_endpoint';
-      if (isLiteral && isHostAddress && !variable.isConfidential) {
+      if (isLiteral && isHostAddress && !variable.isConfidential && newAddress !== undefined) {
         await draft.replace(host, variable, newAddress);
         continue;
       }
@@ -134,4 +139,17 @@ export async function repointEndpoint(draft: Draft, { from, first, cluster }: Mo
       );
     }
   }
+}
+
+/**
+ * The address of `first` on the same network as the old server's `address`: if that is its `vpn_ip`, then the `vpn_ip` of
+ * `first`. Undefined if `first` has none, or if it is encrypted and so must not be copied.
+ */
+function findMatchingAddress(draft: Draft, { from, first, cluster }: Move, address: string): string | undefined {
+  const [oldServer, survivor] = [hostIn(cluster, from), hostIn(draft.clusterOf(first), first)];
+  const [variable] = Object.entries(oldServer?.otherAddresses ?? {}).find(([, each]) => each === address) ?? [];
+  if (variable === undefined || oldServer?.address === address) return survivor?.address ?? first;
+  return draft.after.inventory.resolve(first, variable)?.isConfidential
+    ? undefined
+    : survivor?.otherAddresses?.[variable];
 }

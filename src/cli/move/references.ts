@@ -21,10 +21,10 @@ const LOST_LIST = new RegExp(String.raw`${LOST_HOSTS}.*(?:\r?\n\s*[-#].*)*`, 'g'
  * @param reported the files to omit, because the plan has warned about them.
  */
 export function referenceBlocks(draft: Draft, { from, cluster }: Move, reported: readonly string[]): readonly Block[] {
-  const { checkout, inventory, source } = draft.before;
+  const { checkout, source } = draft.before;
   const host = hostIn(cluster, from);
   const otherHosts = cluster.hosts.filter((each) => each !== host);
-  const aliases = host === undefined ? [from.toLowerCase()] : listHostAliases(inventory, host, otherHosts);
+  const aliases = host === undefined ? [from.toLowerCase()] : listHostAliases(host, otherHosts);
   const depthOf = (path: string): number => path.split('/').length;
   const found = trackedFilesWith(checkout, aliases)
     .filter((path) => !source.files.includes(path) && !reported.includes(path) && !isInHostVarsOf(from, path))

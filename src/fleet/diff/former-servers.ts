@@ -53,7 +53,7 @@ const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
 
 /** One warning for each former server and each variable that still names it. */
 export function formerServerReferences(edit: Edit): readonly Warning[] {
-  const { inventory, baseInventory, before, after, kept, removed } = edit;
+  const { inventory, before, after, kept, removed } = edit;
   const former = [...kept, ...removed.map((old) => ({ old, host: null }))].filter(
     ({ old, host }) => old.role === 'server' && host?.role !== 'server',
   );
@@ -63,14 +63,14 @@ export function formerServerReferences(edit: Edit): readonly Warning[] {
   const search: Search = {
     edit,
     successor: findSurvivingServer(edit),
-    agentAliases: agents.flatMap((agent) => listHostAliases(baseInventory, agent)),
+    agentAliases: agents.flatMap((agent) => listHostAliases(agent)),
   };
   const uses = listUses(inventory);
   return former.flatMap(({ old, host }) => {
     const server: FormerServer = {
       host: host ?? old,
       isRemoved: host === null,
-      aliases: [...listHostAliases(baseInventory, old, servers), ...listHostAliases(inventory, host ?? old, servers)],
+      aliases: [...listHostAliases(old, servers), ...listHostAliases(host ?? old, servers)],
     };
     const stale = uses.filter((use) => isStale(use, server, search)).map(({ variable }) => variable);
     const byName = Map.groupBy(stale, ({ name }) => name);
@@ -83,7 +83,7 @@ function isStale({ variable, host }: Use, server: FormerServer, { edit, successo
   const { inventory, baseInventory } = edit;
   const isForServerItself = host === server.host.name;
   if (isForServerItself && isOwn(variable)) return false;
-  if (isJoinAddress(edit, server.host, variable)) return false;
+  if (isJoinAddress(edit, server, variable)) return false;
   // A group's `node_ip: "{{ ansible_host }}"` gives each host its own address. For the former server, that would look
   // like a reference, so the template is resolved for a server that stays.
   const resolvedFor = isForServerItself ? successor : host;
@@ -155,10 +155,10 @@ function flattenToText(value: Value, seen = new Set<Value>()): string {
  * Whether the variable makes this host the join address. The warning `endpoint` or the refusal `joins-leaving` reports
  * that already.
  */
-function isJoinAddress({ after }: Edit, { address }: Host, { name }: Variable): boolean {
+function isJoinAddress({ after }: Edit, { aliases }: FormerServer, { name }: Variable): boolean {
   return after.hosts.some(
     ({ joinAddressVariable, joinUrl }) =>
-      joinAddressVariable === name && parseJoinUrl(joinUrl ?? '')?.host === address.toLowerCase(),
+      joinAddressVariable === name && aliases.includes(parseJoinUrl(joinUrl ?? '')?.host ?? ''),
   );
 }
 

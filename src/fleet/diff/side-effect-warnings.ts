@@ -6,6 +6,7 @@ import type { SourceLocation, Warning } from '../../messages/problem.js';
 import { formatList } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import { type Cluster, type Host, type Role, withArticle } from '../fleet.js';
+import { findHostAt } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-urls.js';
 import { toolOf } from '../tools/tools.js';
 import { assignRoles } from '../topology/assign-roles.js';
@@ -222,13 +223,11 @@ function endpointWarning({ base, head, pairs }: ComparedClusters): readonly Warn
   const withoutOwnUrl = head.hosts.filter(({ serverUrl }) => serverUrl === null);
   const urls = new Set(withoutOwnUrl.flatMap(({ joinUrl }) => joinUrl ?? []));
   return [...urls].flatMap((url): readonly Warning[] => {
-    const address = parseJoinUrl(url)?.host;
-    const hasAddress = (host: Host): boolean => host.address.toLowerCase() === address;
-    const current = head.hosts.find(hasAddress);
-    const removed = removedHosts(base, pairs).find(hasAddress);
-    if (current?.role === 'server' || (current === undefined && removed === undefined)) return [];
-    const owner =
-      current === undefined ? `${removed?.name}, which is being removed` : `${current.name}, which is an agent`;
+    const address = parseJoinUrl(url)?.host ?? '';
+    const removed = removedHosts(base, pairs);
+    const host = findHostAt([...head.hosts, ...removed], address);
+    if (host === undefined || (host.role === 'server' && !removed.includes(host))) return [];
+    const owner = `${host.name}, which is ${removed.includes(host) ? 'being removed' : 'an agent'}`;
     const source = head.hosts.flatMap(({ sources }) =>
       ENDPOINT_VARIABLES.flatMap((name) => sources.get(name) ?? []),
     )[0];

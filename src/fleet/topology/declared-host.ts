@@ -8,6 +8,7 @@ import type { Inventory, Variable } from '../../inventory/inventory.js';
 import { readRenamed } from '../deprecated.js';
 import type { Member } from '../discovery/discovered-cluster.js';
 import { type ClusterSettings, type Host, ROLES, type Source, type ToolName } from '../fleet.js';
+import { listHostAliases, readOtherAddresses } from '../host-aliases.js';
 import { parseJoinUrl } from '../join-urls.js';
 import { COMPOSE_FILES } from '../tools/collection-override.js';
 import { readToken } from '../tools/token.js';
@@ -82,6 +83,7 @@ type HostProperties = Pick<
   | 'nodeName'
   | 'previousName'
   | 'address'
+  | 'otherAddresses'
   | 'eligible'
   | 'pinned'
   | 'collectionController'
@@ -136,6 +138,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
     nodeName,
     previousName: reader.text(PREVIOUS_NAME),
     address,
+    otherAddresses: readOtherAddresses(inventory, name),
     eligible: readFlag(reader, 'voter_eligible'),
     pinned: readFlag(reader, 'voter_pinned') ?? false,
     runtime,
@@ -174,7 +177,7 @@ export function declareHost(inventory: Inventory, member: Member, tool: ToolName
  */
 export function withAgentServers(inventory: Inventory, hosts: readonly DeclaredHost[]): readonly DeclaredHost[] {
   if (!inventory.defines('agent_config_yaml')) return hosts;
-  const own = new Set(hosts.flatMap(({ name, address, connection }) => [name, address, connection.host]));
+  const own = new Set(hosts.flatMap((host) => [host.address, ...listHostAliases(host)]));
   return hosts.map((host) => {
     if (host.nodeRole !== 'agent' || host.serverUrl !== null || host.read.endpoint !== null) return host;
     const url = readAgentServer(inventory, host.name);

@@ -2,6 +2,7 @@ import type { Inventory } from '../../inventory/inventory.js';
 import type { Problem, Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { SharedAddress } from '../fleet.js';
+import { findHostAt } from '../host-aliases.js';
 import { isJoinable, isLoopback, parseJoinUrl } from '../join-urls.js';
 import { FLAG_VARIABLES, PREFIX, ROLE_SOURCE, VERSION_VARIABLES } from '../variables.js';
 import type { DeclaredHost } from './declared-host.js';
@@ -73,11 +74,10 @@ export function findSharedAddress(inventory: Inventory, hosts: readonly Declared
     read.reader.isSet(read.endpointVariable) ||
     inventory.valuesOf(name, 'api_endpoint').length > 0;
   if (hosts.length < 2 || hosts.some(isDeclared)) return undefined;
-  const hostAddresses = new Set(hosts.flatMap(({ name, address }) => [name, address]));
   // The first host is a server, and the last an agent if there is one.
   for (const host of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
     for (const name of inventory.namesOf(host.name).filter(suggestsSharedAddress)) {
-      const shared = readSharedAddress(inventory, hosts, host, name, hostAddresses);
+      const shared = readSharedAddress(inventory, hosts, host, name);
       if (shared !== undefined) return shared;
     }
   }
@@ -89,18 +89,17 @@ function suggestsSharedAddress(name: string): boolean {
   return SHARED_ADDRESS.test(words) && API.test(words) && !OTHER_PURPOSE.test(words) && !name.startsWith(PREFIX);
 }
 
-/** Undefined unless the variable has an address that is in use, and that is none of the `hostAddresses`. */
+/** Undefined unless the variable has an address that is in use, and that is no host's own. */
 function readSharedAddress(
   inventory: Inventory,
   hosts: readonly DeclaredHost[],
   { name: host, read }: DeclaredHost,
   name: string,
-  hostAddresses: ReadonlySet<string>,
 ): SharedAddress | undefined {
   // The value may be a URL, or an address with a port or a prefix length.
   const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
   const address = (parseJoinUrl(text) ?? parseJoinUrl(`https://${text}`))?.host ?? text;
-  if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || hostAddresses.has(address))
+  if (!/[.:]/.test(address) || !isJoinable(address) || isLoopback(address) || findHostAt(hosts, address))
     return undefined;
   // A playbook may have a default address for a feature that is off, as with `kube_vip_enabled: false`.
   const feature = name.replace(/_(?:address|ip|vip)$/, '');

@@ -2,6 +2,7 @@ import type { Host } from '../../fleet/fleet.js';
 import { isJoinAddressAssumed, setsEndpoint } from '../../fleet/topology/assumptions.js';
 import { joinVariablesOf } from '../../fleet/variables.js';
 import type { Note } from '../../operations/refusal.js';
+import { MANUAL } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -17,11 +18,22 @@ export function joinUrlNotes(facts: Facts): readonly Note[] {
   const [first] = desired.cluster.hosts;
   if (first === undefined || !desired.cluster.valid || desired.cluster.isEnabled !== true) return [];
   const variable = joinVariablesOf(first).address;
-  if (observed.isLive) return observedUrlNotes(facts, variable);
+  if (observed.isLive) return [...staleEndpointNotes(facts), ...observedUrlNotes(facts, variable)];
   const isAdoption = desired.base?.isEnabled === false;
   if (!isAdoption) return droppedEndpointNotes(facts);
   const message = `Adoption can change join URLs. A working URL that names no inventory host is kept, unless ${variable} declares another. All others follow the inventory. A dry run lists each change.`;
   return [{ code: 'join-url', message, hosts: [] }];
+}
+
+/** The warning `endpoint` knows only the addresses in the inventory. This note covers those that the cluster shows. */
+function staleEndpointNotes({ state, joinUrls }: Facts): readonly Note[] {
+  const { hosts, warnings } = state.desired.cluster;
+  const user = hosts.find(({ joinAddressVariable, serverUrl }) => joinAddressVariable && serverUrl === null);
+  const owner = joinUrls.targetOf(user?.joinUrl ?? '');
+  if (owner === undefined || owner.desiredRole === 'server' || warnings.some(({ code }) => code === 'endpoint'))
+    return [];
+  const message = `${user?.joinAddressVariable} leads to ${owner.name}, which is not declared as a server. Before your playbook runs, set it to a server's address or to an address that all servers share.`;
+  return [{ code: 'join-url', message, hosts: [owner.name], remedy: MANUAL }];
 }
 
 /**

@@ -52,14 +52,12 @@ export async function observeEndpoints(
   sleep: Sleep,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
-  const facts = new Facts({ desired, observed, intent: ANY_INTENT });
+  const facts = new Facts({ desired, observed: { ...observed, endpoints: undefined }, intent: ANY_INTENT });
   // A run's own steps can make a virtual address fail over, so after its first step it keeps the earlier results.
   const hasBegun = observed.done.length > 0;
   const probes = new Map(hasBegun ? observed.endpoints : []);
   const usersByUrl = Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '');
-  const unprobed = [...usersByUrl].filter(
-    ([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined,
-  );
+  const unprobed = [...usersByUrl].filter(([url]) => url !== '' && !probes.has(url) && facts.joinUrls.needsProbe(url));
 
   // A replaced URL never comes back, so a brief outage must not count. Without the API, no URL is replaced.
   const attempts = facts.members.isApiUp ? ENDPOINT_ATTEMPTS : 1;

@@ -42,7 +42,7 @@ export function chooseJoinUrl(situation: Situation): Choice {
   if (isOnlyMember(situation)) return '';
   if (declaredTarget !== undefined && staysJoinable(situation, declaredTarget)) return declaredTarget;
   if (currentTarget !== undefined && staysJoinable(situation, currentTarget)) return written;
-  if (startsFromDatastore(host)) return written;
+  if (startsFromDatastore(host) && (declaredTarget?.desiredRole ?? 'server') === 'server') return written;
   return findInterimServer(situation) ?? written;
 }
 

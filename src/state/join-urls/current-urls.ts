@@ -1,5 +1,6 @@
 import { hasNewSshAddress, hasOnlySshAddress, isAddressAssumed } from '../../fleet/addresses.js';
 import type { Host } from '../../fleet/fleet.js';
+import { isIpAddress } from '../../fleet/host-aliases.js';
 import { formatJoinUrl, parseJoinUrl, sameJoinUrl } from '../../fleet/join-urls.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { Members } from '../etcd/members.js';
@@ -95,14 +96,33 @@ export class JoinUrls {
 
   /** The host that the URL refers to by its node name, or by an address other than its SSH address. */
   #hostByAlias(url: string): HostFacts | undefined {
-    if (!this.#byAlias.has(url)) {
-      const address = this.#addressIn(url);
-      const owners = this.#hosts.filter((host) => address !== null && this.#hasAddress(host, address));
-      const named = this.#hosts.find((host) => this.#domainSuffix(host, url) !== null);
-      // An address that several nodes report belongs to a load balancer or a NAT gateway.
-      this.#byAlias.set(url, named ?? (owners.length === 1 ? owners[0] : undefined));
-    }
+    if (!this.#byAlias.has(url)) this.#byAlias.set(url, this.#resolveAlias(url));
     return this.#byAlias.get(url);
+  }
+
+  #resolveAlias(url: string): HostFacts | undefined {
+    const address = this.#addressIn(url);
+    if (address === null) return undefined;
+    const named = this.#hosts.find((host) => this.#domainSuffix(host, url) !== null);
+    if (this.#isDeclared(address)) return this.#endpoints.findOwner(url, named);
+    const owners = this.#hosts.filter((host) => this.#hasAddress(host, address));
+    // An address that several nodes report belongs to a load balancer or a NAT gateway.
+    return named ?? (owners.length === 1 ? owners[0] : undefined);
+  }
+
+  /** Whether a variable such as `api_endpoint` has this address, before or after the edit. */
+  #isDeclared(address: string): boolean {
+    const declares = (host: Host | null): boolean =>
+      Boolean(host?.joinAddressVariable) && parseJoinUrl(host?.joinUrl ?? '')?.host === address;
+    return this.#hosts.some(({ host, entry }) => declares(host) || declares(entry.before));
+  }
+
+  /** Whether only a probe can tell if the URL works. A proxy may listen at an agent's second address. */
+  needsProbe(url: string): boolean {
+    const target = this.targetOf(url);
+    if (target === undefined) return true;
+    const isAgent = target.desiredRole === 'agent' && target.entry.before?.role !== 'server' && !target.isMember;
+    return isAgent && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
   }
 
   /**
@@ -114,18 +134,13 @@ export class JoinUrls {
     const reported = [...(node?.addresses ?? []), ...(this.#members.memberOf(host)?.addresses ?? [])];
     if (reported.includes(address)) return true;
     // A previous SSH address still counts, unless it is an IP address that the cluster no longer reports.
-    const isIpAddress = /^[\d.]+$|:/.test(address);
-    const isGone = isIpAddress && reported.length > 0;
+    const isGone = isIpAddress(address) && reported.length > 0;
     return before?.address.toLowerCase() === address && hasNewSshAddress(before, host) && !isGone;
   }
 
   /** The server that a host would join at its next start. Provisioning tools refer to it by address or by name. */
-  #joinTarget({ host, current }: HostFacts): HostFacts | undefined {
-    const url = current?.joinUrl ?? '';
-    const atAddress = this.#hostAt(url);
-    if (atAddress !== undefined) return atAddress;
-    // A declared URL may be a shared endpoint whose name only happens to start with a node name.
-    return sameJoinUrl(url, host.joinUrlFile ?? '') ? undefined : this.#hostByAlias(url);
+  #joinTarget({ current }: HostFacts): HostFacts | undefined {
+    return this.targetOf(current?.joinUrl ?? '');
   }
 
   /** The suffix after the host's node name in the URL; null if the URL does not refer to the host by name. */
@@ -208,6 +223,9 @@ export class JoinUrls {
     const declared = this.undeclaredFor(host) ?? this.#declaredFor(host);
     const written = host.current?.joinUrl ?? '';
     const currentTarget = this.#joinTarget(host);
+    const declaredTarget = this.targetOf(declared);
+    const isNameRejected = mustJoinAsServer(host) && this.#certificate.has(declared) === false;
+    const isRejectedInRecovery = isNameRejected && this.#members.recoveries.pending.length > 0;
     const choice = chooseJoinUrl({
       hosts: this.#hosts,
       members: this.#members,
@@ -215,12 +233,14 @@ export class JoinUrls {
       host,
       declared,
       written,
-      declaredTarget: this.#hostAt(declared),
+      declaredTarget,
       currentTarget,
       isEndpointDead: this.isDead(declared),
-      isNameRejected: mustJoinAsServer(host) && this.#certificate.has(declared) === false,
+      isNameRejected,
     });
     if (typeof choice === 'string') return choice;
+    // The inventory has chosen one of the server's other addresses, which may be the only one that nodes can reach.
+    if (choice === declaredTarget && this.#hostAt(declared) === undefined && !isRejectedInRecovery) return declared;
     // Keep the provisioning tool's spelling of a URL that already points to the right server.
     const usual = choice === currentTarget ? written : this.#urlOf(choice.host);
     return this.#needsNodeAddress(host, choice, usual) ? (this.atNodeAddress(choice) ?? usual) : usual;

@@ -1,3 +1,4 @@
+import { findHostAt, isIpAddress } from '../../fleet/host-aliases.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';
 import type { ClusterState } from '../cluster-state.js';
 import type { Members } from '../etcd/members.js';
@@ -64,7 +65,8 @@ export class Endpoints {
     const namedHost = this.#findHostCalled(name);
     if (namedHost !== undefined) return staysServer(namedHost) && this.answers(url) === true;
 
-    // The URL may name a Node whose machine the inventory has dropped.
+    // The URL may name a machine that the inventory has dropped. After a recovery, it may still run the old cluster.
+    if (state.desired.cluster.lostHosts?.some((lost) => `${name}.`.startsWith(`${lost}.`))) return false;
     const [namedNode, ...otherNodes] = [...(members.nodes ?? [])]
       .filter(([node, { addresses }]) => `${name}.`.startsWith(`${node}.`) || addresses?.includes(name))
       .map(([node]) => node);
@@ -72,27 +74,66 @@ export class Endpoints {
       return hosts.some((host) => host.host.nodeName === namedNode && staysServer(host));
     }
 
-    // Any other name is judged by the addresses that it resolves to. A proxy can run on an agent, so the name fails
-    // only if all of them belong to departing servers.
-    const addresses = state.observed.endpoints?.get(url)?.addresses ?? [];
-    const leadsToDepartingServer = (address: string): boolean => {
-      const host = this.#findHostCalled(address) ?? this.#findOnlyHostReporting(address);
-      return host !== undefined && !staysServer(host) && (host.isMember || host.entry.before?.role === 'server');
-    };
-    return addresses.length === 0 || !addresses.every(leadsToDepartingServer);
+    const hostAt = (address: string): HostFacts | undefined =>
+      this.#findHostCalled(address) ?? this.#findOnlyHostReporting(address);
+    return this.#findDepartingServerAt(url, hostAt) === undefined;
   }
 
-  /** The host that has this inventory name, node name or address, or had this address before the edit. */
+  /**
+   * A server that a DNS name resolves to, if all its addresses belong to departing servers. A proxy can run on an agent,
+   * so any other address keeps the name usable.
+   */
+  #findDepartingServerAt(url: string, hostAt: (address: string) => HostFacts | undefined): HostFacts | undefined {
+    const hosts = (this.#facts.state.observed.endpoints?.get(url)?.addresses ?? []).map(hostAt);
+    return hosts.every((host) => host && !staysServer(host) && isOrWasMember(host)) ? hosts[0] : undefined;
+  }
+
+  /**
+   * The host whose own address is in a URL that the inventory declares. `named` is the host whose node name begins it.
+   *
+   * The Node that holds a virtual address may report it, so a server's etcd peer address counts in place of its Node's.
+   * A URL is probed only if it leads to no known server, so one that answers is shared, whatever it is called.
+   */
+  findOwner(url: string, named: HostFacts | undefined): HostFacts | undefined {
+    const { hosts, state } = this.#facts;
+    const name = parseJoinUrl(url)?.host ?? '';
+    const hostAt = (address: string): HostFacts | undefined =>
+      this.#findMemberAt(address) ??
+      this.#findHostCalled(address) ??
+      hosts.find((host) => !host.isMember && host.node?.address === address);
+    const server =
+      this.#findMemberAt(name) ?? (isIpAddress(name) ? undefined : this.#findDepartingServerAt(url, hostAt));
+    if (server !== undefined || this.answers(url) === true) return server;
+    const owner = hostAt(name) ?? named;
+    // An offline plan cannot probe, and a proxy may run on an agent.
+    const mayBeProxy = !state.observed.isLive && owner?.desiredRole === 'agent' && !isOrWasMember(owner);
+    return mayBeProxy ? undefined : owner;
+  }
+
+  #findMemberAt(address: string): HostFacts | undefined {
+    const { hosts, members } = this.#facts;
+    const [member, ...others] = members.all.filter(({ addresses }) => addresses.includes(address));
+    return member && others.length === 0 ? hosts.find(({ name }) => name === members.hostOf(member)) : undefined;
+  }
+
+  /** The host to which the inventory gives this name or address, or which had this address before the edit. */
   #findHostCalled(name: string): HostFacts | undefined {
-    return this.#facts.hosts.find(({ host, entry: { before } }) =>
-      [host.name, host.nodeName, host.address, before?.address].some((each) => each?.toLowerCase() === name),
+    const { hosts } = this.#facts;
+    const owner = findHostAt(
+      hosts.map(({ host }) => host),
+      name,
     );
+    return hosts.find(({ host, entry }) => (owner ? host === owner : entry.before?.address.toLowerCase() === name));
   }
 
   #findOnlyHostReporting(address: string): HostFacts | undefined {
     const reporting = this.#facts.hosts.filter(({ node }) => node?.addresses?.includes(address));
     return reporting.length === 1 ? reporting[0] : undefined;
   }
+}
+
+function isOrWasMember({ isMember, entry }: HostFacts): boolean {
+  return isMember || entry.before?.role === 'server';
 }
 
 function staysServer(host: HostFacts): boolean {

@@ -60,7 +60,6 @@ test.each([
   'x: "{{ inventory_hostname == \'blue\' }}"',
   'x: --token hunter2 --server https://admin:hunter2@blue:6443',
   'x: {token: hunter2, first: blue}',
-  'api_endpoint: blue',
 ])('%s is reported without its value', (text) => {
   const [name] = text.split(':');
   const message = `${name} still names blue, which becomes an agent. If it must name a server, change it before your playbook runs, for example to red.`;
@@ -79,7 +78,9 @@ test.each([
   'db_password: blue\nx: "{{ db_password }}"\ny: --token blue\nz: {secret: blue}',
   'fleet_role_lost_hosts: [blue]',
   'ansible_ssh_common_args: -J blue',
+  // The warning `endpoint` reports these two.
   'api_endpoint: 192.0.2.13',
+  'api_endpoint: blue',
 ])('%s is not reported', (text) => expect(demote(all(text))).toEqual([]));
 
 test('following the advice ends the warning', () => {

@@ -68,6 +68,7 @@ export const REFUSAL_CODES = [
   'unusable-snapshot',
   'unusable-token',
   'no-space',
+  'setting-differs',
   'unconfirmed',
   // Restarts and upgrades
   'maintenance-pending',

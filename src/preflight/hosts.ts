@@ -61,13 +61,15 @@ function checkHostDisk(scope: Scope, probes: HostProbes, host: HostFacts, datast
   return result('pass', [host.name], evidence);
 }
 
+/** k3s defragments etcd at every start, which copies the database. */
+export const estimateSpaceOfMember = (datastoreBytes: number): number => WAL_BYTES + 2 * datastoreBytes;
+
 function estimateSpace(
   startsEtcd: boolean,
   savesSnapshot: boolean,
   datastoreBytes: number,
 ): { readonly bytes: number; readonly purpose: string } {
-  // k3s defragments etcd at every start, which copies the database.
-  if (startsEtcd) return { bytes: WAL_BYTES + 2 * datastoreBytes, purpose: 'a new etcd member' };
+  if (startsEtcd) return { bytes: estimateSpaceOfMember(datastoreBytes), purpose: 'a new etcd member' };
   if (savesSnapshot) return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
   return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
 }

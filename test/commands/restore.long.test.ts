@@ -1,9 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import * as clusterModule from '../../src/cluster/cluster.js';
+import { parseCriticalFlags } from '../../src/fleet/critical-flags.js';
+import { known } from '../../src/state/observed/known.js';
 import { adopted as adoptedExample, MACS } from '../docs/samples/samples.js';
 import type { Session } from '../docs/session.js';
-import { loseDatastore, playbook, stop, wipe } from '../model/events.js';
+import { loseDatastore, playbook, powerOff, stop, wipe } from '../model/events.js';
 import { votersOf, withMachine } from '../model/fleet.js';
+import { withHost } from '../model/support.js';
 import { adopted, flat, MOVE } from './five-hosts.js';
 
 // A restore brings back the Nodes and the apply record of the snapshot's time, although n4 has replaced n3 since.
@@ -113,4 +117,51 @@ test.each([
   const session = await adopted();
   expect(flat(await session.run(REWIND, { failing, exitCode: 1 }))).toMatch(advice);
   expect(flat(await session.run('recover n1 --abandon --confirm k3s_cluster'))).toMatch(new RegExp(`Done: .*${data}`));
+});
+
+/** Only n1 disables a component. Members that restart do not compare their flags, so such a cluster works. */
+const withDifferingFlags = (observed) =>
+  ['n1', 'n2', 'n3'].reduce(
+    (all, name) =>
+      withHost(all, name, ({ services: { value } }) => {
+        const criticalFlags = parseCriticalFlags(name === 'n1' ? ['--disable=servicelb'] : []);
+        return { services: known({ ...value, server: { ...value.server, criticalFlags } }) };
+      }),
+    observed,
+  );
+
+test.each([
+  { why: 'a server could not rejoin', code: 'setting-differs', distort: withDifferingFlags },
+  { why: 'a server keeps exiting', code: 'unhealthy-voter', n3: { server: 'loops', crashes: 'server' } },
+  { why: 'a server lacks the space', code: 'no-space', n3: { isShortOfSpace: true } },
+  { why: 'no snapshot is named', code: 'has-quorum', words: 'recover n1 --allow-rollback --confirm k3s_cluster' },
+])('a working cluster is left alone if $why', async ({ code, distort, n3 = {}, words = REWIND }) => {
+  const session = await adopted();
+  session.state = withMachine(session.state, 'n3', n3);
+  const before = session.state;
+  expect(await session.run(words, { distort, exitCode: 1 })).toContain(`[${code}]`);
+  expect(session.state).toEqual(before);
+});
+
+test('a rewind prunes no snapshot, because the oldest may be the one to restore', async () => {
+  const session = await adopted();
+  const keepsAll = new Set();
+  const prepare = () => {
+    const api = clusterModule.createClusterApi();
+    const snapshot = (...args) => keepsAll.add(args[2]) && api.snapshot(...args);
+    vi.mocked(clusterModule.createClusterApi).mockReturnValue({ ...api, snapshot });
+  };
+  await session.run(REWIND, { prepare });
+  expect([...keepsAll]).toEqual([true]);
+});
+
+test('a server without a datastore restores no snapshot beside running servers that the inventory has lost', async () => {
+  const session = await adopted();
+  session.edit('-        n2:\n-        n3:\n');
+  session.commit();
+  session.state = loseDatastore(stop(session.state, 'n1'), 'n1');
+  expect(flat(await session.run(RESTORE, { exitCode: 1 }))).toContain('The etcd members n2 and n3 match no host');
+  session.state = ['n2', 'n3'].reduce(powerOff, session.state);
+  await session.run(RESTORE);
+  expect(voters(session)).toEqual(['n1']);
 });

@@ -24,6 +24,7 @@ import {
   machineAt,
   machineNamed,
   machineOf,
+  nodeAddressOf,
   nodeNameOf,
   ownerOf,
   type State,
@@ -274,6 +275,12 @@ export class Simulation implements Backend {
                 k3sMemberName(`${nodeNameOf(this.state, each.host)}-${each.id}`),
               )
             : undefined,
+          peerUrls: Object.fromEntries(
+            (this.state.clusters[data?.cluster ?? (query.snapshot && 0)] ?? []).map(({ host, id }) => [
+              k3sMemberName(`${nodeNameOf(this.state, host)}-${id}`),
+              `https://${nodeAddressOf(this.state, host)}:2380`,
+            ]),
+          ),
           authority: authorityOf(identity),
           isForeign: query.snapshot === null && query.identity !== null && query.identity !== `cluster ${identity}`,
         });

@@ -177,6 +177,12 @@ describe.runIf(isLinux).each(SHELLS)('%s', (shell) => {
     );
     const { inspect } = await server({ 'db/etcd/member/snap/db': `\0${members.join('8e9e05c5')}\0{"name":"a pod"}` });
     expect(inspect()?.members).toEqual(['n1-0badcafe', 'n2-0badcafe']);
+    expect(inspect()?.peerUrls['n2-0badcafe']).toBe('https://[fd00::1]:2380');
+    const wiped = await server({ 'db/snapshots/old': `\0${members[1]}\0` });
+    expect(wiped.inspect('old')).toMatchObject({
+      members: undefined,
+      peerUrls: { 'n2-0badcafe': 'https://[fd00::1]:2380' },
+    });
   });
 
   test('a restore uses an unpacked copy of the snapshot', async () => {

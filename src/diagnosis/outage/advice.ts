@@ -10,7 +10,7 @@ import { listOf } from '../../text/lists.js';
 import { chooseActionForMissingContainer, readLog, startServers } from '../advice/host-commands.js';
 import { reconnect } from '../advice/manual-actions.js';
 import { addWayPastServers, adviseRepairingServers, isDownWithObstacle } from './broken-servers.js';
-import { adviseFormerServers } from './former-servers.js';
+import { adviseFormerServers, adviseUnlistedMajority } from './former-servers.js';
 import { adviseLostQuorum, describeHowToReach, hasManagedHost, listVotersWithFault } from './lost-quorum.js';
 import { adviseOrphanedGuards } from './orphaned-guards.js';
 
@@ -35,6 +35,7 @@ const OUTAGE_RULES: readonly OutageRule[] = [
   adviseStartingServers,
   adviseFixingSqliteServer,
   adviseFormerServers,
+  (_, evidence) => adviseUnlistedMajority(evidence?.unlistedMajority),
   adviseRepairingServers,
   adviseOrphanedGuards,
 ];

@@ -1,10 +1,11 @@
-import { type Advice, advise, withCause } from '../../operations/advice.js';
+import { LOST_HOSTS } from '../../fleet/variables.js';
+import { type Advice, advise, withCause, withFallback } from '../../operations/advice.js';
 import { APPLY, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isDisplacedServer } from '../../state/etcd/conflicting-datastores.js';
 import { estimateMembership, findSqliteServers, hasSignOfServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { listOf } from '../../text/lists.js';
+import { formatList, listOf } from '../../text/lists.js';
 import { readLog, startServers, stopService } from '../advice/host-commands.js';
 import { declareRole } from '../advice/manual-actions.js';
 
@@ -75,4 +76,12 @@ export function adviseListingServers(facts: Facts): Advice | null {
     return withCause('No host in the inventory runs a server, so the cluster cannot be read.', fix);
   const cause = `No host that could be inspected runs a server, so the cluster cannot be read. If a server still runs on ${listOf(unseen)}, reconnect it instead.`;
   return withCause(cause, fix);
+}
+
+/** `names` are etcd members that the inventory lacks, and that may have quorum by themselves. Null if there are none. */
+export function adviseUnlistedMajority(names: readonly string[] = []): Advice | null {
+  if (names.length === 0) return null;
+  const text = `The etcd members ${formatList(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${LOST_HOSTS}. Otherwise, declare them as servers again, and run:`;
+  const advice = advise(text, ...names.map((host) => ({ kind: 'declare', host, role: 'server' }) as const), STATUS);
+  return withFallback(advice, ...names.map((host) => ({ kind: 'power-off', host }) as const), STATUS);
 }

@@ -64,6 +64,8 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
   const timeInName = /-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1];
   const timeOfFile = /^\d{1,11}$/.exec(field('modified'))?.[0];
   const modified = Number(timeInName ?? timeOfFile);
+  const peersIn = (key: string): Record<string, string> => Object.fromEntries(all(key).map((line) => line.split(' ')));
+  const hasOwnMembers = all('listed').length > 0;
   return known({
     path: field('path'),
     source,
@@ -72,7 +74,8 @@ export function parseInspection(result: Result): Known<SourceEvidence> {
     modified: modified || null,
     isForeign: field('foreign') !== '',
     member: field('member').trim() || null,
-    members: all('listed').length === 0 ? undefined : [...new Set(all('listed'))],
+    members: hasOwnMembers ? Object.keys(peersIn('listed')) : undefined,
+    peerUrls: peersIn(hasOwnMembers ? 'listed' : 'in-snapshot'),
     authority: hashIn(field('authority')),
     neededBytes,
     freeBytes,

@@ -6,7 +6,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf } from '../../text/lists.js';
-import { checkFencing, checkMemberNames, checkUnlistedMembers } from './fencing-checks.js';
+import { checkFencing, checkMemberNames, checkNoUnlistedMajority, checkUnlistedMembers } from './fencing-checks.js';
 import { checkNoQuorum, checkNotRepeated, checkNotRestorable, checkQuorumKnown } from './quorum-checks.js';
 import { type ResetCheck, refuseReset } from './refusals.js';
 import { checkRewind } from './rewind.js';
@@ -60,7 +60,13 @@ const FIRST_CHECKS = [
 ];
 const CHECKS_OF_NEW_RECOVERY = [checkQuorumKnown, checkUsableServer, checkSameCluster, checkSource, checkNotRepeated];
 const CHECKS_OF_CONTINUED_RECOVERY = [checkSameMachine, checkSameDatastore];
-const CHECKS_OF_OTHER_SERVERS = [checkNoConflictingDatastores, checkMemberNames, checkFencing, checkUnlistedMembers];
+const CHECKS_OF_OTHER_SERVERS = [
+  checkNoConflictingDatastores,
+  checkMemberNames,
+  checkNoUnlistedMajority,
+  checkFencing,
+  checkUnlistedMembers,
+];
 
 /** Why the cluster must not be reset from this server; empty if it may be. */
 export function checkReset(facts: Facts, survivor: HostFacts, request: RecoveryRequest): readonly Refusal[] {

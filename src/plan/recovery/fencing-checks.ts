@@ -1,6 +1,7 @@
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
 import { explainRenamedHost } from '../../diagnosis/node-names/conflicts.js';
+import { adviseUnlistedMajority } from '../../diagnosis/outage/former-servers.js';
 import { bareOption, optionNoun } from '../../messages/option-names.js';
 import { adviseInWords, inlineCommands } from '../../operations/advice.js';
 import { noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
@@ -27,6 +28,12 @@ export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
     const found = explainRenamedHost(facts, host, nodeName, nodeNameIn(member));
     return findingToNotice('unknown-node', { ...found, hosts: [host.name] });
   });
+
+/** The operator may have given `force-unreachable` for another host, so it does not lift this refusal. */
+export const checkNoUnlistedMajority: ResetCheck = (_facts, { name }, { evidence }) => {
+  const advice = adviseUnlistedMajority(evidence.unlistedMajority);
+  return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...inlineCommands(advice) }];
+};
 
 /** Checks every inventory host that may be a server. */
 export const checkFencing: ResetCheck = (facts, survivor, request) => {

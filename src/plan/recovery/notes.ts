@@ -7,14 +7,13 @@ import { isObserved, mayBeServer } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { backupName, hasDamagedDatabase, type RecoveryRequest } from '../../state/recovery/request.js';
-import { checkCriticalFlags } from '../../state/role-change/critical-flags.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import { checkAccess, isWritable } from './access.js';
 import { describeSuperseded } from './blockers.js';
 import { checkReset } from './checks.js';
 import { inspectionOf, listUnlistedMembers, mayBeOldServer } from './evidence.js';
-import { describeDisruption, isAboutToRewind } from './rewind.js';
+import { describeDisruption, findDifferingFlags, isAboutToRewind } from './rewind.js';
 
 /** Reports the servers that an earlier recovery left behind. */
 export function supersededNotes(facts: Facts): readonly Note[] {
@@ -49,7 +48,8 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
     notes.push({ code: 'unfenced', message, hosts: unfenced });
   }
 
-  notes.push(...criticalFlagNotes(facts, survivor));
+  // In an outage, a server that could not rejoin does not hold up the reset, because one server is better than none.
+  notes.push(...findDifferingFlags(facts, survivor));
 
   const leftOut = hosts.filter((host) => !isWritable(host) && !unobservedServers.includes(host));
   for (const host of leftOut) {
@@ -66,30 +66,6 @@ export function recoveryNotes(facts: Facts, request: RecoveryRequest): readonly 
   const message = `Nothing is deleted. ${survivor.name} keeps a copy of its datastore in ${survivor.current.dataDir}/server/${backupName(request.id)}, and other servers keep theirs, with their snapshots, in server/db.demoted.`;
   notes.push({ code: 'datastore-copy', message, hosts: [survivor.name] });
   return notes;
-}
-
-/**
- * The servers that could not rejoin the survivor, which restarts with the flags in its files. That does not hold up the
- * reset, because one server is better than none.
- */
-function criticalFlagNotes(facts: Facts, survivor: HostFacts): readonly Note[] {
-  const hasToJoin = (host: HostFacts): boolean => !host.isHealthyVoter || isAboutToRewind(facts);
-  const targets = [{ name: survivor.name, flags: survivor.service('server')?.criticalFlags ?? {} }];
-  const joining = facts.hosts.filter(
-    (host) => host.desiredRole === 'server' && host.runningRole !== 'agent' && isWritable(host) && hasToJoin(host),
-  );
-  return joining.flatMap((host) => {
-    const { name, runsUnderSystemd } = host;
-    const problems = checkCriticalFlags(
-      { name, runsUnderSystemd, flags: host.service('server')?.criticalFlags },
-      targets,
-    );
-    return problems.map(({ evidence, fix }) => ({
-      code: 'setting-differs',
-      message: `${evidence} ${fix}`,
-      hosts: [name],
-    }));
-  });
 }
 
 /** What the reset will lose, how recent the other servers' data is, and what to try first instead. */

@@ -1,14 +1,20 @@
+import { readLog } from '../../diagnosis/advice/host-commands.js';
 import { adviseLeavingCluster } from '../../diagnosis/cluster/own-pod.js';
 import { findClusterBlockers } from '../../diagnosis/views/blockers.js';
-import type { Refusal } from '../../operations/refusal.js';
+import type { Note, Refusal } from '../../operations/refusal.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
+import { estimateSpaceOfMember, formatBytes } from '../../preflight/hosts.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observed/known.js';
+import { type HostProbes, measured } from '../../state/observed/preflight-evidence.js';
+import { checkCriticalFlags } from '../../state/role-change/critical-flags.js';
 import { listOf } from '../../text/lists.js';
 import { snapshotFirst } from '../etcd/snapshot.js';
 import { step } from '../host-plan.js';
 import { versionBlocker } from '../rules/host-blockers.js';
+import { isWritable } from './access.js';
 import { type ResetCheck, refuseReset } from './refusals.js';
 
 // A rewind restores a snapshot although the cluster has quorum, for example after a namespace was deleted by mistake.
@@ -24,21 +30,27 @@ export function isAboutToRewind({ members, state }: Facts): boolean {
   return members.isApiUp && members.recoveries.lastReset?.id !== request.id;
 }
 
-export const checkRewind: ResetCheck = (facts, survivor) => {
+export const checkRewind: ResetCheck = (facts, survivor, request) => {
   if (!isAboutToRewind(facts)) return [];
-  const checks = [checkCommit, checkLists, checkOutsideCluster, checkRolesApplied, checkNoneOutOfReach, checkCanRejoin];
-  return checks.map((check) => check(facts, survivor)).find((refusals) => refusals.length > 0) ?? [];
+  const checks = [
+    checkCommit,
+    checkLists,
+    checkOutsideCluster,
+    checkRolesApplied,
+    checkNoneOutOfReach,
+    checkCanRejoin,
+    checkSpace,
+  ];
+  return checks.map((check) => check(facts, survivor, request)).find((refusals) => refusals.length > 0) ?? [];
 };
 
-type RewindCheck = (facts: Facts, survivor: HostFacts) => readonly Refusal[];
-
 /** The run's commit decides which servers rejoin, and is recorded as the last applied one afterwards. */
-const checkCommit: RewindCheck = (facts) => findClusterBlockers(facts, 'commit');
+const checkCommit: ResetCheck = (facts) => findClusterBlockers(facts, 'commit');
 
-const checkLists: RewindCheck = (facts) => findClusterBlockers(facts, 'lists');
+const checkLists: ResetCheck = (facts) => findClusterBlockers(facts, 'lists');
 
 /** The snapshot lacks the pod of this job, so its node would end the job even if k3s were not restarted there. */
-const checkOutsideCluster: RewindCheck = ({ state: { intent } }) => {
+const checkOutsideCluster: ResetCheck = ({ state: { intent } }) => {
   if (intent.runnerUnknown !== undefined) {
     const text = `The pods could not be listed (${intent.runnerUnknown}), so this job may run in one of them. ${adviseLeavingCluster(intent)}`;
     return refuseReset('unknown-state', [], text);
@@ -52,7 +64,7 @@ const checkOutsideCluster: RewindCheck = ({ state: { intent } }) => {
  * A recovery changes no role. It would stop a server that the inventory demotes, and leave it stopped. It would also
  * record the commit, after which no apply would know of a host that this commit removes.
  */
-const checkRolesApplied: RewindCheck = ({ hosts }) => {
+const checkRolesApplied: ResetCheck = ({ hosts }) => {
   const changed = hosts.filter(({ desiredRole, runningRole, isMember, node }) => {
     if (desiredRole === 'server') return runningRole === 'agent';
     return isMember || (desiredRole === 'nobody' && node !== null);
@@ -63,17 +75,62 @@ const checkRolesApplied: RewindCheck = ({ hosts }) => {
 };
 
 /** `force-unreachable` declares that the unreachable servers are powered off. A Ready Node shows that one is not. */
-const checkNoneOutOfReach: RewindCheck = ({ hosts, state }) => {
+const checkNoneOutOfReach: ResetCheck = ({ hosts, state }) => {
   const running = hosts.filter((host) => host.current === null && host.isMember && host.node?.ready === true);
   if (running.length === 0 || !state.intent.forceUnreachable) return [];
   const text = `The server on ${listOf(running)} cannot be fenced, and its Node is still Ready. Restore SSH access, or power it off and wait a minute. Then run this again.`;
   return refuseReset('unreachable', running, text);
 };
 
-const checkCanRejoin: RewindCheck = (facts, survivor) => {
+const checkCanRejoin: ResetCheck = (facts, survivor) => {
   const blocker = facts.members.voters.length > 1 ? versionBlocker(facts, survivor) : null;
-  return blocker === null ? [] : [blocker];
+  if (blocker !== null) return [blocker];
+  // Servers join one at a time, so one that cannot would keep the healthy ones behind it out of service.
+  const crashing = facts.hosts.filter((host) => host.desiredRole === 'server' && host.keepsExiting);
+  if (crashing.length === 0) return findDifferingFlags(facts, survivor);
+  const text = `k3s keeps exiting on ${listOf(crashing)}, which could keep the other servers from rejoining. Power off a server that you cannot repair. Otherwise, fix the error in its log:`;
+  return refuseReset('unhealthy-voter', crashing, text, ...crashing.map(readLog));
 };
+
+/** Each server keeps its old datastore, so it needs the space of a new member beside it. */
+const checkSpace: ResetCheck = (facts, _survivor, { evidence }) => {
+  const probes: HostProbes = evidence.probes ?? new Map();
+  const sizes = [...probes.values()].map((probe) => valueOr(probe, null)?.datastoreBytes ?? 0);
+  const needed = estimateSpaceOfMember(Math.max(0, ...sizes));
+  return facts.hosts
+    .filter(({ name }) => probes.has(name))
+    .flatMap((host) => {
+      const disk = measured(probes, host.name, (probe) => probe.disk);
+      if (disk.kind === 'unknown')
+        return refuseReset(
+          'unknown-state',
+          [host],
+          `The free disk space of ${host.name} could not be read: ${disk.why}. Fix that, then run this again.`,
+        );
+      const { freeBytes, path } = disk.value;
+      const text = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and its new etcd member needs ${formatBytes(needed)}. Free some space, then run this again.`;
+      return freeBytes < needed ? refuseReset('no-space', [host], text) : [];
+    });
+};
+
+/** The servers that could not rejoin the survivor, which restarts with the flags in its files. */
+export function findDifferingFlags(facts: Facts, survivor: HostFacts): readonly (Note & Refusal)[] {
+  const hasToJoin = (host: HostFacts): boolean => !host.isHealthyVoter || isAboutToRewind(facts);
+  const targets = [{ name: survivor.name, flags: survivor.service('server')?.criticalFlags ?? {} }];
+  const joining = facts.hosts.filter(
+    (host) => host.desiredRole === 'server' && host.runningRole !== 'agent' && isWritable(host) && hasToJoin(host),
+  );
+  return joining.flatMap((host) => {
+    const { name, runsUnderSystemd } = host;
+    const flags = host.service('server')?.criticalFlags;
+    const problems = checkCriticalFlags({ name, runsUnderSystemd, flags }, targets);
+    return problems.map(({ evidence, fix }) => ({
+      code: 'setting-differs',
+      message: `${evidence} ${fix}`,
+      hosts: [name],
+    }));
+  });
+}
 
 /** Saves the present state, preferably on the survivor, because the other servers' snapshots move with their datastores. */
 export function planLastSnapshot(facts: Facts, survivor: HostFacts): readonly Step[] {
@@ -87,11 +144,6 @@ export function describeDisruption({ hosts }: Facts): readonly string[] {
   const sentences = ['The API will be down, and k3s restarts on every node without a drain, which ends running jobs.'];
   const takenOut = hosts.filter((host) => host.isTakenOut);
   if (takenOut.length > 0) sentences.push(`Although taken out, ${listOf(takenOut)} may return to service.`);
-  const crashing = hosts.filter((host) => host.desiredRole === 'server' && host.keepsExiting);
-  if (crashing.length > 0)
-    sentences.push(
-      `k3s keeps exiting on ${listOf(crashing)}. Unless etcd's data is the cause, the run will fail there.`,
-    );
   return [...sentences, 'The present state is saved in a new snapshot first.'];
 }
 

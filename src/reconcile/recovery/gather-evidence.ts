@@ -22,6 +22,7 @@ import { waitFor } from '../../system/wait.js';
 import { namesOf } from '../../text/lists.js';
 import { type Assessment, factsOf } from '../assess/assess.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { findUnlistedMajority } from './unlisted-majority.js';
 
 /** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
 const START_ATTEMPTS = 7;
@@ -60,7 +61,8 @@ export async function assessRecovery(
 async function inspectOutage(facts: Facts, options: RecoveryOptions, clients: Clients): Promise<RecoveryEvidence> {
   const { datastores, authorities } = await inspectHosts(facts, options, clients);
   const etcd = await probeRunningServers(facts, datastores, clients);
-  return { datastores, etcd, authorities };
+  const inspected = [...datastores.values()].flatMap((each) => valueOr(each, []));
+  return { datastores, etcd, authorities, unlistedMajority: await findUnlistedMajority(facts, inspected, clients) };
 }
 
 /** A database file may still name members that were removed lately, so the list from the API takes its place. */
@@ -74,7 +76,13 @@ async function inspectWorkingCluster(
   const datastores = new Map<string, Known<SourceEvidence>>();
   for (const [name, found] of inspected.datastores)
     datastores.set(name, found.kind === 'known' ? known({ ...found.value, members }) : found);
-  return { ...NO_EVIDENCE, ...inspected, datastores };
+  const servers = facts.hosts.filter((host) => host.desiredRole === 'server' && isWritable(host) && canProbe(host));
+  const query = { endpoints: [], etcd: false, skipsVersion: true, clock: clients.clock };
+  const probes = await hostLimit(clients).map(
+    servers,
+    async ({ name, host }) => [name, await clients.hosts.probe(host, query)] as const,
+  );
+  return { ...NO_EVIDENCE, ...inspected, datastores, probes: new Map(probes) };
 }
 
 /** Reads the servers' datastores, and the cluster CA that each node trusts. */

@@ -15,7 +15,7 @@ import type { Assessment } from '../assess/assess.js';
 import { type Clients, hostLimit } from '../clients.js';
 import { assessWithDatastores } from '../observe/leaderless.js';
 import { type CandidateChecks, startCandidateChecks } from './candidates.js';
-import { detectCorruptDatabases } from './corrupt-databases.js';
+import { inspectDatabases } from './inspect-databases.js';
 import { withSharedQueries } from './shared-queries.js';
 
 export interface Health {
@@ -55,8 +55,8 @@ export async function readHealth(
     checks?.candidates,
     readWorkloads(facts, shared),
   ]);
-  const datastores = await detectCorruptDatabases(facts, probed, clients);
-  const evidence = { datastores, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
+  const databases = await inspectDatabases(facts, probed, clients);
+  const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
 
   // 3. Evaluate. The advice for a dead server names the agent that could replace it.
   const replacements = candidates && chooseReplacements(facts, candidates);

@@ -1,6 +1,6 @@
 import type { DatastoreAction } from '../../operations/step.js';
 import type { Known } from '../observed/known.js';
-import type { EtcdHealth } from '../observed/preflight-evidence.js';
+import type { EtcdHealth, HostProbes } from '../observed/preflight-evidence.js';
 
 /** The options of a run in recover mode, and what it found on the hosts before its first step. */
 export interface RecoveryRequest {
@@ -28,6 +28,10 @@ export interface RecoveryEvidence {
   readonly etcd: ReadonlyMap<string, Known<EtcdHealth>>;
   /** The hash of the cluster CA that each node trusts, where it could be read. */
   readonly authorities: ReadonlyMap<string, string>;
+  /** For the declared servers of a cluster that still works. */
+  readonly probes?: HostProbes;
+  /** The node names of the members that the inventory lacks, if they may be running the cluster by themselves. */
+  readonly unlistedMajority?: readonly string[];
 }
 
 export const NO_EVIDENCE: RecoveryEvidence = { datastores: new Map(), etcd: new Map(), authorities: new Map() };
@@ -49,6 +53,8 @@ export interface SourceEvidence {
   readonly member: string | null;
   /** The etcd member names in the server's own database. They may include recently removed ones. */
   readonly members?: readonly string[] | undefined;
+  /** The peer URL of each of those members or, if the database is gone, of each member in the snapshot. */
+  readonly peerUrls?: Readonly<Record<string, string>> | undefined;
   /** The hash of the server's cluster CA; null if it could not be read. */
   readonly authority: string | null;
   /** The disk space that the recovery needs on this server, and the space that it has. */

@@ -474,6 +474,7 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     '../../commands/apply.long.test.ts',
     '../../commands/drain-and-uncordon.long.test.ts',
     '../../reconcile/purge-keys.test.ts',
+    '../../commands/restore.long.test.ts',
     '../recovery.test.ts',
     '../../diagnosis/everyday-faults.test.ts',
     '../../model/maintenance.test.ts',

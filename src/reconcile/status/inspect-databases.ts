@@ -3,6 +3,7 @@ import type { Facts } from '../../state/facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { findUnlistedMajority } from '../recovery/unlisted-majority.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
 const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
@@ -10,21 +11,24 @@ const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 /**
  * In an outage, a status advises a server to recover from, and a recovery rejects a server with a corrupt database. So
  * this inspects the database of each etcd member that does not answer, and returns `datastores` with the corrupt ones
- * marked. It does nothing while the API responds, or once a recovery has begun.
+ * marked. A recovery is also refused if the databases list running servers that the inventory lacks.
+ *
+ * It does nothing while the API responds, or once a recovery has begun.
  */
-export async function detectCorruptDatabases(
+export async function inspectDatabases(
   facts: Facts,
   datastores: StatusEvidence['datastores'],
   clients: Clients,
-): Promise<StatusEvidence['datastores']> {
+): Promise<Pick<StatusEvidence, 'datastores' | 'unlistedMajority'>> {
   const isOutage = !facts.members.isApiUp;
-  if (!isOutage || facts.members.recoveries.pending.length > 0) return datastores;
+  if (!isOutage || facts.members.recoveries.pending.length > 0) return { datastores };
   const marked = new Map(datastores);
-  await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {
+  const databases = await hostLimit(clients).map(estimateMembership(facts).certain, async ({ name, host }) => {
     const probe = datastores.get(name);
-    if (probe?.metrics.kind !== 'unknown') return;
+    if (probe?.metrics.kind !== 'unknown') return [];
     const inspected = valueOr(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);
     if (inspected?.hasDamagedDatabase) marked.set(name, { ...probe, isDamaged: true });
+    return inspected ?? [];
   });
-  return marked;
+  return { datastores: marked, unlistedMajority: await findUnlistedMajority(facts, databases.flat(), clients) };
 }

@@ -377,6 +377,40 @@ const TAKEN_OUT: readonly Mutation[] = [
   },
 ];
 
+const restoreTest = (name: string) => ({ file: 'test/commands/restore.long.test.ts', name });
+const observerTest = (name: string) => ({ file: 'test/reconcile/executor/run-observer.long.test.ts', name });
+
+const REWINDS_AND_AGE: readonly Mutation[] = [
+  {
+    name: 'rewind: allow-rollback needs no snapshot',
+    file: 'src/commands/recover.ts',
+    from: 'snapshot !== null && allowRollback',
+    to: 'allowRollback',
+    test: restoreTest('no snapshot is named'),
+  },
+  {
+    name: 'rewind: snapshots are pruned',
+    file: 'src/reconcile/executor/execute-step.ts',
+    from: 'keepsAll = facts.state.intent.recovery !== undefined',
+    to: 'keepsAll = false',
+    test: restoreTest('prunes no snapshot'),
+  },
+  {
+    name: 'observation age: commands notice no sleep',
+    file: 'src/commands/shared/clients.ts',
+    from: 'clock: Date.now, timeAsleep,',
+    to: 'clock: Date.now,',
+    test: observerTest('a command notices the sleep'),
+  },
+  {
+    name: 'observation age: a partial observation resets it',
+    file: 'src/reconcile/executor/run-observer.ts',
+    from: '!this.#hasReusedHosts && !reusedAnswers?.keepsHealth',
+    to: 'true',
+    test: observerTest('partial observations'),
+  },
+];
+
 /** Each breaks a safety rule of a command. */
 export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...RECOVERY,
@@ -386,4 +420,5 @@ export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...NODE_RESTARTS,
   ...LOST_HOSTS,
   ...TAKEN_OUT,
+  ...REWINDS_AND_AGE,
 ];

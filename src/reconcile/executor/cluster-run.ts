@@ -35,6 +35,8 @@ export interface ClusterRun {
   readonly notes: Note[];
   /** `HOST:PATH` of each snapshot that the run has saved. */
   readonly snapshots: string[];
+  /** How often a step of each host has been put off, in batches that made no progress. */
+  readonly postponements: Map<string, number>;
 }
 
 export function createRun(first: Assessment, options: ApplyOptions): ClusterRun {
@@ -48,7 +50,19 @@ export function createRun(first: Assessment, options: ApplyOptions): ClusterRun 
     all: options.preflight ?? ((scope) => readAwake(options, () => runPreflight(scope, options, { builds: true }))),
     tokens: (scope, earlier) => recheckTokens(scope, options, earlier),
   });
-  return { options, view, observer, steps, outcome, givenUp, lock, preflight, notes: [], snapshots: [] };
+  return {
+    options,
+    view,
+    observer,
+    steps,
+    outcome,
+    givenUp,
+    lock,
+    preflight,
+    notes: [],
+    snapshots: [],
+    postponements: new Map(),
+  };
 }
 
 /** What `executeStep` needs of the run. A step may reuse `observations`, and removes those that it makes stale. */

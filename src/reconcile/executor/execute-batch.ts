@@ -101,11 +101,14 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
     // nothing holds back the start that follows a stop, not even a cancellation.
     if (!isStartAfterStop(step, batch.done)) {
       if (run.options.signal.aborted) return;
-      if (step === firstDisruption && hasOutlastedObservation(run, batch)) break;
       if (!batch.isApiDown) {
         const trustsRenewal = !needsFreshEvidence(step);
         const held = await run.lock.verifyOrAbort(batch.nodesThatMayStop, { trustsRenewal });
         if (!held.ok) return;
+      }
+      if (step === firstDisruption && run.observer.isOutdated) {
+        postpone(run, batch, step);
+        break;
       }
       if (!(await authorizeOrAbort(run, step))) return;
     }
@@ -130,11 +133,15 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
 }
 
 /**
- * A host may have waited long for its turn, as behind the drains of twenty other agents. Its disruption is then left to
- * the next batch. A batch that has completed no step yet goes ahead, so that the run always makes progress.
+ * A host may have waited long for its turn: behind the drains of twenty other agents, or for an API that could not
+ * confirm the lock. Its disruption is then left to the next batch. If that keeps happening without progress, it fails.
  */
-function hasOutlastedObservation({ observer }: ClusterRun, { done }: Batch): boolean {
-  return done.length > 0 && observer.isOutdated;
+function postpone({ postponements, outcome }: ClusterRun, { done }: Batch, step: Step): void {
+  const count = done.length > 0 ? 0 : (postponements.get(step.host) ?? 0) + 1;
+  postponements.set(step.host, count);
+  if (count < MAX_REPEATS) return;
+  const reason = `The Kubernetes API is so slow that ${MAX_REPEATS} observations were outdated before the step could start. Check the load on the servers.`;
+  outcome.failAndSkipHost(step, reason);
 }
 
 /**

@@ -1,9 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { NOT_RUN } from '../../../src/preflight/check.js';
 import { applyCluster } from '../../../src/reconcile/executor/execute.js';
 import { observe } from '../../../src/reconcile/observe/observe-cluster.js';
 import { NO_WORKLOADS } from '../../../src/state/pods/workloads.js';
-import { adopted } from '../../commands/five-hosts.js';
+import * as runningTimeModule from '../../../src/system/running-time.js';
+import { adopted, MOVE as MOVE_EDIT } from '../../commands/five-hosts.js';
 import { advance, Simulation } from '../../model/clients.js';
 import { powerOff, reconnect } from '../../model/events.js';
 import { type State, votersOf, withMachine } from '../../model/fleet.js';
@@ -97,6 +98,50 @@ test('a host that has been fenced returns to service in the same batch, however 
     return all;
   };
   expect(await batches(2 * MINUTE)).toEqual(await batches(0));
+});
+
+test('partial observations do not keep an agent without steps from being observed again', async () => {
+  const { simulation, asked, apply } = prepare(MOVE, fleetOf(MOVE), {
+    beforeStep(state) {
+      simulation.now += 5000;
+      return state;
+    },
+  });
+  await apply();
+  expect(asked.filter((name) => name === 'n5').length).toBeGreaterThan(3);
+});
+
+describe('after a long wait for the API to confirm the lock', () => {
+  test('no server restarts if another has failed meanwhile', async () => {
+    const session = await adopted();
+    let simulation: Simulation;
+    await session.run('restart n3', {
+      exitCode: 1,
+      prepare(running) {
+        simulation = running;
+      },
+      verifyLock(log) {
+        if (log.at(-1) === 'drain n3' && simulation.state.machines.n2.at === 'up') {
+          simulation.now += 4 * MINUTE;
+          simulation.state = powerOff(simulation.state, 'n2');
+        }
+        return { ok: true };
+      },
+    });
+    expect(simulation.log).toContain('drain n3');
+    expect(simulation.log).not.toContain('restart-service n3');
+  });
+
+  test('that repeats itself before every step, the run fails instead of observing for ever', async () => {
+    const { simulation, apply } = prepare(MOVE, fleetOf(MOVE), {
+      verifyLock() {
+        simulation.now += 2 * MINUTE;
+        return { ok: true };
+      },
+    });
+    expect((await apply()).failures).toMatchObject([{ reason: expect.stringContaining('so slow') }]);
+    expect(simulation.log).not.toContain('drain n4');
+  });
 });
 
 describe('after slow preflight checks', () => {
@@ -208,6 +253,23 @@ describe("after a sleep of the run's own machine", () => {
     const { simulation, apply } = sleepIn('write-role', { change: (state) => powerOff(state, 'n1') });
     await apply();
     expect(simulation.log.filter((line) => /^st(art|op)-service/.test(line))).toEqual([]);
+  });
+
+  test('a command notices the sleep, and repeats the step that it has interrupted', async () => {
+    const session = await adopted();
+    session.edit(MOVE_EDIT);
+    session.commit();
+    let asleep = 0;
+    await session.run('apply', {
+      prepare: () =>
+        vi.mocked(runningTimeModule.watchForSleep).mockReturnValue({ timeAsleep: () => asleep, stop() {} }),
+      inject({ action }) {
+        if (action !== 'stop-service' || asleep > 0) return undefined;
+        asleep = MINUTE / 2;
+        return 'fail';
+      },
+    });
+    expect(voters(session.state)).toEqual(['n1', 'n2', 'n4']);
   });
 
   test('a drain that fails is not repeated', async () => {

@@ -4,7 +4,7 @@
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
 import { count, firstSentence, sentence } from '../text/sentences.js';
-import { type Block, type Item, type Line, listBlocks, omitShownItems } from './block.js';
+import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
 import { describeHostRole, explanationBlocks } from './commands/explain.js';
@@ -24,6 +24,7 @@ import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { listNodeDetails, nameNodesOutOfService } from './summary/node-states.js';
 import { describePurpose } from './summary/purpose.js';
+import { nameChangesDespiteRefusals } from './summary/steps-despite-refusals.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
 import { describeStop, hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
@@ -40,7 +41,7 @@ export function formatTitle(report: RunReport): string {
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
   const nodeStates = nameNodesOutOfService(plan.clusters);
   if (isInterrupted(report)) return describeInterruption(report, nodeStates);
-  return [...nodeStates, describeMainCluster(report)].join(' ');
+  return [...nodeStates, ...nameChangesDespiteRefusals(report), describeMainCluster(report)].join(' ');
 }
 
 /** Such as `Failed: n4 is out of service. Start the k3s server on n4: the disk is full.` */
@@ -93,7 +94,15 @@ function buildContent(report: RunReport): readonly Block[] {
   if (report.explanation !== null) return explanationBlocks(report.explanation);
   const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
   const notices = listMergeNotices(report).map((lines): Block => ({ kind: 'text', lines, hasHeadline: true }));
-  return [...notices, ...sections, ...remainingFailureBlocks(report, sections), buildFooter(report, unchanged)];
+  // The first section may be that of a cluster which was refused and left alone.
+  const changes = textBlocks(report.plan.clusters.length > 1 ? nameChangesDespiteRefusals(report) : []);
+  return [
+    ...changes,
+    ...notices,
+    ...sections,
+    ...remainingFailureBlocks(report, sections),
+    buildFooter(report, unchanged),
+  ];
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {

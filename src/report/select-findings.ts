@@ -23,6 +23,7 @@ import {
   type Refusal,
   withNewMessage,
 } from '../operations/refusal.js';
+import { hasGoal } from '../plan/outline/goals.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Item } from './block.js';
 import { groupFindings } from './group-findings.js';
@@ -93,6 +94,9 @@ export function selectFindings(plan: ClusterPlan): Findings {
   const itemsOf = (group: NoteGroup): readonly Item[] => groupFindings(notes[group] ?? [], cluster);
   const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
   const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
+  // An adoption or a turn-off is reported as done for the whole cluster, so a host that it leaves out comes first.
+  const isWholeCluster = hasGoal(plan, 'adopt') || hasGoal(plan, 'stop-managing');
+  const leftOut = notes.warnings?.filter(({ code }) => isWholeCluster && code === 'unreachable') ?? [];
   const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
   return {
     situation: itemsOf('situation'),
@@ -100,7 +104,10 @@ export function selectFindings(plan: ClusterPlan): Findings {
     errors: groupFindings(cluster.problems, cluster),
     refusals: groupFindings(refusals, cluster),
     refusalLabel: chooseRefusalLabel(plan, refusals),
-    warnings: groupFindings([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
+    warnings: groupFindings(
+      [...new Set([...leftOut, ...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings])],
+      cluster,
+    ),
     risks: itemsOf('risks'),
     remedies: itemsOf('remedies'),
     remarks: itemsOf('remarks'),

@@ -86,7 +86,7 @@ function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalRep
   const findings = takeFindingBlocks(report, plan, lines, options);
   if (plan.situation !== undefined) return layOutSituation(plan, plan.situation, lines, findings);
   const hasStepsAhead = !executesSteps(report) && plan.steps.length > 0;
-  if (hasStepsAhead && presentsSteps(lines)) return layOutPlan(report, plan, summary, findings, options);
+  if (hasStepsAhead && presentsSteps(summary)) return layOutPlan(report, plan, summary, findings, options);
   return layOutResult(report, plan, lines, findings, options);
 }
 
@@ -94,8 +94,8 @@ function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalRep
  * A plan can have steps although refusals stop it. Its summary then has one line at most, such as "Blocked: Promote n4
  * to server." Any other summary of steps has several lines: their purpose, their impact and how to apply them.
  */
-function presentsSteps(summary: readonly Line[]): boolean {
-  return summary.length > 1;
+function presentsSteps(summary: Summary): boolean {
+  return joinSummary({ ...summary, despiteRefusals: [] }).length > 1;
 }
 
 /** Builds the lists of findings, and marks their warnings and informative notes as shown. */

@@ -14,7 +14,7 @@ test('a blocked dry run names the repair for which the apply waives the check', 
   session.edit(MOVE);
   session.commit();
   expect(flat(await session.run('apply --dry-run', { exitCode: 1 }))).toMatch(
-    /Blocked: .* A failed check does not block a repair, so an apply still starts k3s on n5\./,
+    /A failed check does not block a repair, so an apply still starts k3s on n5\. This plan cannot/,
   );
   const json = await session.run('apply --dry-run --json', { exitCode: 1 });
   expect(JSON.parse(json.slice(json.indexOf('{'), json.lastIndexOf('}') + 1)).clusters[0].preflight.waivedFor).toEqual([

@@ -58,7 +58,9 @@ function findWayOnAndBack(plan: ClusterPlan): Line | undefined {
 function describeRefused(upgrade: ClusterPlan): string {
   const done = countDoneSteps(upgrade.steps);
   if (done > 0) return `The upgrade stopped after ${count(done, 'step')}.`;
-  return upgrade.steps.length === 0 ? 'The apply upgrades no node.' : `Blocked: ${describePurpose(upgrade)}`;
+  return upgrade.steps.length === 0
+    ? 'The apply upgrades no node.'
+    : `The upgrade cannot finish: ${describePurpose(upgrade)}`;
 }
 
 function describeOtherChanges(report: RunReport, apply: ClusterPlan): readonly string[] {

@@ -18,7 +18,7 @@ import { describeAvailability, describeDisruption } from '../summary/impact.js';
 import { comparesNothing, explainNoSteps, suggestDryRun } from '../summary/no-steps.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose, describeUnfinishedAdoption } from '../summary/purpose.js';
-import { describeStepsDespiteRefusals } from '../summary/steps-despite-refusals.js';
+import { describeCourseOfRefusedRun, listChangedHosts } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
@@ -66,7 +66,7 @@ function isWholePlanBlocked({ preflight, refusals, purpose, drift }: ClusterPlan
   return isBlocked(preflight) || (isApiSlow && purpose.length > 0 && !isDriftCheck);
 }
 
-/** Beside a refusal, the summary describes the other changes only if they start or restart k3s. */
+/** Beside a refusal, the other goals and their impact are described only if they start or restart k3s. */
 function hasOnlyRefusalsToReport(report: RunReport, plan: ClusterPlan): boolean {
   if (plan.refusals.length === 0) return false;
   // While the API is down, a plan ends with the steps that restore it, so the other changes are not known yet.
@@ -91,16 +91,17 @@ function summarizeBlocked(report: RunReport, plan: ClusterPlan, { firstFinding }
 }
 
 function describeBlocked(report: RunReport, plan: ClusterPlan): string {
-  const blocked = `Blocked: ${describePurpose(plan)}`;
-  if (!executesSteps(report)) return `${blocked} ${describeStepsDespiteRefusals(report, plan)}`.trimEnd();
+  const makesProgress = listChangedHosts(report, plan).length > 0;
+  const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${describePurpose(plan)}`;
+  if (!executesSteps(report)) return `${blocked} ${describeCourseOfRefusedRun(report, plan)}`.trimEnd();
   const done = countDoneSteps(plan.steps);
   if (done === 0) return `${blocked} Nothing was changed.`;
-  return `Completed ${done} of ${count(plan.steps.length, 'step')}. The others are blocked.`;
+  return `The run stopped after ${count(done, 'step')}.`;
 }
 
 function summarizeRefused(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
-  const remainingSteps = describeStepsDespiteRefusals(report, plan);
-  return { body: remainingSteps === '' ? firstFinding : [...firstFinding, remainingSteps] };
+  const course = describeCourseOfRefusedRun(report, plan);
+  return { body: course === '' ? firstFinding : [...firstFinding, course] };
 }
 
 function summarizeNoSteps(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {

@@ -8,7 +8,7 @@ import type { RunReport } from '../run-report.js';
 import { describeAvailability, describeDisruption, formatTypicalDuration } from '../summary/impact.js';
 import { type FindingLines, NOTHING_CHANGED, type Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
-import { describeStepsDespiteRefusals } from '../summary/steps-despite-refusals.js';
+import { describeCourseOfRefusedRun } from '../summary/steps-despite-refusals.js';
 import { countDoneSteps, describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
@@ -53,7 +53,7 @@ export function describeRestartedHosts({ request, outcome }: MaintenanceGoal): r
 function describeRefused(report: RunReport, { request }: MaintenanceGoal, plan: ClusterPlan): string {
   const done = countDoneSteps(plan.steps);
   if (done > 0) return `The ${request.mode} stopped after ${count(done, 'step')}.`;
-  return `No node was changed. ${describeStepsDespiteRefusals(report, plan)}`.trimEnd();
+  return `No node was changed. ${describeCourseOfRefusedRun(report, plan)}`.trimEnd();
 }
 
 function describeNothingToDo({ request }: MaintenanceGoal, { cluster }: ClusterPlan): string {

@@ -7,6 +7,8 @@ import type { Line } from '../block.js';
 export interface Summary {
   /** Says that the plan is only a preview. It is set while fleet-role is not enabled for the cluster. */
   readonly previewNotice?: string;
+  /** What the run changes although it is refused. */
+  readonly despiteRefusals?: readonly Line[];
   /** What will happen or has happened. Its first line is also the title of the report. */
   readonly body: readonly Line[];
   /**
@@ -28,7 +30,7 @@ export interface FindingLines {
 export const NOTHING_CHANGED = 'This run has changed nothing.';
 
 /** All parts of a summary, in order. */
-export function joinSummary({ previewNotice, body, closing = [] }: Summary): readonly Line[] {
-  if (previewNotice === undefined) return [...body, ...closing];
+export function joinSummary({ previewNotice, despiteRefusals = [], body, closing = [] }: Summary): readonly Line[] {
+  if (previewNotice === undefined) return [...despiteRefusals, ...body, ...closing];
   return [previewNotice, ...body, ...closing];
 }

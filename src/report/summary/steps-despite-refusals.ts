@@ -1,13 +1,15 @@
-// A refusal does not always stop the whole run, so a dry run says what the real run would still do. For example, if a
-// preflight check blocks a promotion while the server n2 is stopped, the apply still repairs n2:
+// A refusal does not always stop the whole run. A plan then begins with what the run would still change, and a result
+// with what it has changed. For example, a preflight check blocks a promotion while the server n2 is stopped:
 //
-//   A failed check does not block a repair, so an apply still starts k3s on n2.
+//   plan    A failed check does not block a repair, so an apply still starts k3s on n2.
+//   result  Partly done: this run started k3s on n2.
 
 import { COMMANDS } from '../../operations/command-properties.js';
-import { findCausingRefusal, type Refusal } from '../../operations/refusal.js';
+import { findCausingRefusal, type Refusal, type RefusalCode } from '../../operations/refusal.js';
 import type { Action } from '../../operations/step.js';
 import {
   isHostStep,
+  isPrerequisite,
   listHostsOfSelectedSteps,
   restartsService,
   type StepSelector,
@@ -17,30 +19,74 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import { isBlocked } from '../../preflight/check.js';
 import { formatList } from '../../text/lists.js';
+import { capitalize } from '../../text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { executesSteps } from '../verdict.js';
 import { describeAvailability } from './impact.js';
+import { isUnfinished } from './unfinished-run.js';
 
-/** What a real run would still do, although its dry run is blocked or refused. Empty if it would do nothing. */
-export function describeStepsDespiteRefusals(report: RunReport, plan: ClusterPlan): string {
+/** A plan with one of these refusals lists its steps for information, and takes none of them. */
+const HOLDS_ALL_STEPS: readonly RefusalCode[] = ['plan-differs', 'earlier-cluster', 'unconfirmed'];
+
+/** The steps that the run has completed or, in a plan, those that its refusals do not hold back. */
+function listTakenSteps(report: RunReport, plan: ClusterPlan): readonly PlannedStep[] {
+  const { steps, preflight, refusals, parts } = plan;
+  if (executesSteps(report)) return steps.filter(({ state }) => state === 'done');
+  const isOnlyShown = plan.preview || report.isDraft || COMMANDS[report.plan.mode].report === 'drift';
+  if (isOnlyShown) return [];
+  if (parts !== undefined) return [parts.apply, parts.upgrade].flatMap((part) => listTakenSteps(report, part));
+  if (refusals.some(({ code }) => HOLDS_ALL_STEPS.includes(code))) return [];
+  if (!isBlocked(preflight)) return steps;
+  const isRepair = ({ host }: PlannedStep): boolean => preflight.waivedFor?.includes(host) === true;
+  return steps.slice(0, steps.findLastIndex(isRepair) + 1).filter((step) => isRepair(step) || isPrerequisite(step));
+}
+
+/** The hosts that the run has changed, or would change. Those on which more than files change come first. */
+export function listChangedHosts(report: RunReport, plan: ClusterPlan): readonly string[] {
+  const changes = listTakenSteps(report, plan).filter(({ action }) => !VERIFICATIONS.includes(action));
+  return [...new Set([...changes.filter((step) => !isPrerequisite(step)), ...changes].map(({ host }) => host))];
+}
+
+/** The start of a title, for a run that changes some hosts and is refused too, in the same cluster or in another. */
+export function nameChangesDespiteRefusals(report: RunReport): readonly string[] {
+  const { clusters } = report.plan;
+  const isRefused = clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
+  const hosts = isRefused && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
+  if (hosts.length === 0) return [];
+  return [`${executesSteps(report) ? 'Partly done: changed' : 'Would still change'} ${formatList(hosts)}.`];
+}
+
+/** A restart or an upgrade that only leaves some hosts for later describes its work as usual. */
+function isStoppedByRefusal({ refusals, parts }: ClusterPlan): boolean {
+  return refusals.some(({ defers }) => !defers || parts !== undefined);
+}
+
+/** The first line of the summary of a cluster that is refused, and changed nevertheless. */
+export function describeChangesDespiteRefusals(report: RunReport, plan: ClusterPlan): readonly string[] {
+  if (!isStoppedByRefusal(plan) || isUnfinished(report) || listChangedHosts(report, plan).length === 0) return [];
+  const steps = listTakenSteps(report, plan);
+  if (executesSteps(report)) return [`Partly done: this run ${describeEffects(steps, 'past')}.`];
+  const still = `${nameRun(report)} still ${describeEffects(steps, 'present')}.`;
+  if (!report.plan.observed) return [`If its preflight checks pass, ${still}`];
+  const isRepair = isBlocked(plan.preflight) && plan.parts === undefined;
+  return [isRepair ? `A failed check does not block a repair, so ${still}` : capitalize(still)];
+}
+
+function nameRun({ plan: { mode } }: RunReport): string {
+  if (COMMANDS[mode].run === 'recovery') return 'the recovery';
+  return COMMANDS[mode].run === 'apply' ? 'an apply' : `the ${mode}`;
+}
+
+/** How a real run would go on from the refusals of its dry run. Empty if it would just end. */
+export function describeCourseOfRefusedRun(report: RunReport, plan: ClusterPlan): string {
   const { preflight, refusals } = plan;
   const { mode, observed } = report.plan;
   if (executesSteps(report) || !observed || refusals.length === 0 || COMMANDS[mode].report === 'drift') return '';
-  const run = COMMANDS[mode].run === 'apply' ? 'An apply' : `The ${mode}`;
   const blocked = isBlocked(preflight);
-  const steps = blocked ? plan.steps.filter(({ host }) => preflight.waivedFor?.includes(host)) : plan.steps;
-
-  const sentences: string[] = [];
-  const effects = describeEffects(steps);
-  if (effects !== '') {
-    const subject = blocked ? `A failed check does not block a repair, so ${run.toLowerCase()}` : run;
-    sentences.push(`${subject} still ${effects}.`);
-  }
-  if (!blocked) sentences.push(...describeAvailability(plan));
-
+  const sentences = blocked ? [] : [...describeAvailability(plan)];
   const retryableCodes = listRetryableCodes(refusals);
   if (retryableCodes.length > 0) {
-    sentences.push(describeWait(effects === '' ? run : 'It', retryableCodes));
+    sentences.push(describeWait(capitalize(nameRun(report)), retryableCodes));
   } else if (!blocked && hasGoal(plan, 'restore-quorum')) {
     sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
   }
@@ -60,39 +106,58 @@ function describeWait(subject: string, codes: readonly string[]): string {
   return `${subject} waits for the refusals ${list} to clear, and continues if they do.`;
 }
 
-/** The effects that are always named, each with the words that precede its hosts. */
-const MAJOR_EFFECTS: readonly (readonly [selector: StepSelector, words: string])[] = [
-  ['drain', 'drains'],
-  ['remove-member', 'removes the etcd member of'],
-  ['stop-service', 'stops k3s on'],
-  ['set-datastore-aside', 'sets aside the datastore on'],
-  ['delete-node', 'deletes the Node of'],
-  ['start-service', 'starts k3s on'],
-  [restartsService, 'restarts k3s on'],
-  [(step) => restartsService(step) && 'version' in step, 'installs the declared k3s version on'],
+/** The words that precede the hosts of an effect, in a plan and in a result. */
+type Wording = Readonly<Record<'present' | 'past', string>>;
+
+function word(present: string, past: string, object = ''): Wording {
+  return { present: `${present} ${object}`.trimEnd(), past: `${past} ${object}`.trimEnd() };
+}
+
+/** The effects that are always named. */
+const MAJOR_EFFECTS: readonly (readonly [StepSelector, Wording])[] = [
+  ['drain', word('drains', 'drained')],
+  ['remove-member', word('removes', 'removed', 'the etcd member of')],
+  ['stop-service', word('stops', 'stopped', 'k3s on')],
+  ['reset-cluster', word('resets', 'reset', 'etcd on')],
+  ['set-datastore-aside', word('sets', 'set', 'aside the datastore on')],
+  ['delete-node', word('deletes', 'deleted', 'the Node of')],
+  ['start-service', word('starts', 'started', 'k3s on')],
+  [restartsService, word('restarts', 'restarted', 'k3s on')],
+  [(step) => restartsService(step) && 'version' in step, word('installs', 'installed', 'the declared k3s version on')],
+  ['await-voter', word('verifies', 'verified', 'the etcd membership of')],
+  ['uncordon', word('uncordons', 'uncordoned')],
+  ['remove-guards', word('removes', 'removed', 'the guards from')],
+  ['purge-keys', word('deletes', 'deleted', "the former server's keys on")],
 ];
 
-const VERIFICATIONS: readonly Action[] = ['await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed'];
+const VERIFICATIONS: readonly Action[] = [
+  'await-voter',
+  'await-ready',
+  'await-workloads',
+  'await-deadline',
+  'settle',
+  'confirm-removed',
+];
 
 /** The words for the steps of one host that has no major effect. Only the most significant step is mentioned. */
-function describeMinorEffect(steps: readonly PlannedStep[]): string {
-  if (steps.some(isHostStep)) return 'updates the configuration of';
-  if (steps.some(({ action }) => action === 'snapshot')) return 'saves an etcd snapshot on';
-  if (steps.some(({ action }) => VERIFICATIONS.includes(action))) return 'verifies';
-  return "updates the cluster's records of";
+function describeMinorEffect(steps: readonly PlannedStep[]): Wording {
+  if (steps.some(isHostStep)) return word('updates', 'updated', 'the configuration of');
+  if (steps.some(({ action }) => action === 'snapshot')) return word('saves', 'saved', 'an etcd snapshot on');
+  if (steps.every(({ action }) => VERIFICATIONS.includes(action))) return word('verifies', 'verified');
+  return word('updates', 'updated', "the cluster's records of");
 }
 
 /** Such as `starts k3s on n2 and n3, and verifies n4`. It covers every host that has a step. */
-function describeEffects(steps: readonly PlannedStep[]): string {
+function describeEffects(steps: readonly PlannedStep[], tense: keyof Wording): string {
   const hostsByEffect = new Map<string, string[]>();
   for (const [selector, words] of MAJOR_EFFECTS) {
     const hosts = listHostsOfSelectedSteps(steps, [selector]);
-    if (hosts.length > 0) hostsByEffect.set(words, [...hosts]);
+    if (hosts.length > 0) hostsByEffect.set(words[tense], [...hosts]);
   }
   const withMajorEffect = new Set([...hostsByEffect.values()].flat());
   for (const [host, ownSteps] of Map.groupBy(steps, (step) => step.host)) {
     if (withMajorEffect.has(host)) continue;
-    const words = describeMinorEffect(ownSteps);
+    const words = describeMinorEffect(ownSteps)[tense];
     const hosts = hostsByEffect.get(words) ?? [];
     hosts.push(host);
     hostsByEffect.set(words, hosts);

@@ -28,6 +28,7 @@ import { selectFindings } from '../select-findings.js';
 import { explainNoSteps } from './no-steps.js';
 import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
+import { describeChangesDespiteRefusals } from './steps-despite-refusals.js';
 
 /** The whole summary as lines, including the first refusal or warning. Nodes that need a repair come first. */
 export function listSummaryLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
@@ -86,7 +87,7 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   // These lines state `plan.situation` and its fix. There are none if a refusal states that situation already.
   const situationLines = selectFindings(plan).situation;
   if (situationLines.length > 0) return summarizeSituation(report, plan, situationLines);
-  return summarizeByGoal(report, plan, findings);
+  return { ...summarizeByGoal(report, plan, findings), despiteRefusals: describeChangesDespiteRefusals(report, plan) };
 }
 
 function summarizeSituation(report: RunReport, plan: ClusterPlan, situationLines: readonly Line[]): Summary {

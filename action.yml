@@ -61,7 +61,7 @@ inputs:
     description: "Codes of failed preflight checks to ignore, separated by commas."
     default: ""
   force-unreachable:
-    description: "Confirm that every unreachable host is powered off. An apply can then remove unreachable servers from etcd, and forget hosts deleted from the inventory. A recovery skips unreachable hosts. Do not start k3s on them until fleet-role has reconfigured them."
+    description: "Confirm that every unreachable host is powered off. An apply can then remove unreachable servers from etcd, and forget hosts deleted from the inventory. A recovery, or turning fleet-role off, skips unreachable hosts. Do not start k3s on them until fleet-role has reconfigured them."
     default: "false"
   playbook-dir:
     description: "Playbook directory whose group_vars and host_vars are also read. By default, it is detected among the inventory's parent directories."

@@ -91,10 +91,16 @@ export function appendCommands(text: string, commands: readonly FixCommand[]): s
  * The end of a sentence that advises a move, such as `replace it:`, after which its command follows. A workflow's form
  * cannot edit the inventory, so a workflow spells out the edit, and offers the command only as a shortcut.
  * @param lead the words that introduce the command on a terminal.
+ * @param allLost the servers that the same edit must declare lost.
  */
-export function introduceMove(cluster: Cluster, move: MoveCommand, lead: 'replace it:' | 'run'): string {
+export function introduceMove(
+  cluster: Cluster,
+  move: MoveCommand,
+  lead: 'replace it:' | 'run',
+  allLost: readonly string[] = [],
+): string {
   if (currentWorkflow() === null) return lead;
-  const edit = `merge a pull request in which ${move.to} replaces ${move.host}: ${describeMoveEdit(cluster, move)}.`;
+  const edit = `merge a pull request in which ${move.to} replaces ${move.host}: ${describeMoveEdit(cluster, move, allLost)}.`;
   return `${edit} To have that edit written for you, run${lead.endsWith(':') ? ':' : ''}`;
 }
 

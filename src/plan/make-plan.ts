@@ -31,7 +31,6 @@ import { withRunningVersions } from './outline/running-versions.js';
 import { type ClusterPlan, emptyPlan, unguardedServers } from './plan.js';
 import { planSteps } from './plan-steps.js';
 import type { PlannedStep } from './planned-step.js';
-import { isAboutToRewind } from './recovery/rewind.js';
 import { maintenanceNotes } from './restart/maintenance/unfinished.js';
 import { offlineRefusals } from './rules/offline.js';
 
@@ -84,8 +83,6 @@ export function startingState({ desired }: PlanInput, intent: Intent, observed: 
 /** An apply that is stopped for lack of a review still lists its steps, which the operator is asked to accept. */
 function planObserved(state: ClusterState): ReturnType<typeof planSteps> {
   const planned = planSteps(state);
-  // A working cluster is not stopped for a recovery that could not finish.
-  if (planned.refused.length > 0 && isAboutToRewind(new Facts(state))) return { ...planned, steps: [], end: state };
   const lacksReview = planned.steps.length === 0 && planned.refused.some(({ code }) => code === 'plan-differs');
   if (!lacksReview) return planned;
   const accepted = planSteps({ ...state, intent: { ...state.intent, review: undefined } });

@@ -1,11 +1,14 @@
 import type { Refusal } from '../operations/refusal.js';
 import type { Step } from '../operations/step.js';
+import { isAboutToAdopt } from '../state/adoption.js';
 import type { ClusterState } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
+import { type NextSteps, stop } from './host-plan.js';
 import { nextSteps } from './next-steps.js';
 import type { PlannedStep, Voters } from './planned-step.js';
 import { simulateAgentRestarts } from './prediction/agent-restart-shortcut.js';
 import { predict } from './prediction/predict-step.js';
+import { isAboutToRewind } from './recovery/rewind.js';
 
 // Computes all steps of a plan by simulating a run. An apply proceeds in rounds: it asks `nextSteps`, executes those
 // steps and observes the result. A plan asks the same function, but `predict` supplies the result of each step.
@@ -33,6 +36,8 @@ export function planSteps(start: ClusterState): SimulatedRun {
   const steps: PlannedStep[] = [];
   let state = start;
   let next = nextSteps(state);
+  /** Where a run that is all or nothing ends if anything is refused. */
+  let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
   while (next.steps.length > 0) {
     const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
     for (const { step, voters } of simulated.steps) {
@@ -43,11 +48,26 @@ export function planSteps(start: ClusterState): SimulatedRun {
     // steps that bring the API back, but the state after them would be a guess. So `end` is the state before them.
     if (restoresApi(next)) return { steps, refused: next.refused, end: state };
 
+    // The fence on a server without k3s is written in any case, so the run can still be held back after that round.
+    if (heldBack?.end === state && isAllOrNothing(simulated.end)) heldBack = { steps: [...steps], end: simulated.end };
     state = simulated.end;
     throwIfEndless(steps, state);
     next = nextSteps(state);
   }
+  if (heldBack !== null && next.refused.length > 0) return { ...heldBack, refused: next.refused };
   return { steps, refused: next.refused, end: state };
+}
+
+/** Like `nextSteps`, except that a run which is all or nothing first looks ahead for refusals. */
+export function planRound(state: ClusterState): NextSteps {
+  const whole = isAllOrNothing(state) ? planSteps(state) : null;
+  return whole?.steps.length === 0 ? stop(whole.refused) : nextSteps(state);
+}
+
+/** Whether a refusal in any later round keeps the run from beginning. */
+function isAllOrNothing(state: ClusterState): boolean {
+  const facts = new Facts(state);
+  return isAboutToAdopt(facts) || (isAboutToRewind(facts) && state.observed.done.length === 0);
 }
 
 /** Whether the steps start servers while the API is down. What follows can be planned only once it responds. */

@@ -4,6 +4,7 @@ import type { Refusal } from '../operations/refusal.js';
 import { APPLY, type FleetRoleCommand, type Switches } from '../operations/remedy.js';
 import type { Step } from '../operations/step.js';
 import { displacesPods, isPrerequisite, restartsService, startsService } from '../operations/step-properties.js';
+import { isAboutToAdopt } from '../state/adoption.js';
 import type { ClusterState, Intent } from '../state/cluster-state.js';
 import { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
@@ -116,7 +117,9 @@ export class Scope extends PlannedSteps {
 
   /** The hosts that the run may go on to repair, although a failed check blocks the rest of the plan. */
   get hostsAllowedToRepair(): readonly string[] {
-    return this.facts.hosts
+    const { hosts } = this.facts;
+    // An adoption is all or nothing, apart from a fence that precedes the installation of k3s.
+    return (isAboutToAdopt(this.facts) ? hosts.filter(isUnprovisionedServer) : hosts)
       .filter((host) => this.#hasMoreThanHousekeeping(host) && proceedsWhileBlocked(this.facts, this, host))
       .map(({ name }) => name);
   }

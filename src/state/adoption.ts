@@ -1,20 +1,43 @@
 import type { Facts } from './facts.js';
-import type { HostFacts } from './host-facts.js';
+import { type HostFacts, isUnprovisionedServer } from './host-facts.js';
 import type { Member } from './observed/cluster.js';
+import { runOf } from './run-kind.js';
 
 // To adopt a cluster, the inventory normally has to match the running roles, and a valid inventory has an odd number of
 // servers. These functions recognise the clusters for which those two rules need special handling.
 
 /**
+ * Whether the run is an adoption that has changed no node yet. Two things must not wait for an unrelated refusal: the
+ * fence on a server without k3s, which keeps its installation from starting a second cluster, and the return of a node
+ * that an interrupted adoption has left out of service. After a recovery, the hosts have their guards already.
+ */
+export function isAboutToAdopt(facts: Facts): boolean {
+  const { state, members } = facts;
+  if (!facts.isKnownUnadopted || runOf(state).kind !== 'apply' || members.recoveries.lastReset !== null) return false;
+  const changed = new Set(state.observed.done.map(({ host }) => host));
+  const hasBegun = (host: HostFacts): boolean => changed.has(host.name) || host.isCordonedByUs;
+  return !facts.hosts.some((host) => hasBegun(host) && !isUnprovisionedServer(host));
+}
+
+/** The inventory has turned fleet-role off, and no apply has finished that yet. */
+export function isBeingTurnedOff({ isAdopted, state }: Facts): boolean {
+  const { cluster } = state.desired;
+  return cluster.isEnabled === false || (isAdopted && state.observed.isLive && cluster.isPreview === true);
+}
+
+/**
  * Whether the inventory only refills a cluster that has lost a server. Such a cluster cannot be adopted as it runs,
- * because it has an even number of working servers.
+ * because it has a dead voter or an even number of working ones.
  */
 export function refillsCluster(facts: Facts): boolean {
-  if (mustBeAdoptedAsItRuns(facts)) return false;
   const { members, hosts, state } = facts;
+  const hasLostServer = hosts.some(
+    (host) => host.isDeclaredLost && host.current === null && host.node?.hasServerMetadata,
+  );
   const working = members.healthyVoters.length;
   const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
-  return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+  const lacksOne = (working % 2 === 0 && !mustBeAdoptedAsItRuns(facts)) || hasLostServer;
+  return working > 0 && lacksOne && !demotesWorking && state.desired.cluster.servers.length === working + 1;
 }
 
 /**

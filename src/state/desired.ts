@@ -34,6 +34,8 @@ export interface Desired {
   readonly base: Cluster | null;
   /** The head's hosts in inventory order, then the leaving ones. */
   readonly hosts: readonly DesiredHost[];
+  /** The cluster was seen to have no applied commit, so no run has acted on any entry of `fleet_role_lost_hosts`. */
+  readonly isFirstApply?: boolean;
 }
 
 /**

@@ -54,13 +54,12 @@ test('the apply that disables fleet-role does not claim to observe 0 hosts', asy
   expect(await session.run('apply')).toContain('✔ Observed k3s_cluster\n');
 });
 
-test('a first apply after move --lost names the option that it needs', async () => {
+test('a first apply after move --lost needs no option', async () => {
   const session = await unadopted({ inventory: `${INVENTORY}    fleet_role_enabled: true\n` });
   session.state = powerOff(session.state, 'node2');
   const screen = await session.run('move node2 node4 --lost');
   commitAsPrinted(session, screen);
-  expect(await session.run('apply', { exitCode: 1 })).toMatch(/fleet-role apply --force-unreachable$/);
-  await session.run('apply --force-unreachable');
+  expect(await session.run('apply')).toMatch(/remove the lost server\s+node2/);
   expectRunning(session.state, ['node1', 'node3', 'node4'], ['node5']);
   await session.run('status');
 });

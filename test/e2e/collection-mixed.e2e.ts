@@ -9,7 +9,7 @@ import { runCollectionPlaybook } from '../test-fleet/collection-playbook.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { BROKEN_DOCKER, type Operator, replaceDeadServer, returnDeadServer } from './dead-server.js';
-import { CONTAINERS, OVERRIDE, overrideEntries } from './host-state.js';
+import { CONTAINERS, fileTimes, OVERRIDE, overrideEntries } from './host-state.js';
 import { leftoverKeys } from './leftover-keys.js';
 import { readVolume, writeVolume } from './local-volumes.js';
 import { INVENTORY, NewUser } from './new-user.js';
@@ -240,10 +240,20 @@ if (isFullSuite) {
   });
 }
 
-stage('one edit turns fleet-role off, removes the override and recreates nothing', async () => {
-  const before = await nodeInstances();
+stage('while one Mac does not answer, the edit that turns fleet-role off changes no file', async () => {
+  const before = await fileTimes(fleet);
   const variables = await readFile(join(user.repository, VARIABLES), 'utf8');
-  const off = await merge(await propose({ [VARIABLES]: variables.replace(': true', ': false') }));
+  await fleet.machine(THIRD_SERVER).disconnect();
+  const refused = await merge(await propose({ [VARIABLES]: variables.replace(': true', ': false') }));
+  await fleet.machine(THIRD_SERVER).connect();
+  expectResult(refused, 'refused');
+  expect(unwrapped(refused.log), describeRun(refused)).toContain(`${THIRD_SERVER} does not answer SSH`);
+  expect(await fileTimes(fleet)).toEqual(before);
+});
+
+stage('once that Mac is back, the apply removes the override and recreates nothing', async () => {
+  const before = await nodeInstances();
+  const off = await dispatch({ mode: 'apply' });
   expectResult(off, 'applied');
   await expectRestarts(before, []);
   for (const name of DOCKER) {

@@ -1,6 +1,5 @@
 // The parts of the output of `move`.
 
-import type { Cluster } from '../../fleet/fleet.js';
 import { credentialIn } from '../../inventory/credentials.js';
 import { quoteCommands } from '../../operations/remedy.js';
 import type { Block } from '../../report/block.js';
@@ -59,19 +58,21 @@ export function manualEdit({ blockers, instructions }: Draft): readonly Block[] 
 }
 
 /** The report of a move that the inventory already has. */
-export function nothingToEdit({ from, to, cluster }: Move): readonly Block[] {
+export function nothingToEdit(move: Move): readonly Block[] {
+  const { from, to, cluster } = move;
   const isLost = cluster.lostHosts?.includes(from);
   const canReturn = !isLost && hostIn(cluster, from) !== undefined;
   return text(
     `Nothing to edit: ${to} already replaces ${isLost ? 'the lost server ' : ''}${from} in the inventory.`,
     cluster.isEnabled
       ? 'If that is not applied yet, commit it, then merge it or run "fleet-role apply".'
-      : adviseAdoption(cluster),
+      : adviseAdoption(move),
     ...(canReturn ? [`For the opposite move, run ${quoteCommands({ kind: 'move', host: to, to: from })}.`] : []),
   );
 }
 
 /** What has to precede a move in a cluster that does not enable fleet-role. */
-export function adviseAdoption({ name }: Cluster): string {
+export function adviseAdoption({ cluster: { name }, isLost }: Move): string {
+  if (isLost) return `fleet-role does not manage ${name} yet. "fleet-role init" must come first.`;
   return `fleet-role does not manage ${name} yet. "fleet-role init" and an adoption with the current roles must come first.`;
 }

@@ -35,6 +35,7 @@ import { MissingVaultPassword } from './unread-files.js';
 const ADOPT_FIRST = [
   'Nothing was written. The last commit does not enable fleet-role, and the first apply cannot change roles. [adoption]',
   'Commit and apply the changes of "fleet-role init" first, as its steps say. Then run this move again.',
+  'Only if the old server is dead, add --lost instead, so that the first apply replaces it.',
 ];
 
 interface MoveSession extends Workspace {
@@ -105,7 +106,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
     ...referenceBlocks(draft, move, showsPlan ? listFilesNamingFormerServer(report) : []),
   ];
   if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
-    const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move.cluster)];
+    const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
     showMasked(preview, text('This was a dry run. Nothing was written.', ...prerequisite));
     return 0;
   }

@@ -40,14 +40,16 @@ export function nextCommands(
  * Replaces `nextCommands` in a cluster that does not enable fleet-role. An adoption needs an inventory that matches the
  * running roles, so the edit has to be set aside until then.
  */
-export function adoptionCommands({ before, edits }: Draft, { cluster }: Move, initCommand: string): readonly Block[] {
+export function adoptionCommands({ before, edits }: Draft, move: Move, init: string): readonly Block[] {
   const { checkout } = before;
   const written = edits.map(({ path }) => path);
   const notes = text(
     `Wrote ${formatList(written)}. Do not commit this edit or run your playbook with it.`,
-    adviseAdoption(cluster),
+    adviseAdoption(move),
   );
-  const afterwards = text('After the adoption, run this move again.');
+  // With a dead server, init's check of the hosts would fail, and only an adoption that includes this edit can succeed.
+  const initCommand = move.isLost ? `${init} --no-observe` : init;
+  const afterwards = text(`${move.isLost ? 'Before you merge or apply' : 'After the adoption'}, run this move again.`);
   // A stash would also take the operator's own edits, or a whole inventory that was never committed.
   const uncommitted = checkout.uncommitted();
   if (written.some((path) => uncommitted.has(path)))

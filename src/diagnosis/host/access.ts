@@ -1,5 +1,6 @@
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, STATUS } from '../../operations/remedy.js';
+import { isBeingTurnedOff } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
@@ -34,7 +35,7 @@ export const unreachable: HostDetector = (facts, host) => {
   if (observation?.kind === 'reached') return null;
   const error = sentence(observation?.message ?? `${name} was not contacted`);
   const cause = observation === null ? error : describeUnreachable(name, observation);
-  if (wasServer(host) && isDeferred(facts, host)) return explainFormerServer(host, cause);
+  if (wasServer(host) && isDeferred(facts, host) && !isBeingTurnedOff(facts)) return explainFormerServer(host, cause);
   if (host.entry.addressTakenBy !== undefined)
     return { cause: `${name} cannot be contacted. ${error}`, fix: adviseIfLost(facts, host) };
   if (host.answersSsh) return { cause, fix: adviseFixingError(facts, host) };

@@ -3,10 +3,13 @@ import { LOST_HOSTS, NODE_NAME, PREFIX } from '../../fleet/variables.js';
 import { manualLink } from '../../messages/manual.js';
 import { type Advice, introduceMove } from '../../operations/advice.js';
 import { APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import { isBeingTurnedOff } from '../../state/adoption.js';
 import { isOrWasServer } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { wasServer } from '../../state/lost-hosts/deferred-work.js';
+import { namesOf } from '../../text/lists.js';
 import { powerOff, reconnect } from '../advice/manual-actions.js';
 
 // How the operator gives up a machine that is down, so that the cluster continues without it. Only the operator knows
@@ -20,12 +23,15 @@ import { powerOff, reconnect } from '../advice/manual-actions.js';
 //
 // The functions here only build advice. The first of these cases that fits the host decides which:
 //
+//   Any host, while fleet-role is being turned off    Leave it out, with `force-unreachable`.
 //   A server whose etcd member cannot be identified   Declare its node name, and declare it a lost agent.
 //   The inventory already demotes or removes it       Declare it lost, with `move` if another host takes its place.
 //   An agent                                          Delete it from the inventory.
-//   A voter of an adopted cluster with other servers  Replace it with an agent, using `move`.
+//   A voter of a cluster with other servers           Replace it with an agent, using `move`.
 //   A server that a recovery has left out of etcd     The same, if an agent was found for it.
 //   Any other server                                  Replace it in the inventory by hand.
+
+const FORCED_APPLY = { ...APPLY, forceUnreachable: true };
 
 /** How to give up one host, in words and as the actions of a remedy's fallback. */
 export interface GiveUpAdvice {
@@ -37,7 +43,8 @@ export interface GiveUpAdvice {
 export function adviseIfLost(facts: Facts, host: HostFacts): Advice {
   const actions = [reconnect(host)];
   // While the API is down, the advice on the outage covers lost servers, so there is nothing to say here.
-  if (!facts.members.isApiUp) return { text: '', remedy: { actions, fallback: [STATUS] }, shown: [] };
+  if (!facts.members.isApiUp && !isBeingTurnedOff(facts))
+    return { text: '', remedy: { actions, fallback: [STATUS] }, shown: [] };
 
   const giveUp = chooseHowToGiveUp(facts, host);
   return { text: giveUp.text, remedy: { actions, fallback: giveUp.actions }, shown: listSafeToPrint(giveUp) };
@@ -53,7 +60,8 @@ export function listSafeToPrint({ actions }: GiveUpAdvice): readonly RemedyActio
 }
 
 function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
-  // This comes first, because the other ways remove an etcd member only if it is known to be this host's.
+  if (isBeingTurnedOff(facts)) return adviseTurningOffWithout(facts, host);
+  // The ways below remove an etcd member only if it is known to be this host's.
   const unidentified = adviseOnUnidentifiedServer(facts, host);
   if (unidentified !== null) return unidentified;
   switch (host.desiredRole) {
@@ -65,6 +73,11 @@ function chooseHowToGiveUp(facts: Facts, host: HostFacts): GiveUpAdvice {
     case 'server':
       return adviseOnDeclaredServer(facts, host);
   }
+}
+
+export function adviseTurningOffWithout(facts: Facts, host: HostFacts): GiveUpAdvice {
+  const text = `Only if ${describeLoss(facts, host)}, turn fleet-role off without it: run ${quoteCommands(FORCED_APPLY)}.`;
+  return { text, actions: [FORCED_APPLY] };
 }
 
 /**
@@ -92,7 +105,10 @@ function describePossibleMembers({ members }: Facts, nodeNames: readonly string[
 /** The inventory already demotes or removes the host, so the operator only has to declare that it is lost. */
 export function adviseOnLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice {
   const successor = findSuccessor(facts, host);
-  if (successor !== undefined && canDeclareLost(facts, host)) return adviseMove(facts, host, successor.name);
+  // A restore may have recorded the commit of a move without applying it. `move` would then find nothing to edit.
+  const isOnRecord = host.entry.before?.role === 'agent' && facts.state.desired.base?.lostHosts?.includes(host.name);
+  if (successor !== undefined && canDeclareLost(facts, host) && !isOnRecord)
+    return adviseMove(facts, host, successor.name);
 
   const condition = `Only if ${host.name} is permanently lost`;
   if (canDeclareLost(facts, host)) {
@@ -102,7 +118,7 @@ export function adviseOnLeavingHost(facts: Facts, host: HostFacts): GiveUpAdvice
       actions: [powerOff(host), { kind: 'declare', host: host.name, role, lost: true }, APPLY],
     };
   }
-  const apply = chooseApplyCommand(facts, host);
+  const apply = chooseApplyCommand(host);
   return { text: `${condition}, run ${apply.text}.`, actions: [powerOff(host), apply.action] };
 }
 
@@ -126,7 +142,7 @@ function isReplacedByEdit(facts: Facts, host: HostFacts): boolean {
 function adviseOnDeclaredServer(facts: Facts, host: HostFacts): GiveUpAdvice {
   // `fleet-role move` can replace a lost server only if another server remains to be listed first in the inventory.
   const hasOtherServers = facts.state.desired.cluster.servers.length > 1;
-  if (host.member === 'voter' && facts.isAdopted && hasOtherServers) return adviseReplacingVoter(facts, host);
+  if (host.member === 'voter' && hasOtherServers) return adviseReplacingVoter(facts, host);
   const replacement = facts.state.observed.replacements?.get(host.name);
   const giveUp =
     replacement?.kind === 'found' && hasOtherServers && canDeclareLost(facts, host)
@@ -170,11 +186,20 @@ function adviseMove(facts: Facts, host: HostFacts, successor: string): GiveUpAdv
   const pinVariable = PREFIX + (host.host.sources.has(`${PREFIX}voter_pinned`) ? 'voter_pinned' : 'server_pinned');
   const unpin = isPinnedServer ? `remove its ${pinVariable} from the inventory and ` : '';
   const move = { kind: 'move', host: host.name, to: successor, lost: true } as const;
-  const replace = introduceMove(facts.state.desired.cluster, move, 'replace it:');
+  const replace = introduceMove(facts.state.desired.cluster, move, 'replace it:', listLostInOneEdit(facts));
   return {
     text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}${replace}`,
     actions: [powerOff(host), move, APPLY],
   };
+}
+
+/** The hosts for which the advice is a move. The apply of one such move would be refused for the other hosts. */
+function listLostInOneEdit(facts: Facts): readonly string[] {
+  const isReplaced = (host: HostFacts): boolean => {
+    if (host.desiredRole === 'server') return facts.state.observed.replacements?.get(host.name)?.kind === 'found';
+    return (host.current === null || isDeadVoter(facts, host)) && isReplacedByEdit(facts, host);
+  };
+  return namesOf(facts.hosts.filter(isReplaced));
 }
 
 /**
@@ -194,7 +219,7 @@ function adviseManualEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody
     };
   }
 
-  const apply = chooseApplyCommand(facts, host);
+  const apply = chooseApplyCommand(host);
   return {
     text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
     actions: [powerOff(host), declareRole, apply.action],
@@ -202,11 +227,11 @@ function adviseManualEdit(facts: Facts, host: HostFacts, role: 'agent' | 'nobody
 }
 
 /**
- * Whether adding the host to `fleet_role_lost_hosts` is still to be done, and would work. An apply looks for names that
- * were added since the last applied commit, and only an adopted cluster has such a commit.
+ * Whether adding the host to `fleet_role_lost_hosts` is still to be done, and would work. Before adoption, no applied commit
+ * has the hosts that an edit deletes, so only a voter can be declared lost, which `move` keeps in the inventory.
  */
 function canDeclareLost({ isAdopted }: Facts, host: HostFacts): boolean {
-  return isAdopted && !host.isDeclaredLost;
+  return (isAdopted || (host.member === 'voter' && host.desiredRole === 'agent')) && !host.isDeclaredLost;
 }
 
 /**
@@ -219,11 +244,10 @@ function describeDeclaringLost({ state }: Facts, { name }: HostFacts): string {
 }
 
 /** The apply that gives up a host which is declared lost already, or which cannot be declared lost before adoption. */
-function chooseApplyCommand(facts: Facts, host: HostFacts): { readonly text: string; readonly action: RemedyAction } {
+function chooseApplyCommand(host: HostFacts): { readonly text: string; readonly action: RemedyAction } {
   // A plain apply gives up a member that is declared lost, as soon as the other members hear nothing from it.
-  if (facts.isAdopted && host.isDeclaredLost && host.isMember) return { text: quoteCommands(APPLY), action: APPLY };
-  const forced = { ...APPLY, forceUnreachable: true };
-  return { text: quoteCommands(forced), action: forced };
+  if (host.isDeclaredLost && host.isMember) return { text: quoteCommands(APPLY), action: APPLY };
+  return { text: quoteCommands(FORCED_APPLY), action: FORCED_APPLY };
 }
 
 /** The condition under which to give the host up, such as `n3 stays off`. */

@@ -1,11 +1,18 @@
 import { type Advice, hasCommands, inlineCommands, withFallback } from '../../operations/advice.js';
 import { STATUS } from '../../operations/remedy.js';
+import { isBeingTurnedOff } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { powerOff } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
-import { adviseOnLeavingHost, adviseReplacingVoter, type GiveUpAdvice, listSafeToPrint } from './advice.js';
+import {
+  adviseOnLeavingHost,
+  adviseReplacingVoter,
+  adviseTurningOffWithout,
+  type GiveUpAdvice,
+  listSafeToPrint,
+} from './advice.js';
 
 // A dead voter can still answer SSH, for example with a read-only disk or a Docker engine that does not start. The fix
 // for such a fault is a repair, which may be impossible. The fix therefore also says how to replace the server.
@@ -20,6 +27,7 @@ export function withReplacementAdvice(detector: HostDetector): HostDetector {
 }
 
 function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
+  if (isBeingTurnedOff(facts)) return addFallback(repair, adviseTurningOffWithout(facts, host));
   if (!facts.isAdopted) return addPowerOff(facts, host, repair);
   if (host.desiredRole !== 'server') return addFallback(repair, adviseOnLeavingHost(facts, host));
   // No replacement was looked for if the server is taken out, and so expected to be down, or if it was not checked.

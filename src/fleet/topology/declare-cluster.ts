@@ -132,7 +132,13 @@ export function asEnabled(cluster: Cluster): Cluster {
     ...host,
     joinUrlFile: host.joinUrl ?? otherServer(host),
   }));
-  return { ...cluster, isEnabled: true, settings: { ...settings, isEnabled: true }, hosts };
+  return {
+    ...cluster,
+    isEnabled: true,
+    isPreview: cluster.isEnabled !== true,
+    settings: { ...settings, isEnabled: true },
+    hosts,
+  };
 }
 
 /** An even server count adds no failure tolerance. This is only a warning, because such a cluster still works. */

@@ -26,15 +26,20 @@ interface Edit {
   readonly instruction: string;
 }
 
-/** The instructions, as the rest of a sentence. They leave out what the inventory already says. */
-export function describeMoveEdit(cluster: Cluster, { host, to, lost }: Move): string {
+/**
+ * The instructions, as the rest of a sentence. They leave out what the inventory already says. If one edit must replace
+ * several servers, `allLost` has them all, so that the instructions for each agree.
+ */
+export function describeMoveEdit(cluster: Cluster, { host, to, lost }: Move, allLost: readonly string[] = []): string {
+  const leaving = [...new Set([...allLost, host])];
   const oldServer = cluster.hosts.find(({ name, role }) => name === host && role === 'server');
   const newServer = cluster.hosts.find(({ name, role }) => name === to && role === 'agent');
   const edits: Edit[] = [];
   if (oldServer !== undefined) edits.push(giveRole(cluster, oldServer, 'agent'));
   if (newServer !== undefined) edits.push(giveRole(cluster, newServer, 'server'));
-  if (oldServer !== undefined && newServer !== undefined) edits.push(...keepBootstrap(cluster, oldServer, newServer));
-  if (lost) edits.push(declareLost(cluster, host));
+  if (oldServer !== undefined && newServer !== undefined)
+    edits.push(...keepBootstrap(cluster, oldServer, newServer, leaving));
+  if (lost) edits.push(declareLost(cluster, leaving));
   return [...Map.groupBy(edits, ({ file }) => file)]
     .map(([file, group]) => `in ${file ?? 'the inventory'}, ${group.map((edit) => edit.instruction).join(', and ')}`)
     .join('; ');
@@ -50,8 +55,13 @@ function giveRole({ hosts }: Cluster, host: Host, role: Role): Edit {
 }
 
 /** The collection's bootstrap host must be a server that has the cluster's data. */
-function keepBootstrap({ hosts, settings }: Cluster, oldServer: Host, newServer: Host): readonly Edit[] {
-  const survivor = hosts.find((host) => host.role === 'server' && host !== oldServer);
+function keepBootstrap(
+  { hosts, settings }: Cluster,
+  oldServer: Host,
+  newServer: Host,
+  leaving: readonly string[],
+): readonly Edit[] {
+  const survivor = hosts.find((host) => host.role === 'server' && !leaving.includes(host.name));
   if (survivor === undefined || settings === null) return [];
   if (oldServer.declaredBootstrap === true)
     return [setOnHost(oldServer, BOOTSTRAP, false), setOnHost(survivor, BOOTSTRAP, true)];
@@ -76,12 +86,12 @@ function setOnHost(host: Host, name: string, value: string | boolean): Edit {
 }
 
 /** A name that is listed from an earlier outage is listed again, because only an added name declares a loss. */
-function declareLost({ hosts, lostHosts = [] }: Cluster, name: string): Edit {
+function declareLost({ hosts, lostHosts = [] }: Cluster, added: readonly string[]): Edit {
   const findSource = (variable: string): Source | undefined =>
     hosts.flatMap(({ sources }) => sources.get(variable) ?? [])[0];
   const list = findSource(LOST_HOSTS);
   const file = (list ?? findSource(ENABLED))?.file ?? null;
-  const names = JSON.stringify([...lostHosts, name]);
+  const names = JSON.stringify([...lostHosts, ...added]);
   const line = isIni(file) ? `${LOST_HOSTS}=${names}` : `${LOST_HOSTS}: ${names}`;
   return { file, instruction: list === undefined ? `add \`${line}\` next to ${ENABLED}` : `set \`${line}\`` };
 }

@@ -1,12 +1,14 @@
 import { withArticle } from '../../fleet/fleet.js';
-import type { Refusal } from '../../operations/refusal.js';
+import { manualLink } from '../../messages/manual.js';
+import type { Note, Refusal } from '../../operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import type { ReachedHost } from '../../state/observed/host.js';
-import { type HostPlan, type NextSteps, NO_STEPS, proceed, refuseHost, step, stop } from '../host-plan.js';
+import { runOf } from '../../state/run-kind.js';
+import { type HostPlan, type NextSteps, NO_STEPS, proceed, refuseHost, runSteps, step, stop } from '../host-plan.js';
 import { clusterBlockers } from '../rules/blockers.js';
 import { accessBlocker } from '../rules/host-blockers.js';
 
@@ -15,7 +17,7 @@ import { accessBlocker } from '../rules/host-blockers.js';
 //
 // The run is refused if a host still depends on those files. For example, the demotion of n3 was interrupted after its
 // etcd member had been removed. Without its guards, the server on n3 could start at the next reboot as a second
-// cluster.
+// cluster. A host that is asleep may be in that state too, so any refusal leaves all hosts as they are.
 //
 // "The collection" is the Ansible collection exadev.github_runner, which provisions some clusters. It uses role files
 // too, so not every such file is fleet-role's to remove. Two fields of a host's observation, `current`, tell which are:
@@ -34,16 +36,22 @@ export function planStopManaging(facts: Facts, hosts: readonly HostFacts[]): Nex
 
   const hostPlans = hosts.map((host) => planFileRemoval(facts, host));
   const refused = [...hostPlans.flatMap((plan) => plan.refused ?? []), ...checkPendingRemovals(facts)];
-
-  // A change that is unfinished on one host still needs the guards on all hosts. Any other refusal, such as that of an
-  // unreachable host, concerns only its own host.
-  if (refused.some(reportsUnfinishedChange)) return stop(refused);
-  return { steps: hostPlans.flatMap(({ steps }) => steps), refused };
+  return refused.length > 0 ? stop(refused) : runSteps(hostPlans.flatMap(({ steps }) => steps));
 }
 
-/** Matches the refusals of the three checks below: `checkRoleSwitch`, `checkSecondCluster`, `checkPendingRemovals`. */
-function reportsUnfinishedChange({ code }: Refusal): boolean {
-  return code === 'running-role' || code === 'pending-change';
+/** Says what stays on the hosts that the run leaves out. */
+export function keptFileNotes(facts: Facts, hosts: readonly HostFacts[]): readonly Note[] {
+  if (runOf(facts.state).kind !== 'disable' || !wasManaged(facts)) return [];
+  const leftOut = hosts.filter((host) => cannotRemoveFiles(host) && planFileRemoval(facts, host).refused === null);
+  return leftOut.map(({ name, host, isMember }) => {
+    const files =
+      host.runtime === 'compose'
+        ? `the Compose override and fleet-role.d in ${host.directory}`
+        : 'the systemd drop-ins and /etc/github-runner';
+    const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
+    const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${manualLink('docs/adopt.md#a-host-is-dead')}.`;
+    return { code: 'unreachable', message, hosts: [name] };
+  });
 }
 
 /**
@@ -61,13 +69,9 @@ function checkPendingRemovals(facts: Facts): readonly Refusal[] {
 
 function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
   const { current, runningRole } = host;
-  // The host was not reached, or its services could not be read.
-  if (current === null || current.services.kind === 'unknown') {
-    return { steps: [], refused: accessBlocker(facts, host) };
-  }
-  // In a cluster that fleet-role has never managed, any guards and role files are the collection's, so they stay.
-  const wasManaged = facts.isAdopted || facts.hosts.some(hasFilesOnlyFleetRoleWrites);
-  if (!wasManaged || current.managedFiles === 'none') return NO_STEPS;
+  if (current === null || cannotRemoveFiles(host))
+    return { steps: [], refused: facts.state.intent.forceUnreachable ? null : accessBlocker(facts, host) };
+  if (!wasManaged(facts) || current.managedFiles === 'none') return NO_STEPS;
 
   const refused = checkRoleSwitch(host, current) ?? checkSecondCluster(facts, host);
   if (refused !== null) return refuseHost(refused);
@@ -83,8 +87,15 @@ function planFileRemoval(facts: Facts, host: HostFacts): HostPlan {
   return proceed(steps);
 }
 
-function hasFilesOnlyFleetRoleWrites(host: HostFacts): boolean {
-  return host.current?.managedFiles === 'own';
+function cannotRemoveFiles({ current }: HostFacts): boolean {
+  if (current === null || current.services.kind === 'unknown') return true;
+  // After `docker compose down`, the missing containers are an obstacle to every other step, but not to this one.
+  return current.managedFiles === 'own' && current.obstacle !== null && current.takenDown === undefined;
+}
+
+/** In a cluster that fleet-role has never managed, any guards and role files are the collection's, so they stay. */
+function wasManaged({ isAdopted, hosts }: Facts): boolean {
+  return isAdopted || hosts.some((host) => host.current?.managedFiles === 'own' || host.did('remove-guards'));
 }
 
 /** Refuses a host that runs in another role than the inventory declares, and would switch without its role file. */

@@ -8,7 +8,7 @@ import { isExample } from '../../inventory/paths.js';
 import type { Problem } from '../../messages/problem.js';
 import type { Note } from '../../operations/refusal.js';
 import { type Desired, desiredState } from '../../state/desired.js';
-import { validateEdit } from './validate-edit.js';
+import { makesServersEven, validateEdit } from './validate-edit.js';
 
 /** The commit that the head is compared with. */
 export interface Base {
@@ -72,7 +72,7 @@ interface ComparedCluster {
 function compareWithBase(head: Fleet, declared: Cluster, base: Base, preview: boolean): ComparedCluster {
   const atBase = findClusterAtBase(base.fleet, declared, head);
   const whyUnreadable = base.unreadable ?? unreadableBaseReason(atBase, base.commit);
-  const readable = whyUnreadable === null ? atBase : null;
+  const readable = whyUnreadable === null && atBase !== null ? withDescribedRoles(atBase, declared) : null;
 
   const isPreview = preview && declared.isEnabled === false && readable?.isEnabled !== true;
   const after = isPreview ? asEnabled(declared) : declared;
@@ -100,6 +100,17 @@ function compareWithBase(head: Fleet, declared: Cluster, base: Base, preview: bo
     comparison,
     notes,
   };
+}
+
+/**
+ * Host order gives an odd number of servers, so the owner of two or four has to declare them for the adoption. Such an
+ * edit corrects the inventory, and the hosts are assumed to have its roles already. The apply checks that.
+ */
+function withDescribedRoles(base: Cluster, head: Cluster): Cluster {
+  if (base.isEnabled || !head.isEnabled || !head.valid || !makesServersEven(base, head)) return base;
+  const atBase = new Map(base.hosts.map((host) => [host.name, host]));
+  const hosts = head.hosts.map((host) => ({ ...(atBase.get(host.name) ?? host), role: host.role }));
+  return { ...base, hosts, servers: head.servers, datastore: head.datastore };
 }
 
 /** The cluster that each host has left or joined, by the keys of `identitiesOf`. This shows moves between clusters. */

@@ -4,8 +4,10 @@ import { lostServerProblems } from '../../fleet/diff/lost-hosts.js';
 import { renameHint } from '../../fleet/diff/possible-renames.js';
 import { renumberingProblem } from '../../fleet/diff/renumbering.js';
 import type { Cluster, Host } from '../../fleet/fleet.js';
+import { assignRoles } from '../../fleet/topology/assign-roles.js';
 import { PREFIX, ROLE_SOURCE } from '../../fleet/variables.js';
 import type { Problem } from '../../messages/problem.js';
+import { listOf } from '../../text/lists.js';
 
 /** Returns the cluster, marked invalid if this check rejects the edit from `before`. */
 type EditCheck = (before: Cluster, cluster: Cluster, comparison: Comparison) => Cluster;
@@ -51,14 +53,22 @@ function rejectLostServer(before: Cluster, cluster: Cluster): Cluster {
   return problems.length === 0 ? cluster : { ...cluster, valid: false, problems, warnings: [] };
 }
 
+/** Whether the edit changes the number of servers to an even one. */
+export function makesServersEven(before: Cluster, { servers: { length } }: Cluster): boolean {
+  return length !== before.servers.length && length % 2 === 0 && length > 0;
+}
+
 /**
  * An edit may keep an existing even server count, but may not introduce one. The error points to the last line that
- * changed the count.
+ * changed the count. Before adoption, an edit changes no role, and may only describe the servers that run.
  */
-function rejectEvenServers(before: Cluster, cluster: Cluster, { changes }: Comparison): Cluster {
+function rejectEvenServers(before: Cluster, cluster: Cluster, { changes, pairs }: Comparison): Cluster {
+  if (!makesServersEven(before, cluster)) return cluster;
+  const limit = findLimitInTheWay(cluster, pairs);
+  if (limit !== null) return reject(cluster, limit);
+  if (before.isEnabled !== true || before.isPreview) return cluster;
   const oldCount = before.servers.length;
   const newCount = cluster.servers.length;
-  if (newCount === oldCount || newCount % 2 !== 0 || newCount === 0) return cluster;
   const changesCount = ({ role }: Change): boolean => {
     if (role.from === role.to) return false;
     return newCount > oldCount ? role.to === 'server' : role.from === 'server';
@@ -79,6 +89,21 @@ function rejectEvenServers(before: Cluster, cluster: Cluster, { changes }: Compa
   };
   const warnings = cluster.warnings.filter(({ code }) => code !== 'even-servers');
   return reject(cluster, problem, warnings);
+}
+
+/** With `max_servers: 1`, promoting two agents displaces the server that host order had chosen, which leaves two. */
+function findLimitInTheWay({ hosts, servers, settings }: Cluster, pairs: Comparison['pairs']): Problem | null {
+  const displaced = hosts.filter(
+    ({ name, role, nodeRole }) => role === 'agent' && nodeRole === null && pairs.get(name)?.role === 'server',
+  );
+  const [first] = displaced;
+  if (first === undefined || settings === null) return null;
+  const maxServers = servers.length + displaced.length;
+  const { roles } = assignRoles(hosts, { ...settings, maxServers });
+  if (displaced.some(({ name }) => roles.get(name) !== 'server')) return null;
+  const { file, line } = first.sources.get(`${PREFIX}max_servers`) ?? first.location;
+  const message = `${PREFIX}max_servers is ${settings.maxServers}, so this edit would demote ${listOf(displaced)}. To have ${maxServers} servers, set it to ${maxServers}.`;
+  return { code: 'even-servers', message, file, line, hosts: servers };
 }
 
 /**

@@ -43,12 +43,13 @@ export interface NextApply {
 }
 
 /**
- * The same state as a plain apply sees it: without this run's options and steps, and on a runner outside the cluster.
+ * The same state as a plain apply sees it: without this run's options, review and steps, and on a runner outside the
+ * cluster.
  */
 export function asPlainApply({ desired, observed, intent }: ClusterState): ClusterState {
   const { maintenance: _, ...withoutMaintenance } = intent;
   const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
-  const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined } as const;
+  const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined, review: undefined } as const;
   return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }
 

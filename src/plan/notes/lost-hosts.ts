@@ -32,7 +32,10 @@ function describeLoss(facts: Facts, host: HostFacts): string | null {
   // A lost host is "given up" once the run has found that it cannot work with the host, and continues without it.
   if (host.isMember && isGivenUp(facts, host)) {
     const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
-    return host.answersSsh ? order : `${order} If it is off, keep it off until the apply has finished.`;
+    // An adoption has a warning of its own, which asks for more than keeping the machine off for the apply.
+    return host.answersSsh || !facts.isAdopted
+      ? order
+      : `${order} If it is off, keep it off until the apply has finished.`;
   }
   if (facts.state.observed.isLive) {
     // An obstacle is anything that keeps fleet-role from changing the services of a host that it has reached.
@@ -63,19 +66,20 @@ export function skippedServerNotes(facts: Facts): readonly Note[] {
   const addedAgents = facts.hosts.filter((host) => isAddedAgent(host) && host.isInService);
   // A server that `fleet-role drain` has taken out is down on purpose, and is expected back.
   const replaceable = leftDown.filter((host) => !host.isTakenOut);
+  const replaced = namesOf(replaceable.slice(0, addedAgents.length));
   for (const [index, server] of replaceable.entries()) {
     const agent = addedAgents[index];
-    if (agent !== undefined) notes.push(offerMove(facts.state.desired.cluster, server.name, agent.name));
+    if (agent !== undefined) notes.push(offerMove(facts.state.desired.cluster, server.name, agent.name, replaced));
   }
   return notes;
 }
 
 /** Suggests the `fleet-role move` that gives the role of the dead server `host` to the agent `to`. */
-function offerMove(cluster: Cluster, host: string, to: string): Note {
+function offerMove(cluster: Cluster, host: string, to: string, allLost: readonly string[]): Note {
   const move = { kind: 'move', host, to, lost: true } as const;
   return {
     code: 'replace-server',
-    message: `${host} is still down after this apply. If it is permanently lost, keep it off and ${introduceMove(cluster, move, 'run')} ${quoteCommands(move)}.`,
+    message: `${host} is still down after this apply. If it is permanently lost, keep it off and ${introduceMove(cluster, move, 'run', allLost)} ${quoteCommands(move)}.`,
     hosts: [host, to],
     remedy: { actions: [{ kind: 'reconnect', host }, APPLY], fallback: [{ kind: 'power-off', host }, move, APPLY] },
   };

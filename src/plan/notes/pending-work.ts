@@ -1,12 +1,13 @@
 import { connectionFixOf, describeUnreachable } from '../../diagnosis/host/access.js';
 import { findUnmetEndState, isTolerated, refuseUnmet } from '../../diagnosis/views/end-state.js';
+import { manualLink } from '../../messages/manual.js';
 import { commandFor } from '../../messages/option-names.js';
 import { changesHosts } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
 import { APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { findAbsence } from '../../state/lost-hosts/absence.js';
+import { findAbsence, isGivenUp } from '../../state/lost-hosts/absence.js';
 import { hasDeferredWork, wasServer } from '../../state/lost-hosts/deferred-work.js';
 import type { Unreachable } from '../../state/observed/host.js';
 import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
@@ -16,12 +17,21 @@ import { runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.
 export function pendingNotes(facts: Facts): readonly Note[] {
   const { desired, observed, intent } = facts.state;
   const isEnabled = desired.cluster.isEnabled === true && intent.recovery === undefined;
-  if (!observed.isLive || !isEnabled || facts.members.nodes === null) return [];
+  if (!isEnabled || facts.members.nodes === null) return [];
+  if (!observed.isLive) return facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? []);
   return [
-    ...facts.hosts.flatMap((host) => hostNote(facts, host) ?? []),
+    ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? hostNote(facts, host) ?? []),
     ...outdatedGuards(facts),
     ...protectedSecrets(facts),
   ];
+}
+
+/** An adoption has removed a dead server from etcd. It could not install the guards there. */
+function unguardedServerNote(facts: Facts, host: HostFacts): Note | null {
+  if (!facts.isKnownUnadopted || host.isMember || !wasServer(host) || !isGivenUp(facts, host)) return null;
+  if (host.desiredRole !== 'agent') return null;
+  const message = `${host.name} has no guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${manualLink('docs/adopt.md#a-server-is-already-dead')}.`;
+  return { code: 'unreachable', message, hosts: [host.name] };
 }
 
 function hostNote(facts: Facts, host: HostFacts): Note | null {

@@ -12,6 +12,7 @@ import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { runOf } from '../../state/run-kind.js';
 import { listOf, namesOf } from '../../text/lists.js';
+import { keptFileNotes } from '../apply/stop-managing.js';
 import { recoveryNotes, supersededNotes } from '../recovery/notes.js';
 import { joinUrlNotes } from './join-urls.js';
 
@@ -40,6 +41,7 @@ export function collectStateNotes(state: ClusterState): readonly Note[] {
     ...unreachedRemovalNotes(state, hosts),
     ...hostOrMissingClusterNotes(state, facts, hosts),
     ...buildClusterConditionNotes(facts),
+    ...keptFileNotes(facts, hosts),
     ...keptJoinUrlFileNotes(state, hosts),
     ...keyRotationNotes(state, hosts),
     ...ownPodNotes(facts),

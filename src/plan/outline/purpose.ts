@@ -144,7 +144,7 @@ function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[
   const { desired, observed } = facts.state;
   const host = facts.host(change.host);
   if (host === undefined) return declaredGoal(change);
-  const demotesLostServer = change.kind === 'demotion' && host.isMember && isGivenUp(facts, host);
+  const demotesLostServer = host.desiredRole === 'agent' && host.isMember && isGivenUp(facts, host);
   // A lost server that returns during the run is started as an agent, so its demotion is an ordinary one after all.
   if (demotesLostServer && !steps.some(({ action }) => action === 'start-service')) {
     return [{ kind: 'demote', hosts: [host.name], isLost: true }];

@@ -16,6 +16,7 @@ import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isGivenUp } from '../../state/lost-hosts/absence.js';
+import { listDeadVoters } from '../../state/lost-hosts/dead-voters.js';
 import { rejoinTarget } from '../../state/run-kind.js';
 import { datastoreHint } from '../etcd/assumed-datastore.js';
 
@@ -83,6 +84,9 @@ function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer:
   const status = runningRole === null ? 'is not running k3s' : `runs as ${withArticle(runningRole)}`;
   const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
   if (runningRole !== null && replacesLostServer) {
+    // The refusal of the dead server says how to declare it lost.
+    const dead = listDeadVoters(facts).find(({ desiredRole }) => desiredRole === 'agent');
+    if (dead !== undefined) return { ...refuse('adoption', host, cause), causedBy: dead.name };
     const forced = { ...APPLY, forceUnreachable: true };
     return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
   }

@@ -64,7 +64,7 @@ export async function assess(
 
   // 1. Observe the hosts that the request lists, and read the cluster's record.
   const first = await observe(declared.desired, options, { done: [] }, knownHosts);
-  const { members } = factsOf({ input: declared, intent, observed: first });
+  const { members, isKnownUnadopted } = factsOf({ input: declared, intent, observed: first });
   let { record } = members;
   // No host is contacted if both commits disable fleet-role, but the apply that disabled it may not have finished.
   if (record === null && first.hosts.size === 0 && options.usesLastAppliedBase)
@@ -73,7 +73,9 @@ export async function assess(
   // 2. Add the hosts of the commits that the record names, and observe them. A snapshot's record names commits that
   //    the hosts have left behind.
   const history = members.recoveries.isRestoreUnfinished ? null : record;
-  const extended = history === null ? declared : await applyRecordedHistory(declared, history, options);
+  //    With `force-unreachable`, a declared loss would also give up a server that is still on, and has no guards yet.
+  const requested = withFirstApply(declared, isKnownUnadopted && !intent.forceUnreachable);
+  const extended = history === null ? requested : await applyRecordedHistory(requested, history, options);
   const second = await updateObservation(first, declared, extended, options);
 
   // 3. Drop those former hosts that turn out not to be part of this cluster.
@@ -106,6 +108,12 @@ export async function assess(
     observed: { ...observed, leader },
     intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
   };
+}
+
+/** A run is assessed again under the lock, by when another run may have adopted the cluster. */
+function withFirstApply(input: PlanInput, isFirstApply: boolean): PlanInput {
+  if (isFirstApply === Boolean(input.desired.isFirstApply)) return input;
+  return { ...input, desired: { ...input.desired, isFirstApply } };
 }
 
 /**

@@ -23,7 +23,7 @@ import type { Refusal } from '../../operations/refusal.js';
 import type { Step } from '../../operations/step.js';
 import { confirmationKey } from '../../operations/step-properties.js';
 import type { NextSteps } from '../../plan/host-plan.js';
-import { nextSteps } from '../../plan/next-steps.js';
+import { planRound } from '../../plan/plan-steps.js';
 import { stopsWorkingCluster } from '../../plan/recovery/rewind.js';
 import { Scope } from '../../preflight/scope.js';
 import type { Facts } from '../../state/facts.js';
@@ -68,13 +68,13 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
   const { view, observer, outcome } = run;
   const { sleep, retryTimeoutSeconds } = run.options;
   // If the run has been cancelled already, the loop makes no pass, and the refusals of this plan are returned.
-  let next = nextSteps(view.state);
+  let next = planRound(view.state);
   /** The time at which the run stops waiting for a refusal to clear. Null while the run is not waiting. */
   let retryDeadline: number | null = null;
 
   while (mayTakeSteps(run)) {
     // 1. Plan. A step such as a drain needs the servers' current health. If that was copied, read it and plan again.
-    next = nextSteps(view.state);
+    next = planRound(view.state);
     if (!observer.isFreshEnoughFor(next.steps)) {
       await observer.observeServers();
       continue;
@@ -142,9 +142,9 @@ async function planAgain({ view, observer, outcome }: ClusterRun, batch: readonl
   if (!outcome.allowed.continues) return [];
   const summarize = (steps: readonly Step[]): string =>
     [hasUsableApi(view.facts()), ...steps.map(confirmationKey)].join();
-  const before = summarize(nextSteps(view.state).steps);
+  const before = summarize(planRound(view.state).steps);
   await observer.observeAwakeHosts();
-  const { steps } = nextSteps(view.state);
+  const { steps } = planRound(view.state);
   if (summarize(steps) !== before) return [];
   const admitted = new Set(batch.map(confirmationKey));
   return steps.filter((step) => admitted.has(confirmationKey(step)));

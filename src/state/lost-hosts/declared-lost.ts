@@ -4,7 +4,8 @@ import type { Desired, DesiredHost } from '../desired.js';
 import type { Member } from '../observed/cluster.js';
 
 /** Whether the edit that the run applies adds the host to `fleet_role_lost_hosts`. */
-export function isDeclaredLost({ cluster, base }: Desired, { host }: DesiredHost): boolean {
+export function isDeclaredLost({ cluster, base, isFirstApply }: Desired, { host }: DesiredHost): boolean {
+  if (isFirstApply && host.role === 'agent' && cluster.lostHosts?.includes(host.name)) return true;
   return base !== null && addsLostHost(base, cluster, host.name);
 }
 

@@ -135,7 +135,7 @@ function findSubstituteObservation(candidate: Candidate): Unreachable | null {
  * The host's member is silent and declared lost, or has been removed while the host was still set up as a server.
  * `wasGivenUp` asks nearly the same, but of the finished `Facts`, which are built from this answer.
  */
-function isFailedServer({ state, members, mapping, entry }: Candidate): boolean {
+function isFailedServer({ state, members, mapping, entry, machine }: Candidate): boolean {
   if (members.nodes === null || members.untrustedReason !== null) return false;
   const nodeName = mapping.names.get(entry.host.name) ?? null;
   const member = members.memberOf({ ...entry.host, nodeName });
@@ -145,7 +145,9 @@ function isFailedServer({ state, members, mapping, entry }: Candidate): boolean 
   const node = members.nodes.get(nodeName ?? '');
   if (node !== undefined) return node.hasServerMetadata;
   // The run that removes the host from the cluster has deleted its Node by the time of its last observation.
-  const isLostAgent = isDeclaredLost(state.desired, entry) && entry.host.role !== 'server';
+  // No commit is recorded while a rollout is pending, so the base may date from before the host's promotion.
+  const wasServer = entry.host.role === 'server' || (machine.roleFile ?? 'agent') !== 'agent';
+  const isLostAgent = isDeclaredLost(state.desired, entry) && !wasServer;
   return entry.leaving && !isLostAgent;
 }
 

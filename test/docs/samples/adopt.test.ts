@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { powerOff } from '../../model/events.js';
-import { minis, type Operator, testPage, testSpecialCase, testTask } from './operator.js';
+import { powerOff, reconnect, stop } from '../../model/events.js';
+import { minis, testPage, testSpecialCase, testTask } from './operator.js';
 
 // The tutorial's test covers an ordinary adoption.
 
@@ -15,28 +15,31 @@ testPage('docs/adopt.md', async (operator) => {
   expect(starts()).toEqual(before);
 });
 
-/** On GitHub, both commits of these cases go into one pull request. */
-function commitFirstStep({ session, isOnGitHub }: Operator): void {
-  if (isOnGitHub) session.shell('git switch -qc adoption');
-  session.commit();
-}
-
-async function mergeRefused({ session, github }: Operator): Promise<void> {
-  session.switchTo('main');
-  await github.pullRequest('adoption');
-  expect((await github.merge('adoption')).check.conclusion).toBe('failure');
-}
+testTask('fleet-role is turned off although a server is dead', async (operator) => {
+  await operator.adopt();
+  operator.happen(powerOff, 'mini3');
+  const before = operator.session.state;
+  operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
+  expect(await operator.commitAndApply({ fails: true })).toContain('force');
+  expect(await operator.run('status', { fails: true })).not.toContain('--lost');
+  expect(operator.session.state).toEqual(before);
+  expect(await operator.run('apply --force-unreachable')).toMatch(/Warning(: |s\n- \[unreachable] )mini3 is left out/);
+  const roleFiles = Object.values(operator.session.state.machines).map(({ roleFile }) => roleFile);
+  expect(roleFiles).toEqual([null, null, 'server', null, null]);
+  expect(await operator.run('apply')).toContain('Nothing to do');
+});
 
 testTask('the first apply replaces a dead server', async (operator) => {
   await operator.start();
-  operator.happen(powerOff, 'mini2');
+  operator.happen(powerOff, 'mini1');
   await operator.init('--no-observe');
-  commitFirstStep(operator);
-  await operator.run('move mini2 mini4');
-  operator.session.commit();
-  if (operator.isOnGitHub) await mergeRefused(operator);
-  await operator.run('apply --force-unreachable');
-  await operator.expectRoles([1, 3, 4], [5]);
+  expect(await operator.run('move mini1 mini4 --lost')).toContain('mini1 has no guards');
+  expect(await operator.commitAndApply()).toContain('mini1 has no guards');
+  await operator.expectRoles([2, 3, 4], [5]);
+  operator.happen(stop, 'mini1');
+  operator.happen(reconnect, 'mini1');
+  await operator.run('apply');
+  await operator.expectRoles([2, 3, 4], [1, 5]);
 });
 
 for (const servers of [2, 4])
@@ -47,12 +50,9 @@ for (const servers of [2, 4])
       await operator.start({ servers });
       operator.declare('server', ...hosts.slice(0, servers));
       operator.declare('agent', ...hosts.slice(servers));
-      if (operator.isOnMacs) expect(await operator.run('plan', { fails: true })).toMatch(/Errors\n- \[even-servers\]/);
-      commitFirstStep(operator);
-      await operator.init('--no-observe');
-      operator.session.commit();
-      if (operator.isOnGitHub) await mergeRefused(operator);
-      expect(await operator.run('apply')).toMatch(
+      expect(await operator.run('plan')).toMatch(/Warnings\n- \[even-servers\]/);
+      await operator.init();
+      expect(await operator.commitAndApply()).toMatch(
         operator.isOnGitHub ? /even-servers/ : /Warnings\n- \[even-servers\]/,
       );
       operator.allowServers(3);

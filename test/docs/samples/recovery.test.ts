@@ -58,7 +58,7 @@ testPage(PAGE, async (operator) => {
 testSpecialCase('the lost servers are repaired', async (operator) => {
   await recover(operator);
   operator.happen(reconnect, 'mini1');
-  expect(await operator.run('apply', { fails: true })).toMatch(/Blocked.*\[unreachable\]/s);
+  await operator.run('rejoin mini1');
   expect(operator.session.state.machines.mini1.server).toBe('runs');
   operator.happen(reconnect, 'mini3');
   expect((await operator.run('apply')).includes('fleet-role apply --rollout')).toBe(!operator.isOnMacs);
@@ -68,7 +68,9 @@ testSpecialCase('the lost servers are repaired', async (operator) => {
 testSpecialCase('one lost server returns, and an agent replaces the other', async (operator) => {
   await recover(operator);
   operator.happen(reconnect, 'mini1');
-  await operator.run('apply', { fails: true });
+  const screen = await operator.run('apply', { fails: true });
+  expect(screen).toContain('Partly done');
+  expect(screen).not.toContain('Blocked');
   await replaceLostServers(operator);
   await expectRecovered(operator, [1, 2, 4], [5]);
 });

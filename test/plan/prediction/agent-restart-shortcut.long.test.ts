@@ -2,7 +2,9 @@ import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { nextSteps } from '../../../src/plan/next-steps.js';
 import { planSteps, simulateStep } from '../../../src/plan/plan-steps.js';
+import { isAboutToAdopt } from '../../../src/state/adoption.js';
 import type { ClusterState } from '../../../src/state/cluster-state.js';
+import { Facts } from '../../../src/state/facts.js';
 import { HostFacts } from '../../../src/state/host-facts.js';
 import { anyFleet, type Fleet, stateOf } from '../fleets.js';
 
@@ -16,7 +18,11 @@ function planRoundByRound(start: ClusterState) {
   let state = start;
   for (;;) {
     const next = nextSteps(state);
-    if (next.steps.length === 0) return { steps, refused: next.refused, observed: state.observed };
+    if (next.steps.length === 0) {
+      // A refused adoption takes no step.
+      const isHeldBack = next.refused.length > 0 && isAboutToAdopt(new Facts(start));
+      return { steps: isHeldBack ? [] : steps, refused: next.refused, observed: (isHeldBack ? start : state).observed };
+    }
     for (const step of next.steps) {
       const { after, voters } = simulateStep(step, state);
       steps.push({ ...step, number: steps.length + 1, voters, state: 'to-come' });

@@ -334,6 +334,9 @@ function launch(state: State, name: string, role: Role): State {
   const running = withMachine(state, name, { server: 'runs' });
   if (machine.data?.sqlite && machine.initsEtcd)
     return withMachine(running, name, { data: { cluster: machine.data.cluster, member: machine.data.member } });
+  // A restored snapshot may lack the server's Node, or have it from its time as an agent.
+  if (machine.backup?.isReset && servedBy(running, name) === 0)
+    return settle(withNode(running, name, { hasServerMetadata: true }));
   if (machine.data !== null) return settle(running);
   if (machine.join !== '' && machine.token)
     return isInCertificate(state, machine.join) ? settle(running) : withMachine(state, name, { server: 'loops' });

@@ -37,6 +37,12 @@ const settle: Event = (world) => {
 const revert: Event = (world) => world.commit(world.history.inventory(world.history.parent));
 const apply = run({ kind: 'apply' });
 const swap = declare({ n3: 'agent', n4: 'server' });
+const replaceLost =
+  (lost: string, agent: string, role: Roles[string] = 'agent'): Event =>
+  async (world) =>
+    expect(await world.commit(withLost(withRoles(world.inventory, { [lost]: role, [agent]: 'server' }), lost))).toBe(
+      true,
+    );
 
 /** The fault strikes just before the run's first step of this kind. */
 const runWith =
@@ -53,6 +59,32 @@ const unadopted = (roles: string, options = {}): Fleet => [roles, { adopted: fal
 const CONTAINERS = { systemd: false };
 
 const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
+  'a forced recovery while two running servers are missing from the inventory': [
+    ['SSSAA', CONTAINERS],
+    on('n3', (state, name) => events.crashLoop(state, name, 'server')),
+    on('n5', events.powerOff),
+    declare({ n2: 'nobody', n4: 'server' }),
+    declare({ n1: 'nobody', n5: 'server' }),
+    run({ kind: 'recover', host: 'n3', forceUnreachable: true }),
+  ],
+  'a server that was promoted, lost its Docker engine and was replaced, all before a rollout': [
+    ['SSSAA', { systemd: false, guarded: false }],
+    on('n1', events.powerOff),
+    replaceLost('n1', 'n4'),
+    apply,
+    on('n4', (state, name) => events.die(state, name, 'broken engine')),
+    replaceLost('n4', 'n5'),
+    apply,
+    declare({ n1: 'nobody', n4: 'nobody' }),
+    async (world) => expect((await world.run({ kind: 'apply' })).plan.refusals).toEqual([]),
+  ],
+  'a join URL that leads to a lost server, which has returned with the cluster from before a recovery': [
+    unadopted('SSSAA', { aliases: true, mesh: true }),
+    on('n1 n2', cut),
+    run({ kind: 'recover', host: 'n3', forceUnreachable: true }),
+    replaceLost('n1', 'n4', 'nobody'),
+    on('n1', events.reconnect),
+  ],
   'a recovery after two cut-off servers were declared agents': [
     'SSS',
     on('n2 n3', cut),

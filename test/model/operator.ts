@@ -462,7 +462,11 @@ class Operator {
     const lost = Object.keys(roles).filter((name) => namesLostHosts && machineOf(state, name).at === 'dead');
     const nodeNames = Object.fromEntries(lost.map((name) => [name, nodeNameOf(state, name)]));
     const named = lost.length === 0 ? current : { ...current, nodeNames: { ...current.nodeNames, ...nodeNames } };
-    const inventory = declaredLost.reduce(withLost, named);
+    // Only a name that is added since the last applied commit counts, so the advice is to list an older one once more.
+    const applied = this.#world.history.inventory(this.#world.appliedCommit);
+    const count = ({ lost = [] }, name: string) => lost.filter((each) => each === name).length;
+    const added = declaredLost.filter((name) => count(named, name) <= count(applied, name));
+    const inventory = added.length === 0 ? named : { ...named, lost: [...(named.lost ?? []), ...added] };
     if (JSON.stringify(withRoles(inventory, roles)) === JSON.stringify(current)) return true;
     const isUp = (name: string) => machineOf(state, name).at === 'up';
     const isVoter = (name: string) => votersOf(state, 0).some(({ host }) => host === name);

@@ -3,6 +3,7 @@ import { formatActionCommand, formatActionCommands } from '../../src/operations/
 import type { Step } from '../../src/operations/step.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { restoresApi } from '../../src/plan/plan-steps.js';
+import { formatTitle } from '../../src/report/document.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';
 import { buildTerminalReport } from '../../src/report/terminal-report.js';
 import type { StatusProblem } from '../../src/status/status-json.js';
@@ -35,6 +36,7 @@ export class Violation extends Error {
     | 'unnamed harm'
     | 'needless removal'
     | 'unannounced step'
+    | 'unreported change'
     | 'false report'
     | 'bad advice';
 
@@ -224,7 +226,9 @@ export function checkTakenOut({ step, machine, before, after }: Effect, command:
   const isOut = (state: State, name: string) => state.nodes[name]?.takenOut !== undefined;
   const returns =
     isOut(before, machine) && machine in after.nodes && (!isOut(after, machine) || step.action === 'uncordon');
-  if (returns && command.kind !== 'uncordon') throw new Violation('harm', `${step.action} returns ${machine}`);
+  // A restore brings back the Nodes of the snapshot's time, as its plan says.
+  if (returns && command.kind !== 'uncordon' && step.action !== 'reset-cluster')
+    throw new Violation('harm', `${step.action} returns ${machine}`);
   const other = votersOf(before, 0).find(({ host }) => host !== machine && isOut(before, host));
   const stops = (step.action === 'stop-service' || step.action === 'restart-service') && step.role === 'server';
   const costsVoter =
@@ -338,4 +342,33 @@ export function checkReports(mode: Mode, planned: ClusterPlan, result: ClusterPl
   if (hidden !== undefined) throw new Violation('false report', `the prompt omits the host of ${hidden.action}`);
   if (wasAdopted && /Adopt |Finish adopting|Start managing/.test(prompt + screenOf(mode, result, false)))
     throw new Violation('false report', 'an adopted cluster is adopted');
+}
+
+/** Throws if a refused run has changed a host, and its title or first line does not say so, or its dry run did not. */
+export function checkChangesReported(
+  mode: Mode,
+  dryRun: ClusterPlan | null,
+  { plan, failures, effects }: Outcome,
+): void {
+  const viewOf = (state: State, name: string) => JSON.stringify([state.machines[name], state.nodes[name]]);
+  const change = effects.find(({ machine, before, after }) => viewOf(before, machine) !== viewOf(after, machine));
+  const isRefused = ({ refusals }: ClusterPlan) => refusals.some(({ defers }) => !defers);
+  if (change === undefined || failures.length > 0 || !isRefused(plan)) return;
+  const { action, host } = change.step;
+  const says = (shown: ClusterPlan, isPlan: boolean, words: RegExp): boolean => {
+    const title = formatTitle(reportOf(planOf({ mode, observed: true, clusters: [shown] }), { dryRun: isPlan }));
+    const screen = screenOf(mode, shown, isPlan);
+    const [first = ''] = screen.split('\n');
+    return words.test(title) && words.test(first) && new RegExp(`${host}| more`).test(first) && !/Blocked/.test(screen);
+  };
+  if (!says(plan, false, /Partly done/)) throw new Violation('unreported change', `${action} ${host} in a refused run`);
+  const isFinal = dryRun !== null && isRefused(dryRun) && !dryRun.refusals.some(({ retryable }) => retryable);
+  if (isFinal && !says(dryRun, true, / still /))
+    throw new Violation('unreported change', `${action} ${host} after a refused dry run`);
+}
+
+/** Throws if a rewind that has met no trouble leaves fewer working servers than it found. */
+export function checkServersKept(before: State, after: State): void {
+  const lost = votersOf(before, 0).find(({ host }) => !serverDefect(before, host) && serverDefect(after, host));
+  if (lost !== undefined) throw new Violation('harm', `a rewind leaves ${lost.host} out of service`);
 }

@@ -28,6 +28,7 @@ import * as wrong from './wrong-hosts.js';
 
 /** Each host's role: S for server, A for agent, - for a machine outside the inventory. */
 const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-'];
+const SNAPSHOT = 'nightly';
 
 type Fault = (state: State, name: string, inventory: events.Inventory) => State;
 
@@ -160,6 +161,8 @@ const death = fc.record({
   /** The operator may replace the server without asking, in a run that meets trouble. */
   move: fc.option(commandEvent, { freq: 2 }),
 });
+/** The operator restores the snapshot from the sequence's start, before one event or once everything is repaired. */
+const rewind = fc.record({ before: fc.constantFrom(0, 1, 2, 4, null, null), run: commandEvent });
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -184,6 +187,7 @@ const sequence = fc.record({
   slips: fc.array(slip, { maxLength: 2 }),
   startsWithDrift: fc.boolean(),
   death: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 1 }, death),
+  rewind: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, rewind),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -323,6 +327,15 @@ async function runCommand(world: World, event: ValueOf<typeof commandEvent>): Pr
   await world.run(commands[command], { ...troubleOf(world, event), isPush: command === 'push' });
 }
 
+async function runRewind(world: World, { run }: ValueOf<typeof rewind>): Promise<void> {
+  if (!hasQuorum(world.state, 0)) return;
+  const options = { snapshot: SNAPSHOT, allowRollback: true, forceUnreachable: run.isForced };
+  await world.run(
+    { kind: 'recover', host: pick(world.inventory.servers, run.host), ...options },
+    troubleOf(world, run),
+  );
+}
+
 async function loseMajority(world: World, { faults, recovery }: ValueOf<typeof outage>): Promise<void> {
   const { length } = world.inventory.servers;
   for (const [index, fault] of faults.slice(0, Math.ceil(length / 2)).entries())
@@ -410,11 +423,13 @@ export interface Failure {
 
 async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
   const world = worldOf(roles, options);
+  world.saveSnapshot(SNAPSHOT);
   try {
     for (const [index, event] of list.entries()) {
       if (index === options.death?.before) killServer(world, options.death);
       for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
       for (const each of options.work) await doWork(world, each, index);
+      if (index === options.rewind?.before) await runRewind(world, options.rewind);
       if (index === options.outage?.before) await loseMajority(world, options.outage);
       if ('command' in event) await runCommand(world, event);
       else if ('edit' in event) await edit(world, event);
@@ -433,6 +448,10 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
     for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
     world.story.push('The operator follows the advice.');
     await followAdvice(world, options);
+    if (options.rewind?.before === null) {
+      await runRewind(world, options.rewind);
+      await followAdvice(world, options);
+    }
     if (options.death?.before === null) await replaceAndRepair(world, options.death, options);
     return null;
   } catch (error) {

@@ -18,17 +18,19 @@ import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
-import { advance, type Hooks, Simulation, stepOf } from './clients.js';
+import { advance, etcdContentOf, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
 import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
 import type { Backend } from './kubectl.js';
 import {
   checkAnnounced,
+  checkChangesReported,
   checkNamed,
   checkNotSelfAdvised,
   checkReplaceable,
   checkReports,
+  checkServersKept,
   checkSpared,
   checkStep,
   checkTakenOut,
@@ -67,6 +69,7 @@ export class World {
   /** The readiness probe that times out in the next command. */
   slow: Hooks['slow'];
   #configMap: Backend['configMap'];
+  readonly #snapshots: Simulation['snapshots'] = new Map();
   #now = 1_800_000_000_000;
 
   constructor(state: State, inventory: Inventory) {
@@ -79,6 +82,11 @@ export class World {
   /** As before the first apply. */
   forgetRecord(): void {
     this.#configMap = null;
+  }
+
+  /** As k3s does on its schedule. */
+  saveSnapshot(name: string): void {
+    this.#snapshots.set(name, etcdContentOf(this.state, this.#configMap));
   }
 
   get isAdopted(): boolean {
@@ -201,6 +209,8 @@ export class World {
     if (dryRun !== null) checkAnnounced(dryRun, trace);
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));
     const outcome = { ...applied, succeeded: exitCode === 0, effects: trace };
+    if (!signal.aborted) checkChangesReported(mode, dryRun, outcome);
+    if (recovery.rewinds && !options.inject && !options.beforeStep) checkServersKept(start, this.state);
     checkNotSelfAdvised(command, outcome);
     return outcome;
   }
@@ -276,6 +286,7 @@ export class World {
     const simulation = new Simulation(this.state, { slow: this.slow, ...hooks });
     this.slow = undefined;
     simulation.configMap = this.#configMap;
+    simulation.snapshots = this.#snapshots;
     simulation.now = this.#now;
     const intent: Intent = { ...INTENT, ...request, head: history.head, relation: 'none' };
     const clients = simulation.clients({ commit: intent.head, repository: intent.repository });

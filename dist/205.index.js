@@ -218,12 +218,12 @@ function buildSection(report, plan, options) {
     if (plan.situation !== undefined)
         return layOutSituation(plan, plan.situation, lines, findings);
     const hasStepsAhead = !(0,verdict/* executesSteps */.g)(report) && plan.steps.length > 0;
-    if (hasStepsAhead && presentsSteps(lines))
+    if (hasStepsAhead && presentsSteps(summary))
         return layOutPlan(report, plan, summary, findings, options);
     return layOutResult(report, plan, lines, findings, options);
 }
 function presentsSteps(summary) {
-    return summary.length > 1;
+    return (0,parts/* joinSummary */.$)({ ...summary, despiteRefusals: [] }).length > 1;
 }
 function takeFindingBlocks(report, plan, summary, options) {
     const findings = (0,select_findings/* selectFindings */.RN)(plan);

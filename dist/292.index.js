@@ -659,6 +659,58 @@ function lostHostsLocation({ hosts }) {
 
 /***/ }),
 
+/***/ 40417:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   F3: () => (/* binding */ readOtherAddresses),
+/* harmony export */   XV: () => (/* binding */ listHostAliases),
+/* harmony export */   jF: () => (/* binding */ findHostAt),
+/* harmony export */   oX: () => (/* binding */ isIpAddress),
+/* harmony export */   wy: () => (/* binding */ mentions)
+/* harmony export */ });
+/* harmony import */ var _inventory_inventory_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25532);
+/* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88721);
+
+
+const IP_ADDRESS = /^\d+(?:\.\d+){3}$|^[\da-f]*:[\da-f]*:[\da-f:]*$/i;
+const ADDRESS_VARIABLE = /(?:^|_)(?:ip(?:v?[46])?|addr(?:ess)?)$/;
+const OTHER_MACHINE = /(?:^|_)(?:(?:kube)?vip|virtual|floating|keepalived|lb|load_?balancer|registration|endpoint|gateway)_/;
+const isIpAddress = (text) => IP_ADDRESS.test(text);
+function listHostAliases(host, others = []) {
+    const { name, nodeName, address, connection, otherAddresses = {} } = host;
+    const shortName = IP_ADDRESS.test(name) ? name : name.replace(/\..*/, '');
+    const all = [name, shortName, nodeName ?? name, address, connection.host, ...Object.values(otherAddresses)];
+    const shared = new Set(others.flatMap((other) => listHostAliases(other)));
+    return [...new Set(all.map((alias) => alias.toLowerCase()))].filter((alias) => !shared.has(alias) && !(0,_join_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9)(alias) && alias !== '0.0.0.0');
+}
+function findHostAt(hosts, address) {
+    const wanted = address.toLowerCase();
+    const atNodeAddress = hosts.find((host) => host.address.toLowerCase() === wanted);
+    if (atNodeAddress !== undefined)
+        return atNodeAddress;
+    const [owner, ...others] = hosts.filter((host) => listHostAliases(host).includes(wanted));
+    return others.length === 0 ? owner : undefined;
+}
+function readOtherAddresses(inventory, host) {
+    const names = [...inventory.ownNamesOf(host)].filter((name) => ADDRESS_VARIABLE.test(name) && !OTHER_MACHINE.test(name));
+    const entries = names.flatMap((name) => {
+        const [variable] = inventory.valuesOf(host, name);
+        if (variable === undefined || !(0,_inventory_inventory_js__WEBPACK_IMPORTED_MODULE_0__/* .isOwn */ .N)(variable) || typeof variable.written !== 'string')
+            return [];
+        const address = variable.written.replace(/\/\d+$/, '');
+        return IP_ADDRESS.test(address) ? [[name, address.toLowerCase()]] : [];
+    });
+    return Object.fromEntries(entries);
+}
+function mentions(text, aliases) {
+    const words = text.toLowerCase().match(/(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?![\w.])|\w[\w.-]*/g) ?? [];
+    return words.some((word) => aliases.some((alias) => `${word}.`.startsWith(`${alias}.`) || word.includes(`.${alias}.`)));
+}
+
+
+/***/ }),
+
 /***/ 79072:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -845,6 +897,2025 @@ class RateLimitGate {
 
 /***/ }),
 
+/***/ 55383:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   f: () => (/* binding */ CommitReader),
+/* harmony export */   p: () => (/* binding */ isEncrypted)
+/* harmony export */ });
+/* harmony import */ var ansible_vault__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39138);
+/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38815);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18062);
+/* harmony import */ var _inventory_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68486);
+/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68321);
+/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24851);
+/* harmony import */ var _sops_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25401);
+/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17969);
+/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5364);
+
+
+
+
+
+
+
+
+
+
+const NO_SOPS = () => ({ failure: 'sops is not available. Store the value unencrypted' });
+const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
+class CommitReader {
+    locked = new Map();
+    secrets = new Set();
+    credentials = new Set();
+    paths;
+    #files;
+    #password;
+    #sops;
+    #layers = new Map();
+    #decrypted = new Map();
+    #lines = new Map();
+    #budget = new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .Budget */ .__();
+    #bytes = 0;
+    constructor(files, password, paths = [...files.keys()], sops = NO_SOPS) {
+        this.#sops = sops;
+        this.#files = files;
+        this.#password = password === '' ? null : password;
+        this.paths = paths;
+    }
+    read(path, read) {
+        try {
+            const bytes = this.#files.get(path);
+            if (bytes === undefined)
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('unreadable-file', 'symbolic links are not followed. Replace the link with a regular file', null);
+            this.#bytes += bytes.length;
+            if (this.#bytes > MAX_TOTAL_BYTES) {
+                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`the inventory and variables files exceed 4 MiB in total. Select a smaller inventory with the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('inventory')}`);
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', message, null);
+            }
+            read(decodeText(bytes), this.#budget);
+            return null;
+        }
+        catch (error) {
+            const known = error instanceof RangeError
+                ? new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', 'the file is nested too deeply. Reduce the nesting', null)
+                : error;
+            if (!(known instanceof _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp))
+                throw error;
+            return this.problemIn(path, known);
+        }
+    }
+    problemIn(path, { code, line, wording }) {
+        const message = wording.text((quotation) => this.#decrypted.has(path) || this.#mayBeCredential(quotation, path, line));
+        const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
+        return {
+            code,
+            message: `${path}${line === null ? '' : `, line ${line}`}: ${message}.${hint}`,
+            namesFile: true,
+            file: path,
+            line,
+            hosts: [],
+        };
+    }
+    #mayBeCredential(quotation, path, line) {
+        if ((0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(quotation) !== '')
+            return true;
+        const lines = this.#lines.get(path) ?? (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder().decode(this.#files.get(path))).split('\n');
+        this.#lines.set(path, lines);
+        const credential = (0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(lines.slice(Math.max((line ?? 0) - 2, 0), line ?? 0).join('\n'));
+        const words = quotation.match(/[\p{L}\p{N}]+/gu) ?? [''];
+        return credential !== '' && words.some((word) => credential.includes(word));
+    }
+    variablesIn(path) {
+        const known = this.#layers.get(path);
+        if (known !== undefined)
+            return known;
+        const variables = new Map();
+        const problem = this.read(path, (written, budget) => {
+            const isLocked = isEncrypted(written);
+            if (isLocked && this.#password === null) {
+                const why = `is encrypted with Ansible Vault and was not read. Set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`;
+                this.locked.set(path, { file: path, text: written, why, names: null });
+                return;
+            }
+            const yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(isLocked ? this.decryptedFile(path, written) : written, budget);
+            if (yaml.root === null)
+                return;
+            if (!(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(yaml.root))
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
+            (0,_inventory_files_js__WEBPACK_IMPORTED_MODULE_4__/* .addVariables */ .zv)(variables, yaml, yaml.root, path);
+            if ((0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .isSopsFile */ .aI)(variables))
+                this.#openSops(path, written, variables);
+        });
+        this.keepSecrets(variables);
+        const layer = { source: path, variables, problem };
+        this.#layers.set(path, layer);
+        return layer;
+    }
+    #openSops(file, text, variables) {
+        variables.delete('sops');
+        const encrypted = [...variables].filter(([, { value }]) => (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .hasCiphertext */ .LS)(value));
+        const result = this.#sops(text);
+        if ('failure' in result) {
+            const why = `is encrypted with SOPS, and ${result.failure}`;
+            this.locked.set(file, { file, text, why, names: encrypted.map(([name]) => name) });
+            for (const [name, entry] of encrypted)
+                variables.set(name, { ...entry, value: (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .lockValues */ .SA)(entry.value, why) });
+            return;
+        }
+        this.#decrypted.set(file, 'sops');
+        const yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(result.text, this.#budget);
+        const decrypted = new Map();
+        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(yaml.root))
+            (0,_inventory_files_js__WEBPACK_IMPORTED_MODULE_4__/* .addVariables */ .zv)(decrypted, yaml, yaml.root, file);
+        for (const [name, entry] of encrypted) {
+            const value = decrypted.get(name)?.value ?? null;
+            this.#keepSecret(value);
+            this.keepCredentials(name, value);
+            variables.set(name, { ...entry, value, isDecrypted: true });
+        }
+    }
+    decrypted(envelope) {
+        const text = this.#open(envelope);
+        this.secrets.add(text);
+        return text;
+    }
+    decryptedFile(path, envelope) {
+        this.#decrypted.set(path, 'vault');
+        return (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(this.#open(envelope));
+    }
+    #open(envelope) {
+        if (this.#password === null) {
+            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`is encrypted with Ansible Vault. Set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}, or store the value unencrypted`);
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', message, null);
+        }
+        try {
+            return new ansible_vault__WEBPACK_IMPORTED_MODULE_0__/* .Vault */ .nq({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
+        }
+        catch {
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`cannot be decrypted. Check the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`), null);
+        }
+    }
+    keepSecrets(variables) {
+        for (const [name, entry] of variables) {
+            if (this.#decrypted.get(entry.file ?? '') !== 'vault')
+                continue;
+            variables.set(name, { ...entry, isDecrypted: true });
+            this.#keepSecret(entry.value);
+            this.keepCredentials(name, entry.value);
+        }
+    }
+    keepCredentials(name, value) {
+        for (const text of (0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialsIn */ .Wr)(name, value))
+            this.credentials.add(text);
+    }
+    #keepSecret(value) {
+        if (typeof value === 'string')
+            this.secrets.add(value);
+        else if (typeof value === 'object' && value !== null)
+            for (const item of Object.values(value))
+                this.#keepSecret(item);
+    }
+}
+function isEncrypted(text) {
+    return text.startsWith('$ANSIBLE_VAULT');
+}
+const FORBIDDEN_PATTERNS = [
+    [
+        /[\v\f\u0085\u2028\u2029]/,
+        'the line contains an invisible character that Ansible treats as a line break. Remove it',
+    ],
+    [/^<{7} /m, 'the line contains a merge conflict marker. Resolve the conflict'],
+];
+function decodeText(bytes) {
+    let text;
+    try {
+        text = (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+    }
+    catch {
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
+    }
+    for (const [pattern, message] of FORBIDDEN_PATTERNS) {
+        const found = pattern.exec(text);
+        if (found === null)
+            continue;
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(message), text.slice(0, found.index).split('\n').length);
+    }
+    return text;
+}
+function noBreakSpaceHint(bytes) {
+    const index = new TextDecoder()
+        .decode(bytes)
+        .split('\n')
+        .findIndex((line) => line.includes('\u00a0'));
+    return index < 0 ? '' : ` Line ${index + 1} contains a no-break space. Replace it with an ordinary space.`;
+}
+
+
+/***/ }),
+
+/***/ 18062:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FX: () => (/* binding */ awaitsCredential),
+/* harmony export */   Lq: () => (/* binding */ credentialIn),
+/* harmony export */   Wm: () => (/* binding */ withoutAssignedValue),
+/* harmony export */   Wr: () => (/* binding */ credentialsIn),
+/* harmony export */   mB: () => (/* binding */ hasCredential)
+/* harmony export */ });
+/* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
+/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17969);
+
+
+const LEAD = new RegExp(`${_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
+const ASSIGNED = new RegExp(`(=|${_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[:\\s]).+`, 'is');
+function awaitsCredential(line) {
+    return line.endsWith('=') && _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDS_LIKE_CREDENTIAL */ .Z.test(line.slice(0, -1));
+}
+function credentialIn(text) {
+    const lead = LEAD.exec(text);
+    return lead === null ? '' : text.slice(lead.index + lead[0].length).trim();
+}
+function hasCredential(value) {
+    if (typeof value === 'string')
+        return credentialIn(value.replace(/\{\{[\w\s.|()]*\}\}/g, '')) !== '';
+    if (typeof value !== 'object' || value === null)
+        return false;
+    return Object.entries(value).some(([key, item]) => (0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isCredentialName */ .hN)(key) || hasCredential(key) || hasCredential(item));
+}
+function credentialsIn(name, value) {
+    if ((0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name))
+        return (0,_value_js__WEBPACK_IMPORTED_MODULE_1__/* .textsIn */ .Ej)(value);
+    if (typeof value === 'string')
+        return hasCredential(value) ? (0,_value_js__WEBPACK_IMPORTED_MODULE_1__/* .textsIn */ .Ej)(value) : [];
+    if (typeof value !== 'object' || value === null || value instanceof _value_js__WEBPACK_IMPORTED_MODULE_1__/* .Vaulted */ .CT)
+        return [];
+    return Object.entries(value).flatMap(([key, item]) => credentialsIn(key, item));
+}
+function withoutAssignedValue(name) {
+    return name.replace(ASSIGNED, '$1…');
+}
+
+
+/***/ }),
+
+/***/ 28771:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   HL: () => (/* binding */ exportPathOf),
+/* harmony export */   Kh: () => (/* binding */ isScript),
+/* harmony export */   Q: () => (/* binding */ isDynamic),
+/* harmony export */   Vt: () => (/* binding */ computeExportChecksum),
+/* harmony export */   c1: () => (/* binding */ exportCommand),
+/* harmony export */   gG: () => (/* binding */ quoteExportCommand),
+/* harmony export */   jg: () => (/* binding */ exportedSource)
+/* harmony export */ });
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
+/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40906);
+/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68321);
+
+
+
+function exportPathOf(source) {
+    return source.replace(/[^/]*$/, '.$&.export.json');
+}
+function exportedSource(path) {
+    const [, folder, name] = /^((?:.*\/)?)\.([^/]+)\.export\.json$/.exec(path) ?? [];
+    return name === undefined ? null : folder + name;
+}
+function exportCommand(source) {
+    return `fleet-role export -i ${(0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)(source)}`;
+}
+function quoteExportCommand(source) {
+    return (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCommand */ .vL)(['fleet-role', 'export'], `"${exportCommand(source)}"`);
+}
+function isScript(text) {
+    return text.startsWith('#!');
+}
+function isDynamic(text) {
+    const topLevelIndent = /^( *)[^\s#%-]/m.exec(text)?.[1] ?? '';
+    const isJson = /^\s*\{/.test(text);
+    const start = isJson ? String.raw `^\s*\{(?:[^{}]*,)?\s*` : `(?:^|\n) {${topLevelIndent.length}}`;
+    return isScript(text) || new RegExp(String.raw `${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text);
+}
+function computeExportChecksum(sources) {
+    const text = sources.map((each) => (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_2__/* .withLineFeeds */ .g)(each).trim()).join('\0');
+    let hash = 0x811c9dc5;
+    for (const byte of new TextEncoder().encode(text))
+        hash = Math.imul(hash ^ byte, 0x01000193);
+    return (hash >>> 0).toString(16).padStart(8, '0');
+}
+
+
+/***/ }),
+
+/***/ 66233:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   L: () => (/* binding */ expandHostPattern)
+/* harmony export */ });
+/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18062);
+/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24851);
+/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(17969);
+
+
+
+const MAX_HOSTS = 10_000;
+const RANGE = /\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]/;
+function expandHostPattern(pattern, line) {
+    const { name, port } = splitPort(pattern);
+    const names = expand(name, line);
+    const invalid = names.find((each) => each.length > 253 || /[\p{Cc}\p{Cf}\s{}[\],/]|^-|^\.*$/u.test(each));
+    if (invalid !== undefined) {
+        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_2__/* .show */ .WU)(invalid)} is not a valid host name. Write one name or address per line, without spaces, braces or slashes`;
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('bad-host-name', message, line);
+    }
+    return { names: names.map(_credentials_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutAssignedValue */ .Wm), port };
+}
+function splitPort(pattern) {
+    const bracketed = /^\[([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)\](?::([0-9]{1,5}))?$/.exec(pattern);
+    if (bracketed !== null && !RANGE.test(pattern))
+        return { name: bracketed[1] ?? '', port: toPort(bracketed[2]) };
+    const plain = /^((?:[^:[\]]|\[[^\]]*\])+):([0-9]{1,5})$/.exec(pattern);
+    return plain === null ? { name: pattern, port: null } : { name: plain[1] ?? '', port: toPort(plain[2]) };
+}
+function toPort(text) {
+    return text === undefined ? null : Number(text);
+}
+function expand(name, line) {
+    const range = RANGE.exec(name);
+    if (range === null)
+        return [name];
+    const [written, from = '', to = '', step = '1'] = range;
+    const items = expandRange(from, to, Number(step));
+    if (items === null) {
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('bad-range', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${written} is not a valid range. Use a form such as [1:9], [01:12] or [a:f]`, line);
+    }
+    const before = name.slice(0, range.index);
+    const rest = expand(name.slice(range.index + written.length), line);
+    if (items.length * rest.length > MAX_HOSTS) {
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_2__/* .show */ .WU)(name)} expands to more than 10,000 hosts. Use a smaller range`, line);
+    }
+    return items.flatMap((item) => rest.map((end) => before + item + end));
+}
+function expandRange(from, to, step) {
+    const isNumber = /^[0-9]/.test(from);
+    if (isNumber !== /^[0-9]/.test(to) || step < 1)
+        return null;
+    const [first, last] = isNumber ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
+    if (first > last || last - first > MAX_HOSTS * step)
+        return null;
+    const item = (at) => (isNumber ? String(at).padStart(from.length, '0') : String.fromCharCode(at));
+    return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, index) => item(first + index * step));
+}
+
+
+/***/ }),
+
+/***/ 68486:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ff: () => (/* binding */ INI_HEADER),
+/* harmony export */   uF: () => (/* binding */ isYamlInventory),
+/* harmony export */   w6: () => (/* binding */ addInventoryFile),
+/* harmony export */   zv: () => (/* binding */ addVariables)
+/* harmony export */ });
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
+/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38815);
+/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(18062);
+/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(28771);
+/* harmony import */ var _host_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66233);
+/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24851);
+/* harmony import */ var _sops_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25401);
+/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17969);
+/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5364);
+
+
+
+
+
+
+
+
+
+function addInventoryFile(file) {
+    const { path, text } = file;
+    if ((0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .isDynamic */ .Q)(text))
+        throw notExported(file);
+    const extension = extensionOf(path);
+    const isYaml = isYamlInventory(path, text);
+    if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
+        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `Ansible does not read YAML from a file with the extension ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(extension)}. Rename it to end in .yml`;
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, null);
+    }
+    if (isYaml)
+        new YamlInventory(file).read();
+    else
+        new IniInventory(file).read();
+}
+function notExported({ path, text }) {
+    const message = `a plan does not run inventory ${(0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .isScript */ .Kh)(text) ? 'scripts' : 'plugins'}. To save this one's hosts, groups and addresses, run ${(0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteExportCommand */ .gG)(path)}`;
+    return new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(message), 1);
+}
+function isYamlInventory(path, text) {
+    const first = /^[ \t]*[^\s#;].*/m.exec(text)?.[0] ?? '';
+    return YAML_EXTENSIONS.includes(extensionOf(path)) ? !INI_START.test(first) : YAML_START.test(first);
+}
+function extensionOf(path) {
+    return /(?<=[^/])\.[^./]*$/.exec(path)?.[0] ?? '';
+}
+const YAML_EXTENSIONS = ['.yml', '.yaml', '.json'];
+const YAML_START = /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/;
+const INI_START = /^\s*(?:\[[\w.:-]+\]\s*(?:#.*)?$|[\w.-]+\s+\w+=)/;
+const EXPORT_ROOT = /"children":\s*\[[^[\]]*"ungrouped"/;
+class YamlInventory {
+    #file;
+    #yaml;
+    #isExport = false;
+    constructor(file) {
+        this.#file = file;
+        this.#yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(file.text, file.budget);
+    }
+    read() {
+        const root = this.#yaml.root;
+        if (root === null)
+            return;
+        if (!(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(root))
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
+        const pairs = this.#yaml.pairs(root);
+        const plugin = pairs.find(({ key }) => key === 'plugin');
+        if (plugin !== undefined && (0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .exportedSource */ .jg)(this.#file.path) === null) {
+            const message = 'the key plugin makes this the configuration of a plugin. Write it first, as `plugin: NAME`';
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', message, plugin.line);
+        }
+        if (pairs.some(({ key, node }) => key === 'sops' && (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .hasCiphertext */ .LS)(this.#yaml.value(node)))) {
+            const message = 'Ansible cannot read an inventory that is encrypted with SOPS. Encrypt only files in group_vars and host_vars';
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', message, null);
+        }
+        const meta = pairs.find(({ key }) => key === '_meta');
+        this.#isExport = meta !== undefined || EXPORT_ROOT.test(this.#file.text);
+        for (const pair of pairs)
+            if (pair !== meta)
+                this.#group(pair);
+        if (meta !== undefined)
+            this.#hostVariables(meta);
+    }
+    #place(line) {
+        return { file: this.#file.path, line };
+    }
+    #group({ key, line, node }) {
+        const group = this.#file.groups.add((0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(key), this.#place(line));
+        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) && this.#isExport)
+            this.#hosts(group, node, line);
+        else if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node)) {
+            for (const section of this.#yaml.pairs(node))
+                this.#section(group, section);
+        }
+        else if (this.#yaml.value(node) !== null) {
+            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${key} ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) ? 'is a list, which Ansible ignores' : 'has a scalar value')}. Use a mapping with the key hosts, children or vars`;
+            this.#skip(group, { key, line, node }, message);
+        }
+        return group;
+    }
+    #skip(group, { key, line, node }, message) {
+        const entry = {
+            group: group.name,
+            names: [key, ...this.#yaml.namesIn(node)],
+            isScalar: (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isScalar */ .jn)(node) && node.value !== null,
+        };
+        this.#file.report(new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, line), entry);
+    }
+    #section(group, { key, line, node }) {
+        if ((key === 'hosts' || key === 'children') && (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) && !this.#isExport) {
+            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${group.name} has a list under ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(key)}, so Ansible rejects the file. Write each entry as \`name:\` without a dash`;
+            this.#file.report(new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, line));
+            if (node.items.some(yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh))
+                return;
+        }
+        if (key === 'vars')
+            this.#variables(group.variables, node, line);
+        else if (key === 'hosts')
+            this.#hosts(group, node, line);
+        else if (key === 'children') {
+            for (const child of this.#entries(group, node, line)) {
+                this.#file.groups.addChild(group, (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(child.key), this.#place(child.line));
+                this.#group(child);
+            }
+        }
+        else {
+            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
+            this.#skip(group, { key, line, node }, message);
+        }
+    }
+    #hosts(group, node, line) {
+        for (const host of this.#entries(group, node, line)) {
+            if (host.node !== null && !(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(host.node) && this.#yaml.value(host.node) !== null) {
+                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, host.line);
+            }
+            const { names, port } = (0,_host_names_js__WEBPACK_IMPORTED_MODULE_4__/* .expandHostPattern */ .L)(host.key, host.line);
+            this.#file.budget.spend(names.length, host.line);
+            for (const name of names) {
+                const location = this.#place(host.line);
+                const variables = this.#file.groups.addHost(group, name, location);
+                if (port !== null)
+                    variables.set('ansible_port', { value: port, ...location });
+                this.#variables(variables, host.node, host.line);
+            }
+        }
+    }
+    #entries(group, node, line) {
+        const onRepeat = (error, ...pairs) => {
+            const names = pairs.flatMap((pair) => [pair.key, ...this.#yaml.namesIn(pair.node)]);
+            this.#file.report(error, { group: group.name, names, isScalar: false });
+        };
+        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node))
+            return this.#yaml.pairs(node, onRepeat);
+        const value = this.#yaml.value(node);
+        if (value === null)
+            return [];
+        const names = Array.isArray(value) ? value : [value];
+        return names.map((name) => ({
+            key: typeof name === 'object' ? (0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(name) : String(name),
+            line: (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) ? line : this.#yaml.lineOf(node),
+            node: null,
+        }));
+    }
+    #variables(into, node, line) {
+        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node))
+            addVariables(into, this.#yaml, node, this.#file.path);
+        else if (this.#yaml.value(node) !== null) {
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'variables must be a mapping. Use `name: value` lines', line);
+        }
+    }
+    #hostVariables({ node }) {
+        const hosts = (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node) ? this.#yaml.pairs(node).find(({ key }) => key === 'hostvars') : undefined;
+        for (const host of (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(hosts?.node) ? this.#yaml.pairs(hosts.node) : []) {
+            const known = this.#file.groups.hosts.get(host.key);
+            if (known !== undefined)
+                this.#variables(known, host.node, host.line);
+        }
+    }
+}
+function addVariables(into, yaml, node, file) {
+    const repetitions = new Map();
+    for (const { key, line, node: written } of yaml.pairs(node, (error, { key }) => repetitions.set(key, error))) {
+        const value = yaml.value(written, (error) => repetitions.set(key, error));
+        const repetition = repetitions.get(key);
+        into.set(key, repetition === undefined ? { value, file, line } : { value, file, line, repetition });
+    }
+}
+const INI_HEADER = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/;
+const MAX_LINE_LENGTH = 65_536;
+class IniInventory {
+    #file;
+    constructor(file) {
+        this.#file = file;
+    }
+    read() {
+        const { groups, path, text, budget } = this.#file;
+        let group = null;
+        let section = 'hosts';
+        const declared = new Set();
+        const referenced = new Map();
+        const lines = text.split('\n');
+        for (const [index, written] of lines.entries()) {
+            const line = index + 1;
+            const content = written.trim();
+            if (content === '' || /^[#;]/.test(content))
+                continue;
+            budget.spend(1, line);
+            if (content.length > MAX_LINE_LENGTH) {
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', 'the line has more than 65,536 characters. Use a variables file', line);
+            }
+            if (continuesCredential(lines[index - 1] ?? '', written))
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the line seems to be the value that the previous line lacks. Join the two lines', line);
+            const location = { file: path, line };
+            const header = INI_HEADER.exec(content);
+            if (header !== null) {
+                const name = header[1];
+                section = header[2] ?? 'hosts';
+                if (section !== 'vars')
+                    declared.add(name);
+                else if (groups.get(name) === undefined)
+                    referenced.set(name, line);
+                group = groups.add(name, location);
+            }
+            else if (content.startsWith('[') && content.endsWith(']')) {
+                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
+                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, line);
+            }
+            else if (section === 'children' && group !== null) {
+                const child = (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(content.replace(/\s*#.*$/, ''));
+                if (groups.get(child) === undefined)
+                    referenced.set(child, line);
+                groups.addChild(group, child, location);
+                groups.add(child, location);
+            }
+            else if (section === 'vars' && group !== null) {
+                const [name, value] = this.#assignment(content, line);
+                group.variables.set(name, { value: literal(value), ...location });
+            }
+            else
+                this.#host(group ?? groups.add('ungrouped', location), content, location);
+        }
+        const undeclared = [...referenced].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
+        if (undeclared !== undefined) {
+            const [name, line] = undeclared;
+            const message = name.includes('=')
+                ? (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `a variable is listed as a child group. Move it to a [group:vars] section`
+                : (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('undefined-group', message, line);
+        }
+    }
+    #host(group, content, location) {
+        const line = location.line ?? 0;
+        const [pattern = '', ...rest] = this.#words(content, line);
+        const { names, port } = (0,_host_names_js__WEBPACK_IMPORTED_MODULE_4__/* .expandHostPattern */ .L)(pattern, line);
+        const assignments = rest.map((word) => this.#assignment(word, line));
+        this.#file.budget.spend(names.length * (1 + rest.length), line);
+        for (const name of names) {
+            const variables = this.#file.groups.addHost(group, name, location);
+            if (port !== null)
+                variables.set('ansible_port', { value: port, ...location });
+            for (const [variable, value] of assignments)
+                variables.set(variable, { value: literal(value), ...location });
+        }
+    }
+    #words(content, line) {
+        const code = /^(?:[^#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*/s.exec(content)?.[0] ?? '';
+        try {
+            return (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .split */ .lD)(content[code.length] === '#' ? code : content);
+        }
+        catch {
+            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the line has an unclosed quote or a trailing backslash. Close the quote or remove the backslash', line);
+        }
+    }
+    #assignment(word, line) {
+        const equals = word.indexOf('=');
+        if (equals > 0)
+            return [word.slice(0, equals).trim(), word.slice(equals + 1).trim()];
+        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
+        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, line);
+    }
+}
+function continuesCredential(previous, line) {
+    return !/^\s*[#;]/.test(previous) && (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .awaitsCredential */ .FX)(previous.trim()) && line.search(/\S/) > previous.search(/\S/);
+}
+function literal(written) {
+    const text = /^(True|False|None|0|[1-9]\d*|'[^']*'|"[^"]*"|\[[^#]*\])\s*#/.exec(written)?.[1] ?? written;
+    if (/^[+-]?(?:0|[1-9][0-9]{0,14})$/.test(text))
+        return Number(text);
+    if (text === 'True' || text === 'False')
+        return text === 'True';
+    if (text === 'None')
+        return null;
+    const quoted = /^(['"])(.*)\1$/s.exec(text);
+    if (quoted !== null && !quoted[2]?.includes(quoted[1]))
+        return quoted[2];
+    if (!/^\[.*\]$/s.test(text))
+        return text;
+    const items = text.slice(1, -1).match(/\s*(?:"[^"]*"|'[^']*')?[^,]*/g) ?? [];
+    return items.map((item) => item.trim()).flatMap((item) => (item === '' ? [] : [literal(item)]));
+}
+
+
+/***/ }),
+
+/***/ 25532:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  r: () => (/* binding */ Inventory),
+  N: () => (/* binding */ isOwn)
+});
+
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/text/secret-names.js
+var secret_names = __webpack_require__(76938);
+// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
+var commit_reader = __webpack_require__(55383);
+// EXTERNAL MODULE: ./lib/inventory/credentials.js
+var credentials = __webpack_require__(18062);
+// EXTERNAL MODULE: ./lib/inventory/exports.js
+var inventory_exports = __webpack_require__(28771);
+// EXTERNAL MODULE: ./lib/inventory/quoting.js
+var quoting = __webpack_require__(24851);
+// EXTERNAL MODULE: ./lib/inventory/value.js
+var inventory_value = __webpack_require__(17969);
+;// CONCATENATED MODULE: ./lib/inventory/groups.js
+
+
+const MAX_GROUPS = 2000;
+const MAX_LINKS = 10_000;
+const MAX_HOSTS = 10_000;
+const MAX_DEPTH = 50;
+const MAX_CACHED_GROUPS = 16;
+class Groups {
+    #groups = new Map();
+    #parents = new Map();
+    #groupsByHost = new Map();
+    #namesCache = new Map();
+    #hostsCache = new Map();
+    #links = 0;
+    #depths = new Map();
+    hosts = new Map();
+    constructor() {
+        for (const name of ['all', 'ungrouped'])
+            this.add(name, { file: null, line: null });
+    }
+    add(name, location) {
+        const known = this.#groups.get(name);
+        if (known !== undefined)
+            return known;
+        checkLimit(MAX_GROUPS, this.#groups.size, 'groups', location);
+        const group = { name, location, hosts: new Map(), children: new Map(), variables: new Map() };
+        this.#groups.set(name, group);
+        return group;
+    }
+    addChild(group, child, location) {
+        if (child === 'all')
+            throw new inventory_value/* InventoryParseError */.sp('group-loop', 'the group "all" cannot be a child group. Remove this entry', location.line);
+        checkLimit(MAX_LINKS, this.#links++, 'child group entries', location);
+        if (!group.children.has(child))
+            group.children.set(child, location);
+        if (group.name !== 'all')
+            addTo(this.#parents, child, group.name);
+    }
+    addHost(group, name, location) {
+        if (!group.hosts.has(name))
+            group.hosts.set(name, location);
+        addTo(this.#groupsByHost, name, group.name);
+        const known = this.hosts.get(name);
+        if (known !== undefined)
+            return known;
+        checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', location);
+        const variables = new Map();
+        this.hosts.set(name, variables);
+        return variables;
+    }
+    get(name) {
+        return this.#groups.get(name);
+    }
+    get named() {
+        return [...this.#groups.values()].slice(2);
+    }
+    directGroupsOf(host) {
+        return [...(this.#groupsByHost.get(host) ?? [])];
+    }
+    hostsOf(name) {
+        const known = this.#hostsCache.get(name);
+        if (known !== undefined)
+            return known;
+        const hosts = new Map();
+        for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
+            for (const [host, location] of this.#groups.get(member)?.hosts ?? [])
+                if (!hosts.has(host))
+                    hosts.set(host, location);
+        }
+        if (this.#hostsCache.size >= MAX_CACHED_GROUPS)
+            this.#hostsCache.clear();
+        this.#hostsCache.set(name, hosts);
+        return hosts;
+    }
+    namesOf(name) {
+        const names = this.#namesCache.get(name) ?? [...this.hostsOf(name).keys()];
+        this.#namesCache.set(name, names);
+        return names;
+    }
+    ancestorsOf(name) {
+        return new Set(this.#traverse(name, (each) => this.#parents.get(each) ?? []).slice(1));
+    }
+    chainOf(host) {
+        const names = new Set(this.directGroupsOf(host).flatMap((direct) => [direct, ...this.ancestorsOf(direct)]));
+        names.delete('all');
+        const ranked = [...names].map((name) => {
+            const group = this.#groups.get(name);
+            const priority = Number(group.variables.get('ansible_group_priority')?.value ?? 1);
+            return { group, depth: this.#depths.get(name) ?? 0, priority };
+        });
+        ranked.sort((a, b) => a.depth - b.depth || a.priority - b.priority || (a.group.name < b.group.name ? -1 : 1));
+        return ranked.map(({ group }) => group);
+    }
+    finish() {
+        const depths = new Map();
+        const pendingParents = new Map([...this.#parents].map(([name, parents]) => [name, parents.size]));
+        const releaseChild = (name) => {
+            pendingParents.set(name, (pendingParents.get(name) ?? 0) - 1);
+            return pendingParents.get(name) === 0;
+        };
+        let level = [...this.#groups.keys()].filter((name) => !pendingParents.has(name));
+        for (let depth = 0; level.length > 0 && depth <= MAX_DEPTH; depth++) {
+            for (const name of level)
+                depths.set(name, depth);
+            level = level.flatMap((name) => [...(this.#groups.get(name)?.children.keys() ?? [])].filter(releaseChild));
+        }
+        this.#depths = depths;
+        const [deep] = level;
+        if (deep !== undefined) {
+            const message = `The group ${deep} is nested more than ${MAX_DEPTH} levels deep. Reduce the nesting.`;
+            return [{ code: 'too-big', message, ...this.#groups.get(deep).location, hosts: [] }];
+        }
+        return depths.size === this.#groups.size ? [] : [this.#cycleProblem(depths)];
+    }
+    #cycleProblem(depths) {
+        const above = (name) => [...(this.#parents.get(name) ?? [])].find((parent) => !depths.has(parent));
+        let child = [...this.#groups.keys()].find((name) => !depths.has(name));
+        for (const _ of this.#groups)
+            child = above(child);
+        const parent = above(child);
+        const location = this.#groups.get(parent)?.children.get(child);
+        const message = child === parent
+            ? `The group ${child} is its own child. Remove it from its children.`
+            : `The groups ${parent} and ${child} contain each other. Remove one of the two links.`;
+        return { code: 'group-loop', message, ...location, hosts: [] };
+    }
+    #childrenOf(name) {
+        const own = this.#groups.get(name)?.children.keys() ?? [];
+        if (name !== 'all')
+            return own;
+        return ['ungrouped', ...own, ...[...this.#groups.keys()].filter((each) => !this.#parents.has(each))];
+    }
+    #traverse(name, next) {
+        const found = new Set([name]);
+        for (const group of found)
+            for (const each of next(group))
+                found.add(each);
+        return [...found];
+    }
+}
+function checkLimit(limit, count, what, { line }) {
+    if (count < limit)
+        return;
+    throw new inventory_value/* InventoryParseError */.sp('too-big', (0,quoting/* ownWords */.I1)(`the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`), line);
+}
+function addTo(map, key, value) {
+    const values = map.get(key);
+    if (values === undefined)
+        map.set(key, new Set([value]));
+    else
+        values.add(value);
+}
+
+// EXTERNAL MODULE: ./lib/inventory/inventory-files.js
+var inventory_files = __webpack_require__(68486);
+// EXTERNAL MODULE: ./lib/inventory/sops.js
+var sops = __webpack_require__(25401);
+// EXTERNAL MODULE: ./lib/inventory/templates.js + 1 modules
+var templates = __webpack_require__(34554);
+// EXTERNAL MODULE: ./lib/inventory/paths.js
+var inventory_paths = __webpack_require__(15360);
+// EXTERNAL MODULE: ./lib/inventory/variables-files.js
+var variables_files = __webpack_require__(59531);
+;// CONCATENATED MODULE: ./lib/inventory/variable-layers.js
+
+
+class VariableLayers {
+    #groups;
+    #reader;
+    #folders;
+    #variablesFiles;
+    #byHost = new Map();
+    #byGroups = new Map();
+    constructor(groups, reader, folders) {
+        this.#groups = groups;
+        this.#reader = reader;
+        this.#folders = folders;
+        this.#variablesFiles = (0,variables_files/* variablesFiles */.f3)(reader.paths);
+    }
+    of(host) {
+        const known = this.#byHost.get(host);
+        if (known !== undefined)
+            return known;
+        const inherited = this.#inheritedBy(host);
+        const layers = [...this.ownOf(host), ...inherited];
+        this.#byHost.set(host, layers);
+        return layers;
+    }
+    ownOf(host) {
+        const variables = this.#groups.hosts.get(host) ?? new Map();
+        return [...this.#readFiles('host_vars', [host]), { source: `host ${host}`, group: null, variables, problem: null }];
+    }
+    #inheritedBy(host) {
+        const key = JSON.stringify(this.#groups.directGroupsOf(host));
+        const known = this.#byGroups.get(key);
+        if (known !== undefined)
+            return known;
+        const chain = this.#groups.chainOf(host);
+        const names = chain.map(({ name }) => name);
+        const inline = [this.#groups.get('all'), ...chain]
+            .reverse()
+            .map(({ name, variables }) => ({ source: `group ${name}`, group: name, variables, problem: null }));
+        const layers = [...this.#readFiles('group_vars', names), ...this.#readFiles('group_vars', ['all']), ...inline];
+        this.#byGroups.set(key, layers);
+        return layers;
+    }
+    #readFiles(kind, names) {
+        if (this.#variablesFiles.size === 0)
+            return [];
+        const paths = this.#folders.flatMap((folder) => {
+            const within = (0,inventory_paths/* joinPath */.uJ)(folder, kind);
+            const files = names.flatMap((name) => (this.#variablesFiles.get((0,inventory_paths/* joinPath */.uJ)(within, name)) ?? []).map((path) => ({ name, path })));
+            return files.sort((a, b) => Number((0,variables_files/* hasSopsName */.Tu)(a.path)) - Number((0,variables_files/* hasSopsName */.Tu)(b.path)));
+        });
+        return paths
+            .reverse()
+            .map(({ name, path }) => ({ ...this.#reader.variablesIn(path), group: kind === 'group_vars' ? name : null }));
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/inventory/inventory.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+function isOwn({ group }) {
+    return group === null;
+}
+const MAX_ERRORS = 50;
+const MAX_LOOKUPS = 20;
+const NO_VALUES = [];
+class Inventory {
+    groups = new Groups();
+    problems;
+    skipped = [];
+    exports = new Set();
+    confidential = new Map();
+    #sensitivities = new Set();
+    #reader;
+    #layers;
+    #values = new Map();
+    #repeated = new Map();
+    #isConfidential = new Map();
+    #defined;
+    #scope = {
+        variable: (host, name) => this.#resolveForTemplate(host, name),
+        group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
+        decrypt: (value) => this.#evaluate(value, ''),
+        hasHost: (name) => this.groups.hosts.has(name),
+        selected: (key) => {
+            if ((0,secret_names/* isCredentialName */.hN)(key))
+                this.#sensitivities.add('credential');
+        },
+        converted: (from, to) => {
+            const { secrets } = this.#reader;
+            const isSecret = [...secrets].some((secret) => secret !== '' && String(from).includes(secret));
+            if (isSecret && typeof to === 'string')
+                secrets.add(to);
+        },
+    };
+    constructor(paths, reader, playbookDir = null, tree = reader.paths) {
+        this.#reader = reader;
+        this.#layers = new VariableLayers(this.groups, reader, (0,variables_files/* variablesFolders */.Hy)(paths, tree, playbookDir));
+        this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
+        this.#keepSecrets();
+    }
+    #addFile(path, paths) {
+        const origin = (0,inventory_exports/* exportedSource */.jg)(path);
+        const isObsoleteExport = origin !== null && paths.includes(origin) && !this.exports.has(path);
+        if (isObsoleteExport)
+            return [];
+        const problems = [];
+        const report = (error, entry) => {
+            if (problems.length >= MAX_ERRORS)
+                throw error;
+            const problem = this.#reader.problemIn(path, error);
+            problems.push(problem);
+            if (entry !== undefined)
+                this.skipped.push({ ...entry, problem });
+        };
+        const fatal = this.#reader.read(path, (written, budget) => {
+            const text = (0,commit_reader/* isEncrypted */.p)(written) ? this.#reader.decryptedFile(path, written) : written;
+            if ((0,inventory_exports/* isDynamic */.Q)(text) && paths.includes((0,inventory_exports/* exportPathOf */.HL)(path)))
+                this.exports.add((0,inventory_exports/* exportPathOf */.HL)(path));
+            else
+                (0,inventory_files/* addInventoryFile */.w6)({ path, text, groups: this.groups, budget, report });
+        });
+        return fatal === null ? problems : [...problems, fatal];
+    }
+    #keepSecrets() {
+        const groupVariables = [this.groups.get('all'), this.groups.get('ungrouped'), ...this.groups.named].map((group) => group?.variables ?? new Map());
+        for (const variables of [...groupVariables, ...this.groups.hosts.values()])
+            this.#reader.keepSecrets(variables);
+    }
+    problemsOf(host) {
+        const layers = this.#layers.of(host);
+        const repeated = [...this.#repeated].filter(([, { layer }]) => layers.some(({ variables }) => variables === layer));
+        return [...layers.flatMap(({ problem }) => problem ?? []), ...repeated.map(([, { problem }]) => problem)];
+    }
+    get secrets() {
+        return this.#reader.secrets;
+    }
+    get credentials() {
+        return this.#reader.credentials;
+    }
+    get locked() {
+        return new Set([...this.#reader.locked.values()].filter(({ names }) => names === null).map(({ file }) => file));
+    }
+    lockedFilesOf(host) {
+        const layers = this.#layers.of(host);
+        const { locked } = this.#reader;
+        return locked.size === 0 ? [] : layers.flatMap(({ source }) => locked.get(source) ?? []);
+    }
+    namesOf(host) {
+        const names = new Set();
+        for (const { variables } of this.#layers.of(host))
+            for (const name of variables.keys())
+                names.add(name);
+        return [...names];
+    }
+    ownNamesOf(host) {
+        return new Set(this.#layers.ownOf(host).flatMap(({ variables }) => [...variables.keys()]));
+    }
+    defines(name) {
+        this.#defined ??= this.#allNames();
+        return this.#defined.has(name);
+    }
+    #allNames() {
+        const layers = new Set([...this.groups.hosts.keys()].flatMap((host) => this.#layers.of(host)));
+        return new Set([...layers].flatMap(({ variables }) => [...variables.keys()]));
+    }
+    valuesOf(host, name) {
+        if (!this.defines(name))
+            return NO_VALUES;
+        const values = [];
+        for (const { source, group, variables } of this.#layers.of(host)) {
+            const found = variables.get(name);
+            if (found === undefined)
+                continue;
+            const { value: written, file, line } = found;
+            values.push({ name, written, source, group, file, line, isConfidential: this.#checkConfidential(found) });
+            this.#recordRepetition(found, variables);
+        }
+        return values;
+    }
+    #checkConfidential(assignment) {
+        const known = this.#isConfidential.get(assignment);
+        if (known !== undefined)
+            return known;
+        const isConfidential = assignment.isDecrypted === true || (0,credentials/* hasCredential */.mB)(assignment.value);
+        this.#isConfidential.set(assignment, isConfidential);
+        return isConfidential;
+    }
+    #recordRepetition(assignment, layer) {
+        const { file, repetition } = assignment;
+        if (repetition === undefined || this.#repeated.has(assignment))
+            return;
+        this.#repeated.set(assignment, { layer, problem: this.#reader.problemIn(file ?? '', repetition) });
+    }
+    resolve(host, name) {
+        const variable = this.valuesOf(host, name)[0];
+        if (variable === undefined)
+            return null;
+        this.#sensitivities = new Set(variable.isConfidential ? ['confidential'] : []);
+        try {
+            const value = this.#evaluate(variable.written, host);
+            const isConfidential = this.#sensitivities.size > 0;
+            if (isConfidential)
+                this.#keepConfidential(name, value);
+            return { ...variable, kind: 'known', value, isConfidential };
+        }
+        catch (error) {
+            return { ...variable, kind: 'unresolved', ...this.#explainFailure(error) };
+        }
+    }
+    #explainFailure(error) {
+        if (error instanceof inventory_value/* InventoryParseError */.sp)
+            return { why: error.message, code: error.code, isLocked: error.code === 'vault-locked' };
+        const code = 'unresolved-template';
+        if (error instanceof RangeError)
+            return { why: 'is nested too deeply', code, isLocked: false };
+        if (!(error instanceof templates/* Unresolved */.UG))
+            throw error;
+        const why = error.wording.text(() => this.#sensitivities.size > 0);
+        const [lockedFile] = error instanceof templates/* Missing */.JR ? this.locked : [];
+        if (lockedFile === undefined)
+            return { why, code, isLocked: false };
+        const hint = `(it may be in ${lockedFile}, which requires the ${(0,option_names/* option */.uK)('vault-password')})`;
+        return { why: `${why} ${hint}`, code, isLocked: true };
+    }
+    #keepConfidential(variable, value) {
+        this.#reader.keepCredentials(variable, value);
+        if ((0,secret_names/* isCredentialName */.hN)(variable))
+            return;
+        const isCredential = this.#sensitivities.has('credential');
+        for (const text of (0,inventory_value/* textsIn */.Ej)(value))
+            if (isCredential || !this.confidential.has(text))
+                this.confidential.set(text, { text, variable, isCredential });
+    }
+    render(host, value) {
+        try {
+            return this.#evaluate(value, host);
+        }
+        catch (error) {
+            if (error instanceof inventory_value/* InventoryParseError */.sp || error instanceof templates/* Unresolved */.UG || error instanceof RangeError)
+                return undefined;
+            throw error;
+        }
+    }
+    renderPublic(host, value) {
+        this.#sensitivities = new Set();
+        const rendered = this.render(host, value);
+        return this.#sensitivities.size === 0 ? rendered : undefined;
+    }
+    inlineVaultOf(host, name) {
+        const origins = new Map();
+        let lookups = 0;
+        const scope = {
+            group: this.#scope.group,
+            hasHost: this.#scope.hasHost,
+            decrypt: (value) => value,
+            variable: (owner, variableName) => {
+                if (++lookups > MAX_LOOKUPS)
+                    throw new templates/* Unresolved */.UG('refers to too many variables');
+                const variable = this.valuesOf(owner, variableName)[0];
+                const written = variable?.written;
+                if (typeof written !== 'string' || !(0,templates/* isTemplate */.Fl)(written)) {
+                    if (variable !== undefined)
+                        origins.set(written, variable);
+                    return written;
+                }
+                return (0,templates/* resolveTemplate */.XZ)(written.replace(/\|\s*string\b/g, ''), owner, scope);
+            },
+        };
+        try {
+            const value = scope.variable(host, name);
+            if (!(value instanceof inventory_value/* Vaulted */.CT) || value instanceof sops/* SopsValue */.f6)
+                return null;
+            return origins.get(value) ?? [...origins.values()].at(-1) ?? null;
+        }
+        catch (error) {
+            if (error instanceof templates/* Unresolved */.UG || error instanceof RangeError)
+                return null;
+            throw error;
+        }
+    }
+    #resolveForTemplate(host, name) {
+        const variable = this.valuesOf(host, name)[0];
+        if (variable === undefined)
+            return undefined;
+        const key = `${host} ${name}`;
+        const known = this.#values.get(key);
+        if (known !== undefined) {
+            for (const each of known.sensitivities)
+                this.#sensitivities.add(each);
+            return known.value;
+        }
+        if (this.#values.has(key))
+            throw new templates/* Unresolved */.UG((0,quoting/* quoting */.yu) `uses ${name}, which refers to itself`);
+        this.#values.set(key, undefined);
+        const outer = this.#sensitivities;
+        this.#sensitivities = new Set();
+        if ((0,secret_names/* isCredentialName */.hN)(name))
+            this.#sensitivities.add('credential');
+        else if (variable.isConfidential)
+            this.#sensitivities.add('confidential');
+        try {
+            const value = this.#evaluate(variable.written, host);
+            this.#values.set(key, { value, sensitivities: this.#sensitivities });
+            return value;
+        }
+        catch (error) {
+            this.#values.delete(key);
+            throw error;
+        }
+        finally {
+            this.#sensitivities = new Set([...outer, ...this.#sensitivities]);
+        }
+    }
+    #evaluate(value, host) {
+        if (value instanceof sops/* SopsValue */.f6)
+            throw new inventory_value/* InventoryParseError */.sp('vault-locked', (0,quoting/* ownWords */.I1)(value.why), null);
+        if (value instanceof inventory_value/* Vaulted */.CT) {
+            this.#sensitivities.add('confidential');
+            return this.#reader.decrypted(value.envelope);
+        }
+        if (Array.isArray(value))
+            return value.map((item) => this.#evaluate(item, host));
+        return typeof value === 'string' && (0,templates/* isTemplate */.Fl)(value) ? (0,templates/* resolveTemplate */.XZ)(value, host, this.#scope) : value;
+    }
+}
+
+
+/***/ }),
+
+/***/ 68321:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   g: () => (/* binding */ withLineFeeds)
+/* harmony export */ });
+function withLineFeeds(text) {
+    return text.replace(/\r\n?/g, '\n');
+}
+
+
+/***/ }),
+
+/***/ 15360:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EY: () => (/* binding */ hasInventoryName),
+/* harmony export */   Fd: () => (/* binding */ normalizePath),
+/* harmony export */   I0: () => (/* binding */ HAS_INVENTORY_NAME),
+/* harmony export */   II: () => (/* binding */ isSmallFile),
+/* harmony export */   Le: () => (/* binding */ iniFilesIn),
+/* harmony export */   Q7: () => (/* binding */ withExports),
+/* harmony export */   iZ: () => (/* binding */ NOT_SEARCHED),
+/* harmony export */   nn: () => (/* binding */ hasExport),
+/* harmony export */   oW: () => (/* binding */ inventoryAt),
+/* harmony export */   tG: () => (/* binding */ isExample),
+/* harmony export */   uJ: () => (/* binding */ joinPath),
+/* harmony export */   yS: () => (/* binding */ folderOf)
+/* harmony export */ });
+/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28771);
+
+const MAX_FILE_BYTES = 1024 * 1024;
+const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
+const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
+const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
+const IGNORED_BY_ANSIBLE = /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
+function isExample(path) {
+    return EXAMPLE.test(path);
+}
+function hasInventoryName(path) {
+    return HAS_INVENTORY_NAME.test(path) && !NOT_SEARCHED.test(path);
+}
+function hasExport(entries, path) {
+    return entries.has((0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path));
+}
+function withExports(entries, paths) {
+    return paths.flatMap((path) => (hasExport(entries, path) ? [path, (0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path)] : path));
+}
+function inventoryAt(entries, path) {
+    const normal = normalizePath(path);
+    if (normal === null)
+        return null;
+    if (entries.has(normal))
+        return { path: normal, files: withExports(entries, [normal]) };
+    const within = normal === '' ? '' : `${normal}/`;
+    const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
+    const read = files.filter((file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file');
+    return read.length === 0 ? null : { path: normal, files: withExports(entries, read) };
+}
+function iniFilesIn(entries, { path, files }) {
+    if (entries.has(path))
+        return [];
+    const within = joinPath(path, '');
+    const isRead = (name) => !IGNORED_BY_ANSIBLE.test(name) && !/(?:^|\/)\./.test(name);
+    return [...entries.keys()].filter((file) => file.startsWith(within) &&
+        file.endsWith('.ini') &&
+        !files.includes(file) &&
+        isRead(file.slice(within.length, -4)));
+}
+function isSmallFile(entries, path) {
+    const entry = entries.get(path);
+    return entry?.type === 'file' && entry.size <= MAX_FILE_BYTES;
+}
+function joinPath(folder, name) {
+    return folder === '' ? name : `${folder}/${name}`;
+}
+function folderOf(path) {
+    return path.slice(0, Math.max(0, path.lastIndexOf('/')));
+}
+function normalizePath(path) {
+    if (/^[/~$]/.test(path))
+        return null;
+    const names = [];
+    for (const name of path.split('/')) {
+        if (name === '' || name === '.')
+            continue;
+        if (name !== '..')
+            names.push(name);
+        else if (names.pop() === undefined)
+            return null;
+    }
+    return names.join('/');
+}
+
+
+/***/ }),
+
+/***/ 25401:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LS: () => (/* binding */ hasCiphertext),
+/* harmony export */   SA: () => (/* binding */ lockValues),
+/* harmony export */   aI: () => (/* binding */ isSopsFile),
+/* harmony export */   f6: () => (/* binding */ SopsValue)
+/* harmony export */ });
+/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(17969);
+
+class SopsValue extends _value_js__WEBPACK_IMPORTED_MODULE_0__/* .Vaulted */ .CT {
+    why;
+    constructor(envelope, why) {
+        super(envelope);
+        this.why = why;
+    }
+}
+function isCiphertext(value) {
+    return typeof value === 'string' && value.startsWith('ENC[AES256_GCM,');
+}
+function hasCiphertext(value) {
+    return typeof value === 'object' && value !== null ? Object.values(value).some(hasCiphertext) : isCiphertext(value);
+}
+function isSopsFile(variables) {
+    return variables.has('sops') && [...variables.values()].some(({ value }) => hasCiphertext(value));
+}
+function lockValues(value, why) {
+    if (Array.isArray(value))
+        return value.map((item) => lockValues(item, why));
+    if ((0,_value_js__WEBPACK_IMPORTED_MODULE_0__/* .isValueMap */ .wj)(value))
+        return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, lockValues(item, why)]));
+    return isCiphertext(value) ? new SopsValue(value, why) : value;
+}
+
+
+/***/ }),
+
+/***/ 34554:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  JR: () => (/* binding */ Missing),
+  UG: () => (/* binding */ Unresolved),
+  Fl: () => (/* binding */ isTemplate),
+  XZ: () => (/* binding */ resolveTemplate)
+});
+
+;// CONCATENATED MODULE: ./lib/inventory/filters.js
+const CONVERSIONS = new Map(Object.entries({
+    string: toText,
+    lower: (value) => toText(value).toLowerCase(),
+    upper: (value) => toText(value).toUpperCase(),
+    bool: (value) => (value === null ? null : /^(?:yes|on|1|true)$/i.test(String(value))),
+    int: toInteger,
+}));
+function toText(value) {
+    if (typeof value === 'boolean')
+        return value ? 'True' : 'False';
+    return value === null ? 'None' : String(value);
+}
+function toInteger(value, fallback = 0) {
+    if (typeof value === 'boolean')
+        return Number(value);
+    const text = String(value)
+        .trim()
+        .replace(/(?<=\d)_(?=\d)/g, '');
+    return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? Math.trunc(Number(text)) : fallback;
+}
+
+// EXTERNAL MODULE: ./lib/inventory/quoting.js
+var quoting = __webpack_require__(24851);
+// EXTERNAL MODULE: ./lib/inventory/value.js
+var value = __webpack_require__(17969);
+;// CONCATENATED MODULE: ./lib/inventory/templates.js
+
+
+
+class Unresolved extends quoting/* InputError */.dz {
+}
+function isTemplate(text) {
+    return /\{[{%#]/.test(text);
+}
+function resolveTemplate(text, host, scope) {
+    if (text.length > MAX_LENGTH)
+        throw new Unresolved(TOO_LONG);
+    if (/\{[%#]/.test(text))
+        throw new Unresolved('contains a Jinja statement or comment');
+    const parts = text.split(/\{\{(.*?)\}\}/s);
+    const results = parts.map((part, index) => index % 2 === 0 ? part : requireDefined(new Expression(part, host, scope).evaluate()));
+    const [before, only, after] = results;
+    const isSingleExpression = parts.length === 3 && before === '' && /^\n?$/.test(String(after));
+    if (isSingleExpression)
+        return only;
+    const rendered = results.map(stringify).join('');
+    if (rendered.length > MAX_LENGTH)
+        throw new Unresolved(TOO_LONG);
+    return rendered;
+}
+const MAX_LENGTH = 10_000;
+const TOO_LONG = 'is longer than 10,000 characters';
+function stringify(value) {
+    if (value === null)
+        return '';
+    if (typeof value === 'boolean')
+        return value ? 'True' : 'False';
+    return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+class Missing extends Unresolved {
+    constructor(what) {
+        super((0,quoting/* quoting */.yu) `uses ${what}, which is not set`);
+    }
+}
+class Lookup {
+    item;
+    constructor(item) {
+        this.item = item;
+    }
+}
+function requireDefined(result) {
+    if (result instanceof Missing)
+        throw result;
+    if (result instanceof Lookup)
+        throw new Unresolved('uses groups or hostvars without selecting an item');
+    return result;
+}
+const TOKEN = /\s*(?:(?<name>[A-Za-z_]\w*)|(?<number>-?\d+)|'(?<singleQuoted>(?:[^'\\]|\\.)*)'|"(?<doubleQuoted>(?:[^"\\]|\\.)*)"|(?<symbol>[[\]().|,{}+~]))/y;
+class Expression {
+    #text;
+    #host;
+    #scope;
+    #position = 0;
+    constructor(text, host, scope) {
+        this.#text = text.trim();
+        this.#host = host;
+        this.#scope = scope;
+    }
+    evaluate() {
+        const result = this.#parseConditional();
+        if (this.#position < this.#text.length)
+            throw this.#unsupported();
+        return result;
+    }
+    #unsupported() {
+        return new Unresolved((0,quoting/* quoting */.yu) `uses ${(0,value/* show */.WU)(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`);
+    }
+    #peek() {
+        TOKEN.lastIndex = this.#position;
+        const match = TOKEN.exec(this.#text);
+        return match === null ? null : { ...match.groups, length: match[0].length };
+    }
+    #accept(text) {
+        const token = this.#peek();
+        if (token === null || (token.symbol ?? token.name) !== text)
+            return false;
+        this.#position += token.length;
+        return true;
+    }
+    #expect(symbol) {
+        if (!this.#accept(symbol))
+            throw this.#unsupported();
+    }
+    #parseConditional() {
+        const result = this.#parseListSum();
+        if (!this.#accept('if'))
+            return result;
+        const condition = this.#parseListSum();
+        this.#expect('else');
+        const otherwise = this.#parseConditional();
+        return isTruthy(requireDefined(condition)) ? result : otherwise;
+    }
+    #parseListSum() {
+        let result = this.#parseTextJoin();
+        while (this.#accept('+')) {
+            const [left, right] = [requireDefined(result), requireDefined(this.#parseTextJoin())];
+            if (!Array.isArray(left) || !Array.isArray(right))
+                throw new Unresolved('applies + to something other than lists');
+            result = [...left, ...right];
+        }
+        return result;
+    }
+    #parseTextJoin() {
+        const operands = [this.#parseFilters()];
+        while (this.#accept('~'))
+            operands.push(this.#parseFilters());
+        if (operands.length === 1)
+            return operands[0];
+        const missing = operands.find((each) => each instanceof Missing);
+        if (missing !== undefined)
+            return missing;
+        const values = operands.map(requireDefined);
+        if (values.some((each) => typeof each === 'object' && each !== null))
+            throw new Unresolved('applies ~ to a list or a mapping');
+        const text = values.map((each) => (each === null ? 'None' : stringify(each))).join('');
+        if (text.length > MAX_LENGTH)
+            throw new Unresolved(TOO_LONG);
+        return text;
+    }
+    #parseFilters() {
+        let result = this.#parseItemAccess();
+        for (;;) {
+            const start = this.#position;
+            if (!this.#accept('|'))
+                return result;
+            const name = this.#peek()?.name ?? '';
+            const convert = CONVERSIONS.get(name);
+            if (name !== 'default' && name !== 'd' && convert === undefined) {
+                this.#position = start;
+                throw this.#unsupported();
+            }
+            this.#expect(name);
+            result = convert === undefined ? this.#applyDefault(result) : this.#applyConversion(result, name, convert);
+        }
+    }
+    #applyDefault(input) {
+        const [fallback, replacesEmpty] = this.#parseArguments(['default_value', 'boolean']);
+        const isReplaced = input instanceof Missing || (replacesEmpty === true && !isTruthy(input));
+        return isReplaced ? (fallback ?? '') : input;
+    }
+    #applyConversion(input, name, convert) {
+        const [fallback] = this.#parseArguments(name === 'int' ? ['default'] : []);
+        const value = requireDefined(input);
+        if (typeof value === 'object' && value !== null)
+            throw new Unresolved((0,quoting/* quoting */.yu) `applies ${name} to a list or a mapping`);
+        const converted = convert(value, fallback === undefined ? undefined : requireDefined(fallback));
+        this.#scope.converted?.(value, converted);
+        return converted;
+    }
+    #parseArguments(names) {
+        const results = [];
+        if (!this.#accept('('))
+            return results;
+        while (!this.#accept(')')) {
+            if (results.length > 0)
+                this.#expect(',');
+            const [prefix = '', keyword] = /^\s*(\w+)\s*=/.exec(this.#text.slice(this.#position)) ?? [];
+            const index = keyword === undefined ? results.length : names.indexOf(keyword);
+            if (names[index] === undefined)
+                throw this.#unsupported();
+            this.#position += prefix.length;
+            results[index] = this.#parseTextJoin();
+        }
+        return results;
+    }
+    #parseList(end) {
+        const results = [];
+        while (!this.#accept(end)) {
+            if (results.length > 0)
+                this.#expect(',');
+            results.push(this.#parseTextJoin());
+        }
+        return results;
+    }
+    #parseItemAccess() {
+        let result = this.#parsePrimary();
+        for (;;) {
+            if (this.#accept('[')) {
+                const key = requireDefined(this.#parseFilters());
+                this.#expect(']');
+                result = this.#selectItem(result, key);
+            }
+            else if (this.#accept('.')) {
+                const token = this.#peek();
+                if (token === null || (token.name ?? token.number) === undefined)
+                    throw this.#unsupported();
+                this.#position += token.length;
+                result = this.#selectItem(result, token.name ?? Number(token.number));
+            }
+            else
+                return result instanceof value/* Vaulted */.CT ? this.#scope.decrypt(result) : result;
+        }
+    }
+    #parsePrimary() {
+        if (this.#accept('(')) {
+            const result = this.#parseConditional();
+            this.#expect(')');
+            return result;
+        }
+        if (this.#accept('['))
+            return this.#parseList(']').map(requireDefined);
+        if (this.#accept('{')) {
+            this.#expect('}');
+            return {};
+        }
+        const token = this.#peek();
+        if (token === null || token.symbol !== undefined)
+            throw this.#unsupported();
+        this.#position += token.length;
+        const { name, number, singleQuoted, doubleQuoted } = token;
+        if (number !== undefined)
+            return Number(number);
+        if (name === undefined)
+            return (singleQuoted ?? doubleQuoted ?? '').replace(/\\(.)/g, '$1');
+        if (/^[Tt]rue$|^[Ff]alse$/.test(name))
+            return /^t/i.test(name);
+        return /^[Nn]one$/.test(name) ? null : this.#lookUpName(name);
+    }
+    #lookUpName(name) {
+        const scope = this.#scope;
+        if (name === 'groups')
+            return new Lookup((group) => scope.group(group) ?? new Missing((0,quoting/* quoting */.yu) `the group ${group}`));
+        if (name === 'hostvars') {
+            return new Lookup((host) => scope.hasHost(host)
+                ? new Lookup((key) => this.#lookUpVariable(host, key))
+                : new Missing((0,quoting/* quoting */.yu) `the host ${host}`));
+        }
+        if (name === 'inventory_hostname')
+            return this.#host;
+        if (name === 'inventory_hostname_short')
+            return this.#host.replace(/\..*/, '');
+        const result = this.#lookUpVariable(this.#host, name);
+        if (result instanceof Missing && RUNTIME.test(name)) {
+            throw new Unresolved((0,quoting/* quoting */.yu) `uses ${name}, which has a value only while Ansible runs`);
+        }
+        return result;
+    }
+    #lookUpVariable(host, name) {
+        try {
+            const value = this.#scope.variable(host, name);
+            return value === undefined ? new Missing(host === this.#host ? name : `${name} of ${host}`) : value;
+        }
+        catch (error) {
+            if (error instanceof Missing)
+                return error;
+            throw error;
+        }
+    }
+    #selectItem(container, key) {
+        if (container instanceof Missing)
+            return container;
+        if (container instanceof Lookup)
+            return container.item(String(key));
+        if (Array.isArray(container) && typeof key === 'number')
+            return container.at(key) ?? new Missing((0,quoting/* quoting */.yu) `list item ${String(key)}`);
+        if ((0,value/* isValueMap */.wj)(container) && Object.hasOwn(container, String(key))) {
+            this.#scope.selected?.(String(key));
+            return container[String(key)];
+        }
+        return new Missing((0,quoting/* quoting */.yu) `the item ${(0,value/* show */.WU)(key)}`);
+    }
+}
+const RUNTIME = /^(?:ansible_(?!(?:host|port|user|connection|become|password|private_key_file|ssh_\w+)$)\w+|playbook_dir|inventory_(?:dir|file)|lookup|query|role_path)$/;
+function isTruthy(result) {
+    if (result instanceof value/* Vaulted */.CT || result instanceof Lookup)
+        return true;
+    if (typeof result === 'object' && result !== null)
+        return Object.keys(result).length > 0;
+    return Boolean(result);
+}
+
+
+/***/ }),
+
+/***/ 59531:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E$: () => (/* binding */ hostsOfTarget),
+/* harmony export */   Hy: () => (/* binding */ variablesFolders),
+/* harmony export */   Lp: () => (/* binding */ findHiddenFiles),
+/* harmony export */   Tu: () => (/* binding */ hasSopsName),
+/* harmony export */   XO: () => (/* binding */ otherVariablesFolders),
+/* harmony export */   Ym: () => (/* binding */ withoutIgnoredFiles),
+/* harmony export */   Z1: () => (/* binding */ EXTENSIONS),
+/* harmony export */   ap: () => (/* binding */ hasUpperCaseExtension),
+/* harmony export */   f3: () => (/* binding */ variablesFiles),
+/* harmony export */   fX: () => (/* binding */ linkedVariables),
+/* harmony export */   lG: () => (/* binding */ filesToRead)
+/* harmony export */ });
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15360);
+
+const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
+function filesToRead(entries, places, playbookDir = null) {
+    const paths = places.flatMap(({ files }) => files);
+    const all = [...entries.keys()];
+    const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
+    const isVariables = (path) => {
+        const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
+        return parts !== null && folders.has(parts[1] ?? '');
+    };
+    return [...new Set([...paths, ...all.filter(isVariables)])];
+}
+function otherVariablesFolders(entries, source) {
+    const all = [...entries.keys()];
+    const read = variablesFolders(source.files, all, null);
+    const besideInventories = new Set(all.filter((path) => HAS_INVENTORY_FILE_NAME.test(path)).map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS));
+    return [...foldersWithVariables(all)].filter((folder) => !read.includes(folder) &&
+        !besideInventories.has(folder) &&
+        !(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isExample */ .tG)(folder) &&
+        !_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .NOT_SEARCHED */ .iZ.test(`${folder}/`));
+}
+function foldersWithVariables(all) {
+    return new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
+}
+function linkedVariables(entries, inventory, playbookDir = null) {
+    const folders = new Set([...inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS), playbookDir]);
+    return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has((0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path)));
+}
+const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
+function containsPlaybook(folder, all, inventory) {
+    return all.some((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path) === folder && /\.ya?ml$/.test(path) && !inventory.includes(path) && !NOT_PLAYBOOK.test(path));
+}
+function playbookFoldersAbove(folder) {
+    const names = folder === '' ? [] : folder.split('/');
+    const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
+    return parents.flatMap((parent) => [(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .joinPath */ .uJ)(parent, 'playbooks'), parent]);
+}
+function variablesFolders(inventory, all, playbookDir) {
+    const own = [...new Set(inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS))];
+    if (playbookDir !== null)
+        return [...own.filter((folder) => folder !== playbookDir), playbookDir];
+    const withVariables = foldersWithVariables(all);
+    const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
+    return [...new Set([...own, ...detected])];
+}
+function detectPlaybookFolder(folder, withVariables, all, inventory) {
+    const hasPlaybook = (each) => containsPlaybook(each, all, inventory);
+    const hasPlaybooksFolder = (each) => all.some((path) => path.startsWith(`${(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .joinPath */ .uJ)(each, 'playbooks')}/`));
+    const hasOtherYaml = (each) => all.some((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path) === each && /\.ya?ml$/.test(path) && !inventory.includes(path));
+    const candidates = playbookFoldersAbove(folder);
+    return candidates.find((candidate, index) => {
+        if (!withVariables.has(candidate))
+            return false;
+        if (hasPlaybooksFolder(candidate) && !hasOtherYaml(candidate))
+            return false;
+        return hasPlaybook(candidate) || !candidates.slice(index + 1).some(hasPlaybook);
+    });
+}
+function variablesFiles(paths) {
+    return new Map([...groupByTarget(paths)].map(([target, own]) => [target, selectReadFiles(own)]));
+}
+function findHiddenFiles(paths) {
+    return [...groupByTarget(paths)].flatMap(([target, own]) => {
+        const [first, ...others] = EXTENSIONS.flatMap((each) => own.find(({ extension }) => extension === each) ?? []);
+        if (first === undefined)
+            return [];
+        const hiddenBy = first.within === '' ? first.path : `${target}${first.extension}/`;
+        return others.map(({ path }) => ({ file: path, target, hiddenBy }));
+    });
+}
+function hostsOfTarget(target, groups) {
+    const [kind, name = ''] = target.split('/').slice(-2);
+    if (kind === 'host_vars')
+        return groups.hosts.has(name) ? [name] : [];
+    return groups.get(name) === undefined ? [] : groups.namesOf(name);
+}
+function withoutIgnoredFiles(paths, groups) {
+    const applying = [...variablesFiles(paths)].filter(([target]) => hostsOfTarget(target, groups).length > 0);
+    const read = new Set(applying.flatMap(([, files]) => files));
+    const contested = new Set(findHiddenFiles(paths).map(({ target }) => target));
+    return paths.filter((path) => {
+        const target = VARIABLES_FILE.exec(path)?.[1];
+        return target === undefined || read.has(path) || contested.has(target);
+    });
+}
+function groupByTarget(paths) {
+    const files = [...paths].sort().flatMap((path) => {
+        const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
+        return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
+    });
+    return Map.groupBy(files, ({ target }) => target);
+}
+function selectReadFiles(files) {
+    const withFirstExtension = (extensions) => {
+        const first = extensions.find((each) => files.some(({ extension }) => extension === each));
+        return files
+            .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
+            .map(({ path }) => path);
+    };
+    const builtIn = withFirstExtension(EXTENSIONS);
+    return [
+        ...builtIn.filter((path) => !hasSopsName(path)),
+        ...withFirstExtension(SOPS_EXTENSIONS),
+        ...builtIn.filter(hasSopsName),
+    ];
+}
+const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
+const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;
+const EXTENSIONS = ['', '.yml', '.yaml', '.json'];
+const SOPS_EXTENSIONS = ['.sops.yaml', '.sops.yml', '.sops.json'];
+function hasSopsName(path) {
+    return SOPS_EXTENSIONS.some((extension) => path.endsWith(extension));
+}
+function hasUpperCaseExtension(path) {
+    return VARIABLES_FILE.test(path) && /\.(?:ya?ml|json)$/i.test(path) && !/\.(?:ya?ml|json)$/.test(path);
+}
+
+
+/***/ }),
+
+/***/ 5364:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  Y: () => (/* binding */ Yaml),
+  $: () => (/* binding */ parseValue)
+});
+
+// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
+var dist = __webpack_require__(38815);
+// EXTERNAL MODULE: ./lib/inventory/quoting.js
+var quoting = __webpack_require__(24851);
+// EXTERNAL MODULE: ./lib/inventory/value.js
+var value = __webpack_require__(17969);
+;// CONCATENATED MODULE: ./lib/inventory/yaml-errors.js
+
+const QUOTE_IT = 'Put the value in single quotes';
+const TAG = `a value that starts with '!' is a YAML tag, and only !vault and !unsafe before text are supported. ${QUOTE_IT}`;
+const ANCHOR = `a value that starts with '&' or '*' is a YAML anchor or alias, which is not valid here. ${QUOTE_IT}`;
+const CAUSES = {
+    ALIAS_PROPS: ANCHOR,
+    BAD_ALIAS: ANCHOR,
+    BAD_COLLECTION_TYPE: TAG,
+    BAD_DIRECTIVE: "a line that starts with '%' is a YAML directive, and this one is not supported. Remove it",
+    BAD_DQ_ESCAPE: `a backslash in double quotes starts an escape sequence, and this one is not valid. ${QUOTE_IT}`,
+    BAD_INDENT: 'the indentation is wrong. Items of one mapping or list must start at the same column',
+    BAD_PROP_ORDER: "an anchor or a tag precedes a '-' or '?'. Move it after that character",
+    BAD_SCALAR_START: `a value starts with a character that YAML reserves. ${QUOTE_IT}`,
+    BLOCK_AS_IMPLICIT_KEY: "a second ':' is not allowed here. Put a value that contains ': ' in quotes",
+    BLOCK_IN_FLOW: 'an indented mapping or list is inside brackets. Close the bracket, or add the missing comma',
+    DUPLICATE_KEY: 'a key is defined twice. Remove one definition',
+    IMPOSSIBLE: 'the YAML cannot be parsed. Check the quotes and brackets',
+    KEY_OVER_1024_CHARS: 'a key is longer than 1,024 characters. Check for a missing line break',
+    MISSING_CHAR: "a ':', a comma, a closing bracket or a closing quote is missing",
+    MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected. Use `key: value` or `name:`",
+    MULTIPLE_ANCHORS: ANCHOR,
+    MULTIPLE_DOCS: "the file contains more than one YAML document. Remove this '---'",
+    MULTIPLE_TAGS: TAG,
+    NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}", and so does text with a comma or a brace',
+    RESOURCE_EXHAUSTION: 'the file is nested too deeply. Reduce the nesting',
+    TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
+    TAG_RESOLVE_FAILED: TAG,
+    UNEXPECTED_TOKEN: "YAML does not expect this text here. Check the indentation, and put a value that starts with punctuation, such as '|' or '{', in quotes",
+};
+function describeYamlError({ code, message = '', }) {
+    const bracket = code === 'BAD_INDENT' ? /end with a ([\]}])$/.exec(message)?.[1] : undefined;
+    if (bracket !== undefined)
+        return (0,quoting/* ownWords */.I1)(`a value that starts with a bracket must be indented and end with a ${bracket}. If it is text, put it in quotes`);
+    return (0,quoting/* ownWords */.I1)(CAUSES[code]);
+}
+
+;// CONCATENATED MODULE: ./lib/inventory/yaml.js
+
+
+
+
+function reject(error) {
+    throw error;
+}
+function unwrap(map) {
+    const { __ansible_unsafe: unsafe, __ansible_vault: vault } = map;
+    if (typeof unsafe === 'string')
+        return unsafe;
+    return typeof vault === 'string' ? new value/* Vaulted */.CT(vault) : map;
+}
+const YES_AND_NO = {
+    tag: 'tag:yaml.org,2002:bool',
+    default: true,
+    test: /^(?:yes|Yes|YES|on|On|ON|no|No|NO|off|Off|OFF)$/,
+    resolve: (text) => /^(?:yes|on)$/i.test(text),
+};
+const VAULT = { tag: '!vault', resolve: (text) => new value/* Vaulted */.CT(text) };
+const UNSAFE = { tag: '!unsafe', resolve: (text) => text };
+class Yaml {
+    root;
+    #lines = new dist/* LineCounter */.HN();
+    #targets = new Map();
+    #budget;
+    constructor(text, budget) {
+        this.#budget = budget;
+        const composer = new dist/* Composer */.Dk({
+            schema: 'core',
+            customTags: (tags) => [YES_AND_NO, VAULT, UNSAFE, ...tags],
+            stringKeys: true,
+            uniqueKeys: false,
+        });
+        const [first, second] = composer.compose(this.#parse(text), true, text.length);
+        const document = first;
+        const error = [...document.errors, ...document.warnings][0];
+        if (error !== undefined) {
+            if (/call stack/.test(error.message))
+                throw new RangeError(error.message);
+            const [begin, end] = error.pos;
+            const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
+            throw new value/* InventoryParseError */.sp('bad-syntax', describeYamlError(error), line);
+        }
+        if (second !== undefined) {
+            const message = describeYamlError({ code: 'MULTIPLE_DOCS' });
+            throw new value/* InventoryParseError */.sp('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
+        }
+        if (text.includes('*'))
+            this.#resolveAliases(document);
+        const root = this.#follow(document.contents);
+        this.root = (0,dist/* isScalar */.jn)(root) && root.value === null ? null : root;
+    }
+    *#parse(text) {
+        const parser = new dist/* Parser */.iX(this.#lines.addNewLine);
+        this.#lines.addNewLine(0);
+        for (const token of new dist/* Lexer */.JG().lex(text)) {
+            this.#budget.spend(1, null);
+            yield* parser.next(token);
+        }
+        yield* parser.end();
+    }
+    #resolveAliases(document) {
+        const anchors = new Map();
+        (0,dist/* visit */.YR)(document, {
+            Value: (_, node) => {
+                if (node.anchor !== undefined)
+                    anchors.set(node.anchor, node);
+            },
+            Alias: (_, alias) => {
+                const target = anchors.get(alias.source);
+                if (target === undefined)
+                    throw new value/* InventoryParseError */.sp('bad-syntax', describeYamlError({ code: 'BAD_ALIAS' }), this.lineOf(alias));
+                this.#targets.set(alias, target);
+            },
+        });
+    }
+    pairs(mapping, onRepeat = reject) {
+        const merged = new Map();
+        const own = new Map();
+        this.#budget.spend(mapping.items.length, this.lineOf(mapping));
+        for (const item of mapping.items) {
+            const written = this.#follow(item.key);
+            const line = this.lineOf(item.key);
+            if (!(0,dist/* isScalar */.jn)(written))
+                throw new value/* InventoryParseError */.sp('bad-syntax', 'a key must be a string. Put it in quotes', line);
+            const key = String(written.value);
+            const node = this.#follow(item.value);
+            const first = own.get(key);
+            if (first !== undefined) {
+                const message = (0,quoting/* quoting */.yu) `the key ${(0,value/* show */.WU)(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
+                onRepeat(new value/* InventoryParseError */.sp('duplicate-key', message, line), first, { key, line, node });
+            }
+            if (key !== '<<')
+                own.set(key, { key, line, node });
+            else
+                for (const pair of this.#mergedFrom(node))
+                    if (!merged.has(pair.key))
+                        merged.set(pair.key, pair);
+        }
+        return [...(merged.size === 0 ? own : new Map([...merged, ...own])).values()];
+    }
+    #mergedFrom(node) {
+        const from = (0,dist/* isSeq */.oP)(node) ? node.items.map((item) => this.#follow(item)) : [node];
+        return from.flatMap((each) => ((0,dist/* isMap */.jh)(each) ? this.pairs(each) : []));
+    }
+    value(node, onRepeat = reject) {
+        if ((0,dist/* isMap */.jh)(node))
+            return unwrap(Object.fromEntries(this.pairs(node, onRepeat).map((pair) => [pair.key, this.value(pair.node, onRepeat)])));
+        if ((0,dist/* isSeq */.oP)(node)) {
+            this.#budget.spend(node.items.length, this.lineOf(node));
+            return node.items.map((item) => this.value(this.#follow(item), onRepeat));
+        }
+        return (0,dist/* isScalar */.jn)(node) ? (node.value ?? null) : null;
+    }
+    namesIn(root) {
+        const names = [];
+        const nodes = new Set([root]);
+        for (const node of nodes) {
+            for (const pair of (0,dist/* isMap */.jh)(node) ? this.pairs(node, () => { }) : []) {
+                names.push(pair.key);
+                nodes.add(pair.node);
+            }
+            for (const item of (0,dist/* isSeq */.oP)(node) ? node.items.map((each) => this.#follow(each)) : []) {
+                this.#budget.spend(1, null);
+                if ((0,dist/* isScalar */.jn)(item))
+                    names.push(String(item.value));
+                else
+                    nodes.add(item);
+            }
+        }
+        return names;
+    }
+    lineOf(node) {
+        return this.#lines.linePos(node?.range?.[0] ?? 0).line;
+    }
+    #follow(node) {
+        return (this.#targets.get(node) ?? node);
+    }
+}
+function parseValue(text) {
+    try {
+        const yaml = new Yaml(text, new value/* Budget */.__());
+        return yaml.value(yaml.root);
+    }
+    catch (error) {
+        if (error instanceof value/* InventoryParseError */.sp || error instanceof RangeError)
+            return undefined;
+        throw error;
+    }
+}
+
+
+/***/ }),
+
 /***/ 33378:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -1002,7 +3073,9 @@ function stopsIdleService(step) {
 /* harmony export */ });
 /* harmony import */ var _fleet_topology_assumptions_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79072);
 /* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(89441);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
+
 
 
 
@@ -1013,12 +3086,21 @@ function joinUrlNotes(facts) {
         return [];
     const variable = (0,_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .joinVariablesOf */ .p5)(first).address;
     if (observed.isLive)
-        return observedUrlNotes(facts, variable);
+        return [...staleEndpointNotes(facts), ...observedUrlNotes(facts, variable)];
     const isAdoption = desired.base?.isEnabled === false;
     if (!isAdoption)
         return droppedEndpointNotes(facts);
     const message = `Adoption can change join URLs. A working URL that names no inventory host is kept, unless ${variable} declares another. All others follow the inventory. A dry run lists each change.`;
     return [{ code: 'join-url', message, hosts: [] }];
+}
+function staleEndpointNotes({ state, joinUrls }) {
+    const { hosts, warnings } = state.desired.cluster;
+    const user = hosts.find(({ joinAddressVariable, serverUrl }) => joinAddressVariable && serverUrl === null);
+    const owner = joinUrls.targetOf(user?.joinUrl ?? '');
+    if (owner === undefined || owner.desiredRole === 'server' || warnings.some(({ code }) => code === 'endpoint'))
+        return [];
+    const message = `${user?.joinAddressVariable} leads to ${owner.name}, which is not declared as a server. Before your playbook runs, set it to a server's address or to an address that all servers share.`;
+    return [{ code: 'join-url', message, hosts: [owner.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE }];
 }
 function observedUrlNotes(facts, variable) {
     if (!facts.members.isApiUp)
@@ -1027,7 +3109,7 @@ function observedUrlNotes(facts, variable) {
     for (const [outcome, group] of Map.groupBy(facts.hosts, (host) => describeOutcome(facts, host, variable))) {
         if (outcome === null)
             continue;
-        notes.push({ code: 'join-url', message: `The join URL of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .listOf */ .c3)(group)} ${outcome}`, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOf */ .eZ)(group) });
+        notes.push({ code: 'join-url', message: `The join URL of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listOf */ .c3)(group)} ${outcome}`, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOf */ .eZ)(group) });
     }
     return notes;
 }
@@ -2096,6 +4178,8 @@ var etcd_members = __webpack_require__(82304);
 var host_facts = __webpack_require__(80921);
 // EXTERNAL MODULE: ./lib/fleet/addresses.js
 var addresses = __webpack_require__(59060);
+// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
+var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/fleet/join-urls.js
 var join_urls = __webpack_require__(88721);
 // EXTERNAL MODULE: ./lib/state/run-kind.js
@@ -2151,7 +4235,7 @@ function chooseJoinUrl(situation) {
         return declaredTarget;
     if (currentTarget !== undefined && staysJoinable(situation, currentTarget))
         return written;
-    if (startsFromDatastore(host))
+    if (startsFromDatastore(host) && (declaredTarget?.desiredRole ?? 'server') === 'server')
         return written;
     return findInterimServer(situation) ?? written;
 }
@@ -2227,6 +4311,7 @@ function findInterimServer(situation) {
 ;// CONCATENATED MODULE: ./lib/state/join-urls/endpoints.js
 
 
+
 class Endpoints {
     #facts;
     #lasting = new Map();
@@ -2259,32 +4344,58 @@ class Endpoints {
         const namedHost = this.#findHostCalled(name);
         if (namedHost !== undefined)
             return staysServer(namedHost) && this.answers(url) === true;
+        if (state.desired.cluster.lostHosts?.some((lost) => `${name}.`.startsWith(`${lost}.`)))
+            return false;
         const [namedNode, ...otherNodes] = [...(members.nodes ?? [])]
             .filter(([node, { addresses }]) => `${name}.`.startsWith(`${node}.`) || addresses?.includes(name))
             .map(([node]) => node);
         if (namedNode !== undefined && otherNodes.length === 0) {
             return hosts.some((host) => host.host.nodeName === namedNode && staysServer(host));
         }
-        const addresses = state.observed.endpoints?.get(url)?.addresses ?? [];
-        const leadsToDepartingServer = (address) => {
-            const host = this.#findHostCalled(address) ?? this.#findOnlyHostReporting(address);
-            return host !== undefined && !staysServer(host) && (host.isMember || host.entry.before?.role === 'server');
-        };
-        return addresses.length === 0 || !addresses.every(leadsToDepartingServer);
+        const hostAt = (address) => this.#findHostCalled(address) ?? this.#findOnlyHostReporting(address);
+        return this.#findDepartingServerAt(url, hostAt) === undefined;
+    }
+    #findDepartingServerAt(url, hostAt) {
+        const hosts = (this.#facts.state.observed.endpoints?.get(url)?.addresses ?? []).map(hostAt);
+        return hosts.every((host) => host && !staysServer(host) && isOrWasMember(host)) ? hosts[0] : undefined;
+    }
+    findOwner(url, named) {
+        const { hosts, state } = this.#facts;
+        const name = (0,join_urls/* parseJoinUrl */.lg)(url)?.host ?? '';
+        const hostAt = (address) => this.#findMemberAt(address) ??
+            this.#findHostCalled(address) ??
+            hosts.find((host) => !host.isMember && host.node?.address === address);
+        const server = this.#findMemberAt(name) ?? ((0,host_aliases/* isIpAddress */.oX)(name) ? undefined : this.#findDepartingServerAt(url, hostAt));
+        if (server !== undefined || this.answers(url) === true)
+            return server;
+        const owner = hostAt(name) ?? named;
+        const mayBeProxy = !state.observed.isLive && owner?.desiredRole === 'agent' && !isOrWasMember(owner);
+        return mayBeProxy ? undefined : owner;
+    }
+    #findMemberAt(address) {
+        const { hosts, members } = this.#facts;
+        const [member, ...others] = members.all.filter(({ addresses }) => addresses.includes(address));
+        return member && others.length === 0 ? hosts.find(({ name }) => name === members.hostOf(member)) : undefined;
     }
     #findHostCalled(name) {
-        return this.#facts.hosts.find(({ host, entry: { before } }) => [host.name, host.nodeName, host.address, before?.address].some((each) => each?.toLowerCase() === name));
+        const { hosts } = this.#facts;
+        const owner = (0,host_aliases/* findHostAt */.jF)(hosts.map(({ host }) => host), name);
+        return hosts.find(({ host, entry }) => (owner ? host === owner : entry.before?.address.toLowerCase() === name));
     }
     #findOnlyHostReporting(address) {
         const reporting = this.#facts.hosts.filter(({ node }) => node?.addresses?.includes(address));
         return reporting.length === 1 ? reporting[0] : undefined;
     }
 }
+function isOrWasMember({ isMember, entry }) {
+    return isMember || entry.before?.role === 'server';
+}
 function staysServer(host) {
     return host.desiredRole === 'server' && !host.needsRejoin;
 }
 
 ;// CONCATENATED MODULE: ./lib/state/join-urls/current-urls.js
+
 
 
 
@@ -2353,13 +4464,30 @@ class JoinUrls {
         return target?.port === this.#apiPort ? target.host : null;
     }
     #hostByAlias(url) {
-        if (!this.#byAlias.has(url)) {
-            const address = this.#addressIn(url);
-            const owners = this.#hosts.filter((host) => address !== null && this.#hasAddress(host, address));
-            const named = this.#hosts.find((host) => this.#domainSuffix(host, url) !== null);
-            this.#byAlias.set(url, named ?? (owners.length === 1 ? owners[0] : undefined));
-        }
+        if (!this.#byAlias.has(url))
+            this.#byAlias.set(url, this.#resolveAlias(url));
         return this.#byAlias.get(url);
+    }
+    #resolveAlias(url) {
+        const address = this.#addressIn(url);
+        if (address === null)
+            return undefined;
+        const named = this.#hosts.find((host) => this.#domainSuffix(host, url) !== null);
+        if (this.#isDeclared(address))
+            return this.#endpoints.findOwner(url, named);
+        const owners = this.#hosts.filter((host) => this.#hasAddress(host, address));
+        return named ?? (owners.length === 1 ? owners[0] : undefined);
+    }
+    #isDeclared(address) {
+        const declares = (host) => Boolean(host?.joinAddressVariable) && (0,join_urls/* parseJoinUrl */.lg)(host?.joinUrl ?? '')?.host === address;
+        return this.#hosts.some(({ host, entry }) => declares(host) || declares(entry.before));
+    }
+    needsProbe(url) {
+        const target = this.targetOf(url);
+        if (target === undefined)
+            return true;
+        const isAgent = target.desiredRole === 'agent' && target.entry.before?.role !== 'server' && !target.isMember;
+        return isAgent && this.#hostAt(url) === undefined && this.#isDeclared(this.#addressIn(url) ?? '');
     }
     #hasAddress({ host, node, entry: { before } }, address) {
         if (!(0,addresses/* isAddressAssumed */.TE)(host))
@@ -2367,16 +4495,11 @@ class JoinUrls {
         const reported = [...(node?.addresses ?? []), ...(this.#members.memberOf(host)?.addresses ?? [])];
         if (reported.includes(address))
             return true;
-        const isIpAddress = /^[\d.]+$|:/.test(address);
-        const isGone = isIpAddress && reported.length > 0;
+        const isGone = (0,host_aliases/* isIpAddress */.oX)(address) && reported.length > 0;
         return before?.address.toLowerCase() === address && (0,addresses/* hasNewSshAddress */.z$)(before, host) && !isGone;
     }
-    #joinTarget({ host, current }) {
-        const url = current?.joinUrl ?? '';
-        const atAddress = this.#hostAt(url);
-        if (atAddress !== undefined)
-            return atAddress;
-        return (0,join_urls/* sameJoinUrl */.aU)(url, host.joinUrlFile ?? '') ? undefined : this.#hostByAlias(url);
+    #joinTarget({ current }) {
+        return this.targetOf(current?.joinUrl ?? '');
     }
     #domainSuffix({ host, entry }, url) {
         const name = (0,join_urls/* parseJoinUrl */.lg)(url)?.host ?? '';
@@ -2444,6 +4567,9 @@ class JoinUrls {
         const declared = this.undeclaredFor(host) ?? this.#declaredFor(host);
         const written = host.current?.joinUrl ?? '';
         const currentTarget = this.#joinTarget(host);
+        const declaredTarget = this.targetOf(declared);
+        const isNameRejected = mustJoinAsServer(host) && this.#certificate.has(declared) === false;
+        const isRejectedInRecovery = isNameRejected && this.#members.recoveries.pending.length > 0;
         const choice = chooseJoinUrl({
             hosts: this.#hosts,
             members: this.#members,
@@ -2451,13 +4577,15 @@ class JoinUrls {
             host,
             declared,
             written,
-            declaredTarget: this.#hostAt(declared),
+            declaredTarget,
             currentTarget,
             isEndpointDead: this.isDead(declared),
-            isNameRejected: mustJoinAsServer(host) && this.#certificate.has(declared) === false,
+            isNameRejected,
         });
         if (typeof choice === 'string')
             return choice;
+        if (choice === declaredTarget && this.#hostAt(declared) === undefined && !isRejectedInRecovery)
+            return declared;
         const usual = choice === currentTarget ? written : this.#urlOf(choice.host);
         return this.#needsNodeAddress(host, choice, usual) ? (this.atNodeAddress(choice) ?? usual) : usual;
     }
@@ -2968,7 +5096,9 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
 /* harmony export */ });
 /* harmony import */ var _fleet_diff_lost_hosts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(45212);
 
-function isDeclaredLost({ cluster, base }, { host }) {
+function isDeclaredLost({ cluster, base, isFirstApply }, { host }) {
+    if (isFirstApply && host.role === 'agent' && cluster.lostHosts?.includes(host.name))
+        return true;
     return base !== null && (0,_fleet_diff_lost_hosts_js__WEBPACK_IMPORTED_MODULE_0__/* .addsLostHost */ .XD)(base, cluster, host.name);
 }
 function isLostAndSilent({ desired, observed }, entry, member) {
@@ -3069,7 +5199,7 @@ function findSubstituteObservation(candidate) {
         return null;
     return { kind: 'unreachable', answersSsh: true, message, inspected: machine };
 }
-function isFailedServer({ state, members, mapping, entry }) {
+function isFailedServer({ state, members, mapping, entry, machine }) {
     if (members.nodes === null || members.untrustedReason !== null)
         return false;
     const nodeName = mapping.names.get(entry.host.name) ?? null;
@@ -3081,7 +5211,8 @@ function isFailedServer({ state, members, mapping, entry }) {
     const node = members.nodes.get(nodeName ?? '');
     if (node !== undefined)
         return node.hasServerMetadata;
-    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) && entry.host.role !== 'server';
+    const wasServer = entry.host.role === 'server' || (machine.roleFile ?? 'agent') !== 'agent';
+    const isLostAgent = (0,_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(state.desired, entry) && !wasServer;
     return entry.leaving && !isLostAgent;
 }
 function isOtherMachine({ state, members, mapping, entry, machine }) {
@@ -4065,6 +6196,32 @@ function isDriftCheck({ mode }) {
 
 function removeDirectory(path) {
     return (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.rm)(path, { recursive: true, force: true, maxRetries: 3 });
+}
+
+
+/***/ }),
+
+/***/ 76938:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Z: () => (/* binding */ ENDS_LIKE_CREDENTIAL),
+/* harmony export */   eh: () => (/* binding */ isSecretName),
+/* harmony export */   hN: () => (/* binding */ isCredentialName),
+/* harmony export */   sW: () => (/* binding */ CREDENTIAL_ENDING),
+/* harmony export */   vb: () => (/* binding */ MIN_SECRET_LENGTH)
+/* harmony export */ });
+const MIN_SECRET_LENGTH = 6;
+const CREDENTIAL_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
+const ENDS_LIKE_CREDENTIAL = new RegExp(`(?<!by|com)${CREDENTIAL_ENDING}$`, 'i');
+const CREDENTIAL_WITH_SUFFIX = /(?:^|_)(?:token|password|passwd)_(?!file|path|dir|location|host|address|url|port|user|auth)/i;
+const ENDS_IN_ABBREVIATION = /_pwd?$/i;
+const ENDS_IN_KEY_OR_AUTH = /.(?:key|auth)$/i;
+function isCredentialName(name) {
+    return ENDS_LIKE_CREDENTIAL.test(name) || CREDENTIAL_WITH_SUFFIX.test(name) || ENDS_IN_ABBREVIATION.test(name);
+}
+function isSecretName(name) {
+    return isCredentialName(name) || ENDS_IN_KEY_OR_AUTH.test(name);
 }
 
 

@@ -453,14 +453,17 @@ function manualEdit({ blockers, instructions }) {
         ...display_text('Then check it with "fleet-role plan".'),
     ];
 }
-function nothingToEdit({ from, to, cluster }) {
+function nothingToEdit(move) {
+    const { from, to, cluster } = move;
     const isLost = cluster.lostHosts?.includes(from);
     const canReturn = !isLost && hostIn(cluster, from) !== undefined;
     return display_text(`Nothing to edit: ${to} already replaces ${isLost ? 'the lost server ' : ''}${from} in the inventory.`, cluster.isEnabled
         ? 'If that is not applied yet, commit it, then merge it or run "fleet-role apply".'
-        : adviseAdoption(cluster), ...(canReturn ? [`For the opposite move, run ${(0,remedy/* quoteCommands */.PH)({ kind: 'move', host: to, to: from })}.`] : []));
+        : adviseAdoption(move), ...(canReturn ? [`For the opposite move, run ${(0,remedy/* quoteCommands */.PH)({ kind: 'move', host: to, to: from })}.`] : []));
 }
-function adviseAdoption({ name }) {
+function adviseAdoption({ cluster: { name }, isLost }) {
+    if (isLost)
+        return `fleet-role does not manage ${name} yet. "fleet-role init" must come first.`;
     return `fleet-role does not manage ${name} yet. "fleet-role init" and an adoption with the current roles must come first.`;
 }
 
@@ -468,6 +471,8 @@ function adviseAdoption({ name }) {
 var inventory_editor_draft = __webpack_require__(1833);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
+// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
+var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/fleet/join-urls.js
 var join_urls = __webpack_require__(88721);
 // EXTERNAL MODULE: ./lib/fleet/tools/tools.js
@@ -608,6 +613,7 @@ function describeRelocation(draft, { host, leaves, joins }, all) {
 
 
 
+
 const BOOTSTRAP = `${variables/* PREFIX */.H3}bootstrap`;
 function isFirstServerFlag(name) {
     return name === BOOTSTRAP || (0,group_names/* meansFirstServer */.MA)(name);
@@ -680,9 +686,12 @@ async function keepSurvivorFirst(draft, { to, first, cluster }) {
     const joins = misordered.map((group) => ({ group, after: first }));
     await relocate(draft, [{ host: to, leaves: misordered, joins }]);
 }
-async function repointEndpoint(draft, { from, first, cluster }) {
-    const newAddress = hostIn(draft.clusterOf(first), first)?.address ?? first;
-    const oldAddresses = [from, hostIn(cluster, from)?.address].map((each) => each?.toLowerCase());
+async function repointEndpoint(draft, move) {
+    const { from, first, cluster } = move;
+    const oldServer = hostIn(cluster, from);
+    if (oldServer === undefined)
+        return;
+    const aliases = (0,host_aliases/* listHostAliases */.XV)(oldServer).filter((alias) => (0,host_aliases/* findHostAt */.jF)(cluster.hosts, alias) === oldServer);
     const names = new Set(cluster.hosts.flatMap(({ joinAddressVariable }) => joinAddressVariable ?? []));
     for (const name of names) {
         for (const { name: host } of cluster.hosts) {
@@ -690,11 +699,13 @@ async function repointEndpoint(draft, { from, first, cluster }) {
             if (variable?.kind !== 'known' || typeof variable.value !== 'string')
                 continue;
             const url = (0,join_urls/* parseJoinUrl */.lg)(variable.value);
-            if (!oldAddresses.includes(url?.host ?? variable.value.toLowerCase()))
+            const oldAddress = url?.host ?? variable.value.toLowerCase();
+            if (!aliases.includes(oldAddress))
                 continue;
+            const newAddress = findMatchingAddress(draft, move, oldAddress);
             const isLiteral = variable.written === variable.value;
             const isHostAddress = url === null && name !== 'apiserver_endpoint';
-            if (isLiteral && isHostAddress && !variable.isConfidential) {
+            if (isLiteral && isHostAddress && !variable.isConfidential && newAddress !== undefined) {
                 await draft.replace(host, variable, newAddress);
                 continue;
             }
@@ -704,6 +715,15 @@ async function repointEndpoint(draft, { from, first, cluster }) {
             draft.instructions.push(`Point ${name} in ${variable.file} to ${first}, or to an address that all servers share.`);
         }
     }
+}
+function findMatchingAddress(draft, { from, first, cluster }, address) {
+    const [oldServer, survivor] = [hostIn(cluster, from), hostIn(draft.clusterOf(first), first)];
+    const [variable] = Object.entries(oldServer?.otherAddresses ?? {}).find(([, each]) => each === address) ?? [];
+    if (variable === undefined || oldServer?.address === address)
+        return survivor?.address ?? first;
+    return draft.after.inventory.resolve(first, variable)?.isConfidential
+        ? undefined
+        : survivor?.otherAddresses?.[variable];
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/move/group-changes.js
@@ -976,11 +996,12 @@ function nextCommands(draft, move, fleetBranch, applyCommand) {
     lines.push(applyCommand);
     return [...notes, commandBlock('Commit and apply:', lines)];
 }
-function adoptionCommands({ before, edits }, { cluster }, initCommand) {
+function adoptionCommands({ before, edits }, move, init) {
     const { checkout } = before;
     const written = edits.map(({ path }) => path);
-    const notes = display_text(`Wrote ${(0,lists/* formatList */.ki)(written)}. Do not commit this edit or run your playbook with it.`, adviseAdoption(cluster));
-    const afterwards = display_text('After the adoption, run this move again.');
+    const notes = display_text(`Wrote ${(0,lists/* formatList */.ki)(written)}. Do not commit this edit or run your playbook with it.`, adviseAdoption(move));
+    const initCommand = move.isLost ? `${init} --no-observe` : init;
+    const afterwards = display_text(`${move.isLost ? 'Before you merge or apply' : 'After the adoption'}, run this move again.`);
     const uncommitted = checkout.uncommitted();
     if (written.some((path) => uncommitted.has(path)))
         return [
@@ -1042,8 +1063,6 @@ function commandBlock(title, lines) {
     return { kind: 'preformatted', isCommand: true, title, lines };
 }
 
-// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
-var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/text/sentences.js
 var sentences = __webpack_require__(69549);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/search.js
@@ -1059,10 +1078,10 @@ const MAX_LINES = 3;
 const references_COMMENT = /(?:^\s*(?:;|\/\/|\{#|\/\*)|(?:^|\s)#).*/;
 const LOST_LIST = new RegExp(String.raw `${variables/* LOST_HOSTS */.jA}.*(?:\r?\n\s*[-#].*)*`, 'g');
 function referenceBlocks(draft, { from, cluster }, reported) {
-    const { checkout, inventory, source } = draft.before;
+    const { checkout, source } = draft.before;
     const host = hostIn(cluster, from);
     const otherHosts = cluster.hosts.filter((each) => each !== host);
-    const aliases = host === undefined ? [from.toLowerCase()] : (0,host_aliases/* listHostAliases */.X)(inventory, host, otherHosts);
+    const aliases = host === undefined ? [from.toLowerCase()] : (0,host_aliases/* listHostAliases */.XV)(host, otherHosts);
     const depthOf = (path) => path.split('/').length;
     const found = (0,inventory_editor_search/* trackedFilesWith */.s)(checkout, aliases)
         .filter((path) => !source.files.includes(path) && !reported.includes(path) && !isInHostVarsOf(from, path))
@@ -1093,7 +1112,7 @@ function describeMentions({ before, edits }, path, aliases) {
 }
 function linesNaming(text, aliases) {
     const lines = text.replace(LOST_LIST, (list) => list.replace(/[^\n]/g, '')).split('\n');
-    return lines.flatMap((line, index) => ((0,host_aliases/* mentions */.w)(line.replace(references_COMMENT, ''), aliases) ? index + 1 : []));
+    return lines.flatMap((line, index) => ((0,host_aliases/* mentions */.wy)(line.replace(references_COMMENT, ''), aliases) ? index + 1 : []));
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/move/move.js
@@ -1122,6 +1141,7 @@ function linesNaming(text, aliases) {
 const ADOPT_FIRST = [
     'Nothing was written. The last commit does not enable fleet-role, and the first apply cannot change roles. [adoption]',
     'Commit and apply the changes of "fleet-role init" first, as its steps say. Then run this move again.',
+    'Only if the old server is dead, add --lost instead, so that the first apply replaces it.',
 ];
 async function runMove(options, frontEnd, given, logger) {
     rejectUnsupportedOptions(options);
@@ -1171,7 +1191,7 @@ async function editInventory(session, request) {
         ...referenceBlocks(draft, move, showsPlan ? listFilesNamingFormerServer(report) : []),
     ];
     if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
-        const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move.cluster)];
+        const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
         showMasked(preview, display_text('This was a dry run. Nothing was written.', ...prerequisite));
         return 0;
     }

@@ -539,10 +539,10 @@ __webpack_require__.d(__webpack_exports__, {
 var apply_and_upgrade = __webpack_require__(38205);
 // EXTERNAL MODULE: ./lib/plan/outline/join-plans.js
 var join_plans = __webpack_require__(35549);
-// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 15 modules
-var run_checks = __webpack_require__(67941);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 128 modules
-var clients = __webpack_require__(95095);
+// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 14 modules
+var run_checks = __webpack_require__(47212);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
+var clients = __webpack_require__(21411);
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 // EXTERNAL MODULE: ./lib/commands/shared/measure-and-plan.js + 2 modules
@@ -668,7 +668,7 @@ function planOffline(context) {
 
 /***/ }),
 
-/***/ 95095:
+/***/ 21411:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -3719,9 +3719,14 @@ function parseProject(result) {
         dockerError: dockerProblem?.why ?? null,
         engine: dockerProblem?.engine,
         composeError: missingDirectory === undefined
-            ? firstLine(configError) || null
+            ? explainComposeError(configError)
             : `the project directory ${missingDirectory} does not exist`,
     };
+}
+function explainComposeError(output) {
+    if (/unknown flag: --project-name|'compose' is not a docker command|unknown command: docker compose/.test(output))
+        return 'Docker finds no Compose plugin. Install it, or link it into ~/.docker/cli-plugins, so that "docker compose version" works over SSH';
+    return firstLine(output) || null;
 }
 function byRole(all) {
     const find = (role) => all.find((each) => each?.role === role) ?? null;
@@ -3798,6 +3803,7 @@ function readServices(services) {
             ...runs,
             words,
             hasConfigFile: CONFIG_FILE.test(JSON.stringify(definition)),
+            publishesPorts: [definition.ports ?? []].flat().length > 0,
             readsVersion: /\bK3S_VERSION\b/.test(JSON.stringify(definition)),
             volumes: (definition.volumes ?? []),
             profiles: profilesOf(definition),
@@ -4946,7 +4952,42 @@ function parseDirectory(output) {
         : (0,known/* unknown */.L5)('the value of etcd-snapshot-dir is not on the same line as its key');
 }
 
+;// CONCATENATED MODULE: ./lib/hosts/compose/published-ports.js
+
+
+
+
+
+
+const ANY_ADDRESS = ['', '*', '0.0.0.0', '::', '[::]'];
+const BINDING = / (\S*)[:.](\d+)(?:-(\d+))?(?:->[\d-]+\/tcp|$)/g;
+async function checkPublishedPorts({ host, connection }, project, role) {
+    const definition = project.definitions[role];
+    if (!definition?.publishesPorts)
+        return [];
+    const load = `${(0,assets/* asset */.L)('hosts/compose/image.sh')}load_service "$project" ${(0,quoting/* quote */.hD)(definition.service)}\n`;
+    const script = projectPreamble(host) + load + (0,remote_script/* remoteScript */.m)('hosts/compose/published-ports.sh');
+    const [json = '', ...users] = (await run(connection, script)).split('\n');
+    const ports = JSON.parse(/\[.*]/.exec(json)?.[0] ?? '[]');
+    return ports.flatMap((port) => {
+        const [user] = users.find((line) => usesPort(line, port))?.split(' ') ?? [];
+        if (user === undefined || listContainers(project).some(({ name }) => name === user))
+            return [];
+        const holder = user === '-' ? 'another program' : `the container ${user}`;
+        const evidence = `The ${role} on ${host.name} publishes port ${port.published}, but ${holder} has that port.`;
+        const find = user === '-' ? ` ${(0,quoting/* quoteWords */.AD)('sudo', 'lsof', `-i:${port.published}`)} there names it.` : '';
+        return (0,config_problem/* configFailure */.d)('port-taken', evidence + find, 'Stop it, or give it another port.');
+    });
+}
+function usesPort(line, { published, host_ip: wanted = '', protocol = 'tcp' }) {
+    return [...line.matchAll(BINDING)].some(([, address = '', first, last = first]) => {
+        const overlaps = address === wanted || ANY_ADDRESS.includes(address) || ANY_ADDRESS.includes(wanted);
+        return protocol === 'tcp' && overlaps && Number(first) <= Number(published) && Number(published) <= Number(last);
+    });
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/compose/manifests.js
+
 
 
 
@@ -5005,6 +5046,7 @@ async function checkProject(own, step, template) {
     }
     const container = containers.server ?? containers.agent;
     return (0,known/* known */.eO)([
+        ...(await checkPublishedPorts(own, project, step.role)),
         ...(await checkDataDirectory(step, container && dataDirectoryIn(own, container), peer)),
         ...(step.role === 'server' ? await checkSnapshots(own, project, template) : []),
     ]);
@@ -5122,6 +5164,7 @@ var request = __webpack_require__(99180);
 const MAX_LINES = 5;
 const KINDS = [
     /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
+    /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
     /level=error|^ERRO/,
     /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
     /^E\d{4} |"level":"error"/,
@@ -5129,13 +5172,18 @@ const KINDS = [
     /^(?:level=warn|WARN)/,
     /^\{"level":"warn".*"error":/,
 ];
+const PROGRAM_LINE = /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |[{\s]|Trace\[|Start|Stop|Failed to start)|\.service\b|k3s exited/;
+const TAILSCALED_LINE = /^\d{4}\/\d\d\/\d\d /;
 function relevantLines(log, options = {}) {
     const { isK3sLog = false, maxLines = MAX_LINES } = options;
     const lines = withoutRepetitions((0,redact_secrets/* redactSecrets */.fp)(log, { isK3sLog })
         .split('\n')
         .map((line) => line.replace(/^time="[^"]*" /, '').trimEnd())
         .filter((line) => line !== ''));
-    const chosen = takeTurns(lines).slice(0, maxLines);
+    const ranked = takeTurns(lines);
+    const last = lines.findLast((line) => !TAILSCALED_LINE.test(line)) ?? '';
+    const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
+    const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
     const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
     return relevant.map(shortenLine);
 }
@@ -5244,6 +5292,8 @@ function parseInspection(result) {
     const timeInName = /-(\d{10})(?:\.zip)?$/.exec(field('path'))?.[1];
     const timeOfFile = /^\d{1,11}$/.exec(field('modified'))?.[0];
     const modified = Number(timeInName ?? timeOfFile);
+    const peersIn = (key) => Object.fromEntries(all(key).map((line) => line.split(' ')));
+    const hasOwnMembers = all('listed').length > 0;
     return (0,known/* known */.eO)({
         path: field('path'),
         source,
@@ -5252,7 +5302,8 @@ function parseInspection(result) {
         modified: modified || null,
         isForeign: field('foreign') !== '',
         member: field('member').trim() || null,
-        members: all('listed').length === 0 ? undefined : [...new Set(all('listed'))],
+        members: hasOwnMembers ? Object.keys(peersIn('listed')) : undefined,
+        peerUrls: peersIn(hasOwnMembers ? 'listed' : 'in-snapshot'),
         authority: hashIn(field('authority')),
         neededBytes,
         freeBytes,
@@ -5488,7 +5539,7 @@ function restartService({ host, project }, role, version) {
     const edits = role === 'server' ? editsForServerSettings(host, project) : [];
     const configure = version === undefined ? editEnvScript(edits) : installImageScript({ host, project, role, version }, edits);
     const recordServers = role === 'server' ? recordServersScript(host) : '';
-    const recreate = createContainerScript(project, role, stopScript(project.containers[role]));
+    const recreate = createContainerScript(project, role);
     return { script: configure + recordServers + recreate + startScript(role), seconds: BUILD_SECONDS };
 }
 function setDatastoreAside(context) {
@@ -5519,8 +5570,8 @@ function runsK3s(context, role) {
 function configureScript({ host, project: { env }, peerEnv }, role, settings) {
     return editEnvScript([...editsForRole(env, role, settings, peerEnv), ...editsForPeerAddress(env, role, host)]);
 }
-function createContainerScript({ containers, definitions }, role, stop = '') {
-    const make = (each) => `$(make ${(0,quoting/* quote */.hD)(definitions[each]?.service ?? '')}) || exit 1\n`;
+function createContainerScript({ containers, definitions }, role) {
+    const make = (each, option = '') => `$(make ${(0,quoting/* quote */.hD)(definitions[each]?.service ?? '')}${option}) || exit 1\n`;
     const old = containers[role];
     const isMounted = (path) => old?.mounts.some(({ Destination }) => Destination === path) === true;
     const wouldLoseIdentity = old !== null && !IDENTITY_DIRECTORIES.every(isMounted);
@@ -5528,7 +5579,7 @@ function createContainerScript({ containers, definitions }, role, stop = '') {
         ? `spare=${make(otherRole(role))}copy_identity ${old.id} "$spare"\n`
         : `spare=${containers[otherRole(role)]?.id ?? ''}\n`;
     const restoreIdentity = '[ -z "$spare" ] || copy_identity "$spare" "$new"\n';
-    return `${CONTAINER_FUNCTIONS}${selectSpare}${stop}new=${make(role)}${restoreIdentity}`;
+    return `${CONTAINER_FUNCTIONS}${selectSpare}${stopScript(old)}new=${make(role, ' --force-recreate')}${restoreIdentity}`;
 }
 function stopScript(container) {
     return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
@@ -9716,7 +9767,7 @@ const MAY_NAME_ANY_ROLE = new RegExp(`^(?:fleet_role_|ansible_(?!ssh_\\w+_args)|
 const EXPECTS_HOST = /(?:host(?:name)?|server|master|node|first|bootstrap|primary|leader|init|delegate|endpoint|url|ip|addr(?:ess)?|backend|peer)(?:e?s|_name)?$/i;
 const URL_HOST = /(?<=:\/\/|@)[\w.-]+(?=:\d|\/|\s)/g;
 function formerServerReferences(edit) {
-    const { inventory, baseInventory, before, after, kept, removed } = edit;
+    const { inventory, before, after, kept, removed } = edit;
     const former = [...kept, ...removed.map((old) => ({ old, host: null }))].filter(({ old, host }) => old.role === 'server' && host?.role !== 'server');
     if (former.length === 0)
         return [];
@@ -9725,14 +9776,14 @@ function formerServerReferences(edit) {
     const search = {
         edit,
         successor: findSurvivingServer(edit),
-        agentAliases: agents.flatMap((agent) => (0,host_aliases/* listHostAliases */.X)(baseInventory, agent)),
+        agentAliases: agents.flatMap((agent) => (0,host_aliases/* listHostAliases */.XV)(agent)),
     };
     const uses = listUses(inventory);
     return former.flatMap(({ old, host }) => {
         const server = {
             host: host ?? old,
             isRemoved: host === null,
-            aliases: [...(0,host_aliases/* listHostAliases */.X)(baseInventory, old, servers), ...(0,host_aliases/* listHostAliases */.X)(inventory, host ?? old, servers)],
+            aliases: [...(0,host_aliases/* listHostAliases */.XV)(old, servers), ...(0,host_aliases/* listHostAliases */.XV)(host ?? old, servers)],
         };
         const stale = uses.filter((use) => isStale(use, server, search)).map(({ variable }) => variable);
         const byName = Map.groupBy(stale, ({ name }) => name);
@@ -9744,7 +9795,7 @@ function isStale({ variable, host }, server, { edit, successor, agentAliases }) 
     const isForServerItself = host === server.host.name;
     if (isForServerItself && (0,inventory_inventory/* isOwn */.N)(variable))
         return false;
-    if (isJoinAddress(edit, server.host, variable))
+    if (isJoinAddress(edit, server, variable))
         return false;
     const resolvedFor = isForServerItself ? successor : host;
     if (findPartsNaming(inventory, resolvedFor, variable, server.aliases).length === 0)
@@ -9754,7 +9805,7 @@ function isStale({ variable, host }, server, { edit, successor, agentAliases }) 
     const atBase = baseInventory.valuesOf(host, variable.name).find(({ source }) => source === variable.source);
     const partsAtBase = findPartsNaming(baseInventory, resolvedFor, atBase ?? variable, server.aliases);
     const isSshSetting = variable.name.startsWith('ansible_');
-    return !isSshSetting && partsAtBase.some((text) => !(0,host_aliases/* mentions */.w)(text, agentAliases));
+    return !isSshSetting && partsAtBase.some((text) => !(0,host_aliases/* mentions */.wy)(text, agentAliases));
 }
 function buildWarning(assignments, server, successor) {
     const [first, ...others] = assignments;
@@ -9779,10 +9830,10 @@ function findPartsNaming(inventory, host, variable, aliases) {
         const resolved = expectsHost ? inventory.render(host, written) : inventory.renderPublic(host, written);
         const whole = flattenToText([written, resolved ?? null]);
         if (expectsHost)
-            return (0,host_aliases/* mentions */.w)(whole, aliases) ? [whole] : [];
+            return (0,host_aliases/* mentions */.wy)(whole, aliases) ? [whole] : [];
         const text = variable.isConfidential ? (whole.match(URL_HOST)?.join() ?? '') : whole;
         const distinctive = aliases.filter((alias) => /\d/.test(alias) || (0,group_names/* parseRoleGroupName */.UL)(alias) === null);
-        return (0,host_aliases/* mentions */.w)(text, distinctive) ? [text] : [];
+        return (0,host_aliases/* mentions */.wy)(text, distinctive) ? [text] : [];
     };
     return visit(variable.name, variable.written);
 }
@@ -9795,8 +9846,8 @@ function flattenToText(value, seen = new Set()) {
     const entries = Object.entries(value).filter(([key]) => !(0,secret_names/* isCredentialName */.hN)(key));
     return entries.map(([key, item]) => `${key} ${flattenToText(item, seen)}`).join(' ');
 }
-function isJoinAddress({ after }, { address }, { name }) {
-    return after.hosts.some(({ joinAddressVariable, joinUrl }) => joinAddressVariable === name && (0,join_urls/* parseJoinUrl */.lg)(joinUrl ?? '')?.host === address.toLowerCase());
+function isJoinAddress({ after }, { aliases }, { name }) {
+    return after.hosts.some(({ joinAddressVariable, joinUrl }) => joinAddressVariable === name && aliases.includes((0,join_urls/* parseJoinUrl */.lg)(joinUrl ?? '')?.host ?? ''));
 }
 function listUses(inventory) {
     const uses = new Map();
@@ -10591,8 +10642,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 128 modules
-var clients = __webpack_require__(95095);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
+var clients = __webpack_require__(21411);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -10876,8 +10927,8 @@ function describeWait(facts, refused) {
 
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(58341);
+// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
+var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
 var rewind = __webpack_require__(97860);
 // EXTERNAL MODULE: ./lib/preflight/scope.js + 2 modules
@@ -11033,8 +11084,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 15 modules
-var run_checks = __webpack_require__(67941);
+// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 14 modules
+var run_checks = __webpack_require__(47212);
 // EXTERNAL MODULE: ./lib/operations/step-result.js
 var step_result = __webpack_require__(36750);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-lock.js
@@ -11086,8 +11137,6 @@ class RunLock {
     }
 }
 
-// EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
-var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 5 modules
 var observe_cluster = __webpack_require__(28362);
 // EXTERNAL MODULE: ./lib/operations/step.js
@@ -11800,7 +11849,19 @@ function createRun(first, options) {
         all: options.preflight ?? ((scope) => (0,running_time/* readAwake */.Wo)(options, () => (0,run_checks/* runPreflight */.hg)(scope, options, { builds: true }))),
         tokens: (scope, earlier) => (0,run_checks/* recheckTokens */.a1)(scope, options, earlier),
     });
-    return { options, view, observer, steps, outcome, givenUp, lock, preflight, notes: [], snapshots: [] };
+    return {
+        options,
+        view,
+        observer,
+        steps,
+        outcome,
+        givenUp,
+        lock,
+        preflight,
+        notes: [],
+        snapshots: [],
+        postponements: new Map(),
+    };
 }
 function createStepContext(run, observations) {
     return {
@@ -12185,6 +12246,8 @@ function collectNotes({ steps, view, notes }) {
     return [...planned, ...(0,playbooks/* provisioningNotes */.T)(view.start.facts), ...notes];
 }
 
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
+var next_steps = __webpack_require__(55719);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
@@ -12395,13 +12458,15 @@ async function executeStepsOfHost(run, batch, host, steps) {
         if (!isStartAfterStop(step, batch.done)) {
             if (run.options.signal.aborted)
                 return;
-            if (step === firstDisruption && hasOutlastedObservation(run, batch))
-                break;
             if (!batch.isApiDown) {
                 const trustsRenewal = !needsFreshEvidence(step);
                 const held = await run.lock.verifyOrAbort(batch.nodesThatMayStop, { trustsRenewal });
                 if (!held.ok)
                     return;
+            }
+            if (step === firstDisruption && run.observer.isOutdated) {
+                postpone(run, batch, step);
+                break;
             }
             if (!(await authorizeOrAbort(run, step)))
                 return;
@@ -12422,8 +12487,13 @@ async function executeStepsOfHost(run, batch, host, steps) {
     }
     batch.observations.delete(host);
 }
-function hasOutlastedObservation({ observer }, { done }) {
-    return done.length > 0 && observer.isOutdated;
+function postpone({ postponements, outcome }, { done }, step) {
+    const count = done.length > 0 ? 0 : (postponements.get(step.host) ?? 0) + 1;
+    postponements.set(step.host, count);
+    if (count < MAX_REPEATS)
+        return;
+    const reason = `The Kubernetes API is so slow that ${MAX_REPEATS} observations were outdated before the step could start. Check the load on the servers.`;
+    outcome.failAndSkipHost(step, reason);
 }
 async function setAsideIfInterrupted({ options, lock, steps }, running) {
     if (options.cluster.lockLoss.aborted) {
@@ -12739,10 +12809,10 @@ async function applyCluster(first, options) {
 async function converge(run) {
     const { view, observer, outcome } = run;
     const { sleep, retryTimeoutSeconds } = run.options;
-    let next = (0,next_steps/* nextSteps */.Z)(view.state);
+    let next = (0,plan_steps/* planRound */.uB)(view.state);
     let retryDeadline = null;
     while (mayTakeSteps(run)) {
-        next = (0,next_steps/* nextSteps */.Z)(view.state);
+        next = (0,plan_steps/* planRound */.uB)(view.state);
         if (!observer.isFreshEnoughFor(next.steps)) {
             await observer.observeServers();
             continue;
@@ -12795,9 +12865,9 @@ async function planAgain({ view, observer, outcome }, batch) {
     if (!outcome.allowed.continues)
         return [];
     const summarize = (steps) => [hasUsableApi(view.facts()), ...steps.map(step_properties/* confirmationKey */.bK)].join();
-    const before = summarize((0,next_steps/* nextSteps */.Z)(view.state).steps);
+    const before = summarize((0,plan_steps/* planRound */.uB)(view.state).steps);
     await observer.observeAwakeHosts();
-    const { steps } = (0,next_steps/* nextSteps */.Z)(view.state);
+    const { steps } = (0,plan_steps/* planRound */.uB)(view.state);
     if (summarize(steps) !== before)
         return [];
     const admitted = new Set(batch.map(step_properties/* confirmationKey */.bK));
@@ -13598,7 +13668,7 @@ function findCustomSnapshotDirectory({ snapshot }) {
 }
 
 // EXTERNAL MODULE: ./lib/reconcile/status/read-status.js + 13 modules
-var read_status = __webpack_require__(29759);
+var read_status = __webpack_require__(64235);
 ;// CONCATENATED MODULE: ./lib/reconcile/purge-keys.js
 
 
@@ -13783,7 +13853,10 @@ var regaining_quorum = __webpack_require__(95234);
 var absence = __webpack_require__(3401);
 // EXTERNAL MODULE: ./lib/state/recovery/request.js
 var recovery_request = __webpack_require__(99180);
+// EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-majority.js
+var unlisted_majority = __webpack_require__(14228);
 ;// CONCATENATED MODULE: ./lib/reconcile/recovery/gather-evidence.js
+
 
 
 
@@ -13816,7 +13889,8 @@ async function assessRecovery(assessment, options, clients) {
 async function inspectOutage(facts, options, clients) {
     const { datastores, authorities } = await inspectHosts(facts, options, clients);
     const etcd = await probeRunningServers(facts, datastores, clients);
-    return { datastores, etcd, authorities };
+    const inspected = [...datastores.values()].flatMap((each) => (0,known/* valueOr */.dd)(each, []));
+    return { datastores, etcd, authorities, unlistedMajority: await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, inspected, clients) };
 }
 async function inspectWorkingCluster(facts, options, clients) {
     const inspected = await inspectHosts(facts, options, clients);
@@ -13824,7 +13898,10 @@ async function inspectWorkingCluster(facts, options, clients) {
     const datastores = new Map();
     for (const [name, found] of inspected.datastores)
         datastores.set(name, found.kind === 'known' ? (0,known/* known */.eO)({ ...found.value, members }) : found);
-    return { ...recovery_request/* NO_EVIDENCE */.kE, ...inspected, datastores };
+    const servers = facts.hosts.filter((host) => host.desiredRole === 'server' && (0,recovery_access/* isWritable */.n)(host) && (0,preflight_scope/* canProbe */.rt)(host));
+    const query = { endpoints: [], etcd: false, skipsVersion: true, clock: clients.clock };
+    const probes = await (0,reconcile_clients/* hostLimit */.e)(clients).map(servers, async ({ name, host }) => [name, await clients.hosts.probe(host, query)]);
+    return { ...recovery_request/* NO_EVIDENCE */.kE, ...inspected, datastores, probes: new Map(probes) };
 }
 async function inspectHosts(facts, { snapshot, timeoutSeconds }, clients) {
     const datastores = new Map();
@@ -14971,8 +15048,8 @@ class Progress {
 /* harmony export */   h: () => (/* binding */ status)
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
-/* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29759);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95095);
+/* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21411);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -15192,18 +15269,18 @@ function addStaleIdentityAdvice({ hosts, state }, advice, mismatched) {
 /* harmony export */ });
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62801);
-/* harmony import */ var _host_commands_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74189);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62801);
+/* harmony import */ var _host_commands_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74189);
 
 
 
 
 function adviseSurplusVoter(facts, host) {
-    if (!(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .isSurplusVoter */ .zb)(facts, host))
+    if (!(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_2__/* .isSurplusVoter */ .zb)(facts, host))
         return null;
     const text = `etcd has ${facts.members.voters.length} voters, which tolerate no more failures than ${facts.members.voters.length - 1}. ` +
         `To remove ${host.name} from etcd, run:`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .stopServer */ .gG)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_host_commands_js__WEBPACK_IMPORTED_MODULE_3__/* .stopServer */ .gG)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
 }
 
 
@@ -15602,11 +15679,11 @@ function adviseCatchingUp({ place }, id) {
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62801);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62801);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74189);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
-/* harmony import */ var _node_names_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85547);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74189);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
+/* harmony import */ var _node_names_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85547);
 
 
 
@@ -15639,7 +15716,7 @@ const ghostMembers = (facts) => {
         return [];
     const names = ghosts.map(({ nodeName, name }) => nodeName ?? name);
     const cause = `The etcd member list includes ${names.join(', ')}, but the inventory does not.`;
-    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_7__/* .mustBeAdoptedAsItRuns */ .Xc)(facts)) {
+    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_4__/* .mustBeAdoptedAsItRuns */ .Xc)(facts)) {
         const fix = `The first apply only adopts the cluster, so declare ${names.length === 1 ? 'that host as a server' : 'those hosts as servers'}.`;
         const declarations = names.map((host) => ({ kind: 'declare', host, role: 'server' }));
         return [{ cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseInWords */ .Xs)(fix, ...declarations), hosts: [] }];
@@ -15653,7 +15730,7 @@ const unstartedMembers = ({ members }) => members.unmatched
     .map(({ addresses }) => {
     const cause = `etcd has added ${addresses.length === 1 ? 'a member' : 'members'} at ${addresses.join(', ')} that ${addresses.length === 1 ? 'has' : 'have'} not started.`;
     return {
-        ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(cause, 'Start k3s there, or wait for k3s to evict the member.', { kind: 'wait' }),
+        ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'Start k3s there, or wait for k3s to evict the member.', { kind: 'wait' }),
         hosts: [],
     };
 });
@@ -15686,11 +15763,11 @@ function explainSecondNode({ members, hosts }, node) {
     const server = members.hostOf(member) ?? member.name;
     const cause = `The Node ${node} is left from a start of ${server} under that name. ` +
         `Deleting it with its etcd label would remove ${server} from etcd.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(cause, 'To delete it safely, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .deleteNode */ .AC)(apiServer, node, true));
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'To delete it safely, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .deleteNode */ .AC)(apiServer, node, true));
 }
 function explainFormerNode(facts, name) {
     const { members, hosts, sqliteServer } = facts;
-    if (sqliteServer?.node?.ready === false && (0,_node_names_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .findSecondNode */ .so)(facts, sqliteServer.host.nodeName) === name)
+    if (sqliteServer?.node?.ready === false && (0,_node_names_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .findSecondNode */ .so)(facts, sqliteServer.host.nodeName) === name)
         return 'reported-by-host';
     const node = members.nodes?.get(name);
     if (node?.address === undefined || node.ready)
@@ -15702,12 +15779,12 @@ function explainFormerNode(facts, name) {
     const cause = `${host.name} runs as node ${host.host.nodeName}, ` + `at the address of the Node ${name}, which is not Ready.`;
     const fix = `If the host was renamed, the local volumes of ${name} stay unavailable until the host has that name ` +
         'again. If you do not need those volumes, run:';
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(cause, fix, (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .deleteNode */ .AC)(apiServer, name, node.member !== undefined));
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, fix, (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .deleteNode */ .AC)(apiServer, name, node.member !== undefined));
 }
 function describeUnknownNodes(names) {
     const list = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listNames */ .Zv)(names, MAX_NAMES);
     const cause = `These Nodes are not in the inventory, so fleet-role neither checks nor changes them: ${list}.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(cause, 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.');
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'Add their hosts to the inventory, or run "kubectl delete node NAME" for those that are gone.');
 }
 
 
@@ -16526,14 +16603,16 @@ const takenOutNodes = (facts) => (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_2__
 /* harmony export */ });
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
-/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73165);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69549);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38044);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
-/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(86968);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62801);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73165);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69549);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38044);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(988);
+/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(86968);
+
 
 
 
@@ -16549,7 +16628,7 @@ function describeUnreachable(name, { answersSsh, sshOutput, message, fix }) {
         return `${name} does not answer SSH (${sshOutput}).`;
     if (fix !== undefined)
         return message.replace(` ${fix}`, '');
-    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(message)}`;
+    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(message)}`;
 }
 function connectionFixOf({ observation }) {
     if (observation?.kind !== 'unreachable')
@@ -16561,18 +16640,18 @@ const unreachable = (facts, host) => {
     const { observation, name } = host;
     if (observation?.kind === 'reached')
         return null;
-    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
+    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
     const cause = observation === null ? error : describeUnreachable(name, observation);
-    if ((0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host))
+    if ((0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host) && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_2__/* .isBeingTurnedOff */ .Fh)(facts))
         return explainFormerServer(host, cause);
     if (host.entry.addressTakenBy !== undefined)
-        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host) };
     if (host.answersSsh)
         return { cause, fix: adviseFixingError(facts, host) };
     if (isLeftOutOfRecovery(facts, host))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host));
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .powerOff */ .DI)(host));
     if (host.host.connectionProblem !== null)
-        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host) };
     return { cause, fix: adviseWaking(facts, host) };
 };
 function explainFormerServer(host, error) {
@@ -16581,13 +16660,13 @@ function explainFormerServer(host, error) {
     const fix = host.answersSsh ? connectionFixOf(host) : null;
     const text = (fix === null ? '' : `${fix} `) +
         'If it never returns, remove it from the inventory. If it returns, make it an agent before your playbook runs:';
-    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) };
+    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) };
 }
 function adviseFixingError(facts, host) {
     const isNodeDown = host.node?.ready === false;
     if (isNodeDown && awaitsPromotion(facts, host))
         return advisePromotion(host, 'is beyond repair', 'fix that error');
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${connectionFixOf(host) ?? 'Fix that error.'} Then run this again.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .reconnect */ .M6)(host));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${connectionFixOf(host) ?? 'Fix that error.'} Then run this again.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host));
 }
 function isLeftOutOfRecovery({ members }, { name, desiredRole, member }) {
     const [recovery] = members.recoveries.pending;
@@ -16596,7 +16675,7 @@ function isLeftOutOfRecovery({ members }, { name, desiredRole, member }) {
 function adviseWaking(facts, host) {
     if (awaitsPromotion(facts, host))
         return advisePromotion(host, 'stays off', 'wake or reconnect it');
-    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseIfLost */ .sb)(facts, host);
+    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host);
     const address = host.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
     const fix = connectionFixOf(host);
     const repair = fix === null ? `Wake or reconnect ${host.name}${address}, then` : `${fix} Then`;
@@ -16610,8 +16689,8 @@ function advisePromotion(host, loss, repair) {
     const fix = connectionFixOf(host);
     const ifLost = `The inventory makes ${host.name} a server. If it ${loss}, revert that edit.`;
     const text = fix === null ? `${ifLost} Otherwise, ${repair}, and run:` : `${fix} ${ifLost} Once you can log in, run:`;
-    const revert = (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, host.entry.before?.role ?? 'nobody');
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), revert, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
+    const revert = (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .declareRole */ .te)(host, host.entry.before?.role ?? 'nobody');
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), revert, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
 }
 const engineDown = (_facts, { name, host, current }) => {
     if (current?.engine === undefined)
@@ -16620,32 +16699,32 @@ const engineDown = (_facts, { name, host, current }) => {
     const productSuffix = product === null || product === 'Docker Engine' ? '' : ` (${product})`;
     const fault = state === 'hung' ? 'is hung: it accepts connections, but does not reply' : 'is stopped';
     const engine = `The Docker engine on ${name}${productSuffix}`;
-    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
+    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
     const cause = error === undefined ? `${engine} ${fault}.` : ifStarting;
     const restart = error === undefined ? 'Restart' : 'If the error lasts, restart';
     const fix = state === 'hung' ? `${restart} Docker there, which also restarts k3s` : 'Start Docker there';
     if (command === null)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
 };
 const takenDown = (_facts, host) => {
-    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .chooseActionForMissingContainer */ .Yy)(host);
+    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .chooseActionForMissingContainer */ .Yy)(host);
     if (start === null)
         return null;
     const cause = `${host.name} has no k3s container, as after "docker compose down".`;
     if (start.kind === 'declare')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
     if (start.kind === 'start')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'To start it, run:', start);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To start it, run:', start);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
 };
 function explainFailedInspection({ name, current }, why) {
-    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_8__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
+    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
     if (current?.obstacle != null && current.obstacle !== why)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, current.obstacle);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, current.obstacle);
     if (/permission denied|not permitted/i.test(why))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
 }
 const servicesUnknown = (_facts, host) => host.current?.services.kind === 'unknown' ? explainFailedInspection(host, host.current.services.why) : null;
 const datastoreUnknown = (_facts, host) => {
@@ -16654,8 +16733,8 @@ const datastoreUnknown = (_facts, host) => {
         return null;
     return explainFailedInspection(host, unknownState);
 };
-const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
-const downWithObstacle = (facts, host) => facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeadVoter */ .nu)(facts, host) ? obstacle(facts, host) : null;
+const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
+const downWithObstacle = (facts, host) => facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host) ? obstacle(facts, host) : null;
 
 
 /***/ }),
@@ -16781,17 +16860,17 @@ function adviseInstallingAsAgent(host, warning) {
 /* harmony export */   i_: () => (/* binding */ notMember),
 /* harmony export */   tz: () => (/* binding */ runsOtherRole)
 /* harmony export */ });
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(54248);
 /* harmony import */ var _fleet_topology_role_edit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(60695);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(62801);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41165);
-/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73165);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38044);
-/* harmony import */ var _advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7687);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(988);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62801);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41165);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73165);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38044);
+/* harmony import */ var _advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7687);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(988);
 
 
 
@@ -16806,15 +16885,15 @@ function adviseInstallingAsAgent(host, warning) {
 function leaveForeignCluster(host) {
     if (host.desiredRole === 'server')
         return [(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name)];
-    return host.isUp('server') ? [(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .stopServer */ .gG)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ] : [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ];
+    return host.isUp('server') ? [(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .stopServer */ .gG)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ] : [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ];
 }
 const foreignDatastore = (facts, host) => {
-    if (!(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isForeign */ .jq)(facts, host))
+    if (!(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isForeign */ .jq)(facts, host))
         return null;
     const cause = `${host.name} has the datastore of another cluster.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To move that datastore aside, run:', ...leaveForeignCluster(host));
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To move that datastore aside, run:', ...leaveForeignCluster(host));
 };
-const leftInventory = (_facts, { name, desiredRole }) => desiredRole === 'nobody' ? (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${name} has left the inventory.`, 'To remove it, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ) : null;
+const leftInventory = (_facts, { name, desiredRole }) => desiredRole === 'nobody' ? (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${name} has left the inventory.`, 'To remove it, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ) : null;
 function describeDeclaringRole({ hosts, state }, { name, host }, role) {
     const { cluster } = state.desired;
     const differingRoles = new Map();
@@ -16835,39 +16914,39 @@ function describeDeclaringRole({ hosts, state }, { name, host }, role) {
     return `${edit} That leaves ${servers} servers, so change one more host to keep the number odd.`;
 }
 function adviseApplyingRole(facts, host) {
-    const wasLeftBehind = (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).deferred.includes(host.name);
+    const wasLeftBehind = (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .storedWork */ .RD)(facts).deferred.includes(host.name);
     if (!wasLeftBehind)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('To apply the declared role, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
     const text = 'The last apply could not change it. If it is beyond repair, power it off and remove it from the inventory. ' +
         'Once the host works again, run:';
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(host), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
 }
 function explainWrongRole(facts, host, actualRole, evidence) {
-    const cause = `${host.name} is declared as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .withArticle */ .vJ)(host.host.role)}, but ${evidence}.`;
+    const cause = `${host.name} is declared as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(host.host.role)}, but ${evidence}.`;
     if (canApplyChangeRole(facts, host, actualRole))
         return { cause, fix: adviseApplyingRole(facts, host) };
-    const stop = (0,_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseSurplusVoter */ .l)(facts, host) ?? adviseUnjoinedServer(facts, host);
+    const stop = (0,_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseSurplusVoter */ .l)(facts, host) ?? adviseUnjoinedServer(facts, host);
     if (stop !== null)
         return { cause, fix: stop };
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, describeDeclaringRole(facts, host, actualRole), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, actualRole));
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, describeDeclaringRole(facts, host, actualRole), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, actualRole));
 }
 function canApplyChangeRole(facts, host, actualRole) {
     const isAdopted = facts.members.isApiUp ? facts.isAdopted : host.current?.roleFile != null;
     if (isAdopted || facts.members.recoveries.lastReset !== null)
         return true;
-    return actualRole === 'agent' && (host.isMember || host.isOnSqlite || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .refillsCluster */ .Wq)(facts));
+    return actualRole === 'agent' && (host.isMember || host.isOnSqlite || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .refillsCluster */ .Wq)(facts));
 }
 function adviseUnjoinedServer({ members }, host) {
     const hasNotJoined = host.member === 'none' || (members.isSqlite && members.isApiUp);
     if (host.desiredRole !== 'agent' || !host.isUp('server') || !hasNotJoined || host.isOnSqlite)
         return null;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('That server has not joined the cluster. To stop it, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .stopServer */ .gG)(host));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)('That server has not joined the cluster. To stop it, run:', (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .stopServer */ .gG)(host));
 }
 const runsOtherRole = (facts, host) => {
     const other = host.desiredRole === 'server' ? 'agent' : 'server';
     if (host.desiredRole === 'nobody' || !host.isUp(other))
         return null;
-    return explainWrongRole(facts, host, other, `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .withArticle */ .vJ)(other)}`);
+    return explainWrongRole(facts, host, other, `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_10__/* .withArticle */ .vJ)(other)}`);
 };
 const stillMember = (facts, host) => host.desiredRole === 'agent' && host.isMember ? explainWrongRole(facts, host, 'server', 'is an etcd member') : null;
 function isFailedServer({ members }, host) {
@@ -16879,12 +16958,12 @@ const notMember = (facts, host) => {
     if (!isFailedServer(facts, host) || !(host.member === 'none' || isOutsideSqlite))
         return null;
     const cause = `${host.name} is declared as a server, but is not an etcd member.`;
-    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .joinsAfterAdoption */ .Co)(facts, host)) {
+    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const fix = 'The first apply only adopts the cluster. Declare the host as an agent, and promote it after you run:';
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, fix, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, fix, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .declareRole */ .te)(host, 'agent'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
     }
     const needsRejoin = !facts.isAdopted && !members.isSqlite && members.all.every((each) => members.isHealthy(each));
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To join it, run:', needsRejoin ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To join it, run:', needsRejoin ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
 };
 const datastoreLost = (facts, host) => {
     if (host.current === null || !isFailedServer(facts, host))
@@ -16892,10 +16971,10 @@ const datastoreLost = (facts, host) => {
     const isJoining = host.isUp('server') && host.member !== 'voter';
     if (isJoining)
         return null;
-    if (host.hasEtcdDatastore && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isForeign */ .jq)(facts, host))
+    if (host.hasEtcdDatastore && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isForeign */ .jq)(facts, host))
         return null;
     const cause = `The datastore of ${host.name} is ${host.hasServerData ? 'stale' : 'missing'}.`;
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To replace its etcd member, run:', (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name));
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To replace its etcd member, run:', (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoin */ .AH)(host.name));
 };
 
 
@@ -16906,6 +16985,7 @@ const datastoreLost = (facts, host) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   WL: () => (/* binding */ adviseReplacingVoter),
+/* harmony export */   fz: () => (/* binding */ adviseTurningOffWithout),
 /* harmony export */   kz: () => (/* binding */ listSafeToPrint),
 /* harmony export */   sb: () => (/* binding */ adviseIfLost),
 /* harmony export */   si: () => (/* binding */ adviseOnLeavingHost)
@@ -16915,9 +16995,12 @@ const datastoreLost = (facts, host) => {
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
-/* harmony import */ var _state_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82635);
-/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(73165);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38044);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62801);
+/* harmony import */ var _state_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(82635);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(55988);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(73165);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38044);
 
 
 
@@ -16926,9 +17009,13 @@ const datastoreLost = (facts, host) => {
 
 
 
+
+
+
+const FORCED_APPLY = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ, forceUnreachable: true };
 function adviseIfLost(facts, host) {
-    const actions = [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .reconnect */ .M6)(host)];
-    if (!facts.members.isApiUp)
+    const actions = [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .reconnect */ .M6)(host)];
+    if (!facts.members.isApiUp && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_5__/* .isBeingTurnedOff */ .Fh)(facts))
         return { text: '', remedy: { actions, fallback: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ] }, shown: [] };
     const giveUp = chooseHowToGiveUp(facts, host);
     return { text: giveUp.text, remedy: { actions, fallback: giveUp.actions }, shown: listSafeToPrint(giveUp) };
@@ -16937,6 +17024,8 @@ function listSafeToPrint({ actions }) {
     return actions.filter(({ kind }) => kind === 'move');
 }
 function chooseHowToGiveUp(facts, host) {
+    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_5__/* .isBeingTurnedOff */ .Fh)(facts))
+        return adviseTurningOffWithout(facts, host);
     const unidentified = adviseOnUnidentifiedServer(facts, host);
     if (unidentified !== null)
         return unidentified;
@@ -16951,10 +17040,14 @@ function chooseHowToGiveUp(facts, host) {
             return adviseOnDeclaredServer(facts, host);
     }
 }
+function adviseTurningOffWithout(facts, host) {
+    const text = `Only if ${describeLoss(facts, host)}, turn fleet-role off without it: run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(FORCED_APPLY)}.`;
+    return { text, actions: [FORCED_APPLY] };
+}
 function adviseOnUnidentifiedServer(facts, host) {
     const { members } = facts;
     const candidates = members.unmatched.flatMap(({ nodeName }) => nodeName ?? []);
-    if (host.host.nodeName !== null || !(0,_state_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .isOrWasServer */ .Sr)(host.entry) || candidates.length === 0)
+    if (host.host.nodeName !== null || !(0,_state_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isOrWasServer */ .Sr)(host.entry) || candidates.length === 0)
         return null;
     const edit = `declare it as an agent, set ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .NODE_NAME */ .BM} to the node name that it had`;
     const { text, actions } = adviseManualEdit(facts, host, 'agent', edit);
@@ -16969,18 +17062,19 @@ function describePossibleMembers({ members }, nodeNames) {
 }
 function adviseOnLeavingHost(facts, host) {
     const successor = findSuccessor(facts, host);
-    if (successor !== undefined && canDeclareLost(facts, host))
+    const isOnRecord = host.entry.before?.role === 'agent' && facts.state.desired.base?.lostHosts?.includes(host.name);
+    if (successor !== undefined && canDeclareLost(facts, host) && !isOnRecord)
         return adviseMove(facts, host, successor.name);
     const condition = `Only if ${host.name} is permanently lost`;
     if (canDeclareLost(facts, host)) {
         const role = host.desiredRole === 'nobody' ? 'nobody' : 'agent';
         return {
             text: `${condition}, ${describeDeclaringLost(facts, host)}, commit that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ)}.`,
-            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)(host), { kind: 'declare', host: host.name, role, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
+            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), { kind: 'declare', host: host.name, role, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
         };
     }
-    const apply = chooseApplyCommand(facts, host);
-    return { text: `${condition}, run ${apply.text}.`, actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)(host), apply.action] };
+    const apply = chooseApplyCommand(host);
+    return { text: `${condition}, run ${apply.text}.`, actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), apply.action] };
 }
 function findSuccessor({ hosts }, host) {
     const joining = hosts.filter((each) => each.needsJoin)[hosts.filter((each) => each.needsMemberRemoval).indexOf(host)];
@@ -16990,11 +17084,11 @@ function findSuccessor({ hosts }, host) {
     return joining ?? promoted[demoted.indexOf(host)];
 }
 function isReplacedByEdit(facts, host) {
-    return (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__/* .wasServer */ .tk)(host) && canDeclareLost(facts, host) && findSuccessor(facts, host) !== undefined;
+    return (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_8__/* .wasServer */ .tk)(host) && canDeclareLost(facts, host) && findSuccessor(facts, host) !== undefined;
 }
 function adviseOnDeclaredServer(facts, host) {
     const hasOtherServers = facts.state.desired.cluster.servers.length > 1;
-    if (host.member === 'voter' && facts.isAdopted && hasOtherServers)
+    if (host.member === 'voter' && hasOtherServers)
         return adviseReplacingVoter(facts, host);
     const replacement = facts.state.observed.replacements?.get(host.name);
     const giveUp = replacement?.kind === 'found' && hasOtherServers && canDeclareLost(facts, host)
@@ -17031,11 +17125,19 @@ function adviseMove(facts, host, successor) {
     const pinVariable = _fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3 + (host.host.sources.has(`${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .PREFIX */ .H3}voter_pinned`) ? 'voter_pinned' : 'server_pinned');
     const unpin = isPinnedServer ? `remove its ${pinVariable} from the inventory and ` : '';
     const move = { kind: 'move', host: host.name, to: successor, lost: true };
-    const replace = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .introduceMove */ .TQ)(facts.state.desired.cluster, move, 'replace it:');
+    const replace = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .introduceMove */ .TQ)(facts.state.desired.cluster, move, 'replace it:', listLostInOneEdit(facts));
     return {
         text: `${others}Only if ${describeLoss(facts, host)}, ${unpin}${replace}`,
-        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)(host), move, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
+        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), move, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
     };
+}
+function listLostInOneEdit(facts) {
+    const isReplaced = (host) => {
+        if (host.desiredRole === 'server')
+            return facts.state.observed.replacements?.get(host.name)?.kind === 'found';
+        return (host.current === null || (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isDeadVoter */ .nu)(facts, host)) && isReplacedByEdit(facts, host);
+    };
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter(isReplaced));
 }
 function adviseManualEdit(facts, host, role, roleEdit) {
     const condition = `Only if ${host.name} is permanently lost`;
@@ -17044,27 +17146,26 @@ function adviseManualEdit(facts, host, role, roleEdit) {
         const edits = `${roleEdit}, ${describeDeclaringLost(facts, host)}`;
         return {
             text: `${condition}, ${edits}, commit that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ)}.`,
-            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)(host), { ...declareRole, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
+            actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), { ...declareRole, lost: true }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ],
         };
     }
-    const apply = chooseApplyCommand(facts, host);
+    const apply = chooseApplyCommand(host);
     return {
         text: `${condition}, ${roleEdit}, commit that and run ${apply.text}.`,
-        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)(host), declareRole, apply.action],
+        actions: [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .powerOff */ .DI)(host), declareRole, apply.action],
     };
 }
 function canDeclareLost({ isAdopted }, host) {
-    return isAdopted && !host.isDeclaredLost;
+    return (isAdopted || (host.member === 'voter' && host.desiredRole === 'agent')) && !host.isDeclaredLost;
 }
 function describeDeclaringLost({ state }, { name }) {
     const isListedFromEarlier = state.desired.cluster.lostHosts?.includes(name);
     return `add it to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_1__/* .LOST_HOSTS */ .jA}${isListedFromEarlier ? ' once more' : ''}`;
 }
-function chooseApplyCommand(facts, host) {
-    if (facts.isAdopted && host.isDeclaredLost && host.isMember)
+function chooseApplyCommand(host) {
+    if (host.isDeclaredLost && host.isMember)
         return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ), action: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ };
-    const forced = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ, forceUnreachable: true };
-    return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(forced), action: forced };
+    return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(FORCED_APPLY), action: FORCED_APPLY };
 }
 function describeLoss({ nodeMapping }, { name, answersSsh }) {
     if (nodeMapping.conflicts.has(name))
@@ -17084,9 +17185,11 @@ function describeLoss({ nodeMapping }, { name, answersSsh }) {
 /* harmony export */ });
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55988);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38044);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86968);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62801);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38044);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(86968);
+
 
 
 
@@ -17095,30 +17198,32 @@ function describeLoss({ nodeMapping }, { name, answersSsh }) {
 function withReplacementAdvice(detector) {
     return (facts, host) => {
         const found = detector(facts, host);
-        if (found === null || !host.answersSsh || !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeadVoter */ .nu)(facts, host) || host.isDeclaredLost)
+        if (found === null || !host.answersSsh || !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeadVoter */ .nu)(facts, host) || host.isDeclaredLost)
             return found;
         return { ...found, fix: extendRepair(facts, host, found.fix) };
     };
 }
 function extendRepair(facts, host, repair) {
+    if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_2__/* .isBeingTurnedOff */ .Fh)(facts))
+        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseTurningOffWithout */ .fz)(facts, host));
     if (!facts.isAdopted)
         return addPowerOff(facts, host, repair);
     if (host.desiredRole !== 'server')
-        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnLeavingHost */ .si)(facts, host));
+        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnLeavingHost */ .si)(facts, host));
     if (!facts.state.observed.replacements?.has(host.name))
         return repair;
-    return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseReplacingVoter */ .WL)(facts, host));
+    return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseReplacingVoter */ .WL)(facts, host));
 }
 function addPowerOff({ nodeMapping }, host, repair) {
     const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
     if (mayBeOtherMachine)
         return repair;
     const text = `If ${host.name} is beyond repair, power it off and run this again. ${repair.text}`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_4__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
 }
 function addFallback(repair, giveUp) {
     const fallback = giveUp.actions.filter(({ kind }) => kind !== 'power-off');
-    return addAlternative(repair, { text: giveUp.text, shown: (0,_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .listSafeToPrint */ .kz)(giveUp), remedy: { actions: fallback } });
+    return addAlternative(repair, { text: giveUp.text, shown: (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .listSafeToPrint */ .kz)(giveUp), remedy: { actions: fallback } });
 }
 function addAlternative(repair, alternative) {
     const { text, shown } = alternative;
@@ -17483,6 +17588,7 @@ const OUTAGE_RULES = [
     adviseStartingServers,
     adviseFixingSqliteServer,
     former_servers/* adviseFormerServers */.mM,
+    (_, evidence) => (0,former_servers/* adviseUnlistedMajority */.aQ)(evidence?.unlistedMajority),
     adviseRepairingServers,
     orphaned_guards/* adviseOrphanedGuards */.a,
 ];
@@ -17555,15 +17661,18 @@ function listSqliteServers(facts) {
 /* harmony export */   E7: () => (/* binding */ listFormerServers),
 /* harmony export */   Gz: () => (/* binding */ listsNoServer),
 /* harmony export */   Vk: () => (/* binding */ adviseListingServers),
+/* harmony export */   aQ: () => (/* binding */ adviseUnlistedMajority),
 /* harmony export */   mM: () => (/* binding */ adviseFormerServers)
 /* harmony export */ });
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31477);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41165);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38044);
+/* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(31477);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41165);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38044);
+
 
 
 
@@ -17573,10 +17682,10 @@ function listSqliteServers(facts) {
 
 function listFormerServers(facts) {
     const { members, hosts } = facts;
-    const knownServers = members.isSqlite ? (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .findSqliteServers */ .cs)(facts) : (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts).certain;
+    const knownServers = members.isSqlite ? (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .findSqliteServers */ .cs)(facts) : (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).certain;
     if (members.isApiUp || knownServers.length > 0)
         return [];
-    const displaced = hosts.filter(({ current }) => current !== null && (0,_state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_2__/* .isDisplacedServer */ .jh)(current));
+    const displaced = hosts.filter(({ current }) => current !== null && (0,_state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_3__/* .isDisplacedServer */ .jh)(current));
     const onEtcd = displaced.filter((host) => host.hasEtcdDatastore);
     if (onEtcd.length > 0 || members.datastore === 'etcd')
         return onEtcd;
@@ -17586,38 +17695,45 @@ function adviseFormerServers(facts) {
     const former = listFormerServers(facts);
     if (former.length === 0)
         return null;
-    const lead = `No server is known to have a datastore, but one is on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .listOf */ .c3)(former)}. If that datastore is this cluster's,`;
+    const lead = `No server is known to have a datastore, but one is on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(former)}. If that datastore is this cluster's,`;
     const newServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !former.includes(host));
     const runningAsAgent = former.filter((host) => host.isUp('agent'));
     const runningAsServer = former.filter((host) => host.isUp('server'));
     const isInventoryRestored = newServers.length === 0 && former.every((host) => host.desiredRole === 'server');
     if (isInventoryRestored && runningAsAgent.length === 0 && runningAsServer.length > 0)
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${lead} fix the error in the k3s log:`, ...runningAsServer.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .readLog */ .x6));
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${lead} fix the error in the k3s log:`, ...runningAsServer.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .readLog */ .x6));
     const actions = [
         { kind: 'manual' },
-        ...former.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .declareRole */ .te)(host, 'server')),
-        ...newServers.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .declareRole */ .te)(host, 'agent')),
-        ...runningAsAgent.map((host) => (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .stopService */ .Sy)(host, 'agent')),
+        ...former.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)(host, 'server')),
+        ...newServers.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)(host, 'agent')),
+        ...runningAsAgent.map((host) => (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .stopService */ .Sy)(host, 'agent')),
     ];
     if (newServers.length === 0)
-        actions.push(...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .startServers */ .B_)(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null)));
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${lead} declare the servers as they were when it last ran, and run:`, ...actions, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        actions.push(...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .startServers */ .B_)(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null)));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${lead} declare the servers as they were when it last ran, and run:`, ...actions, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
 }
 function listsNoServer(facts) {
     const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
     if (facts.members.isApiUp || hasSupersededDatastore)
         return false;
-    return !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts).possible.some(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .hasSignOfServer */ .AZ) && listFormerServers(facts).length === 0;
+    return !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).possible.some(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .hasSignOfServer */ .AZ) && listFormerServers(facts).length === 0;
 }
 function adviseListingServers(facts) {
     if (!listsNoServer(facts))
         return null;
-    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)("Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:", { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
-    const unseen = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .estimateMembership */ .B7)(facts).possible;
+    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)("Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:", { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    const unseen = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).possible;
     if (unseen.length === 0)
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withCause */ .wD)('No host in the inventory runs a server, so the cluster cannot be read.', fix);
-    const cause = `No host that could be inspected runs a server, so the cluster cannot be read. If a server still runs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .listOf */ .c3)(unseen)}, reconnect it instead.`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withCause */ .wD)(cause, fix);
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)('No host in the inventory runs a server, so the cluster cannot be read.', fix);
+    const cause = `No host that could be inspected runs a server, so the cluster cannot be read. If a server still runs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(unseen)}, reconnect it instead.`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(cause, fix);
+}
+function adviseUnlistedMajority(names = []) {
+    if (names.length === 0)
+        return null;
+    const text = `The etcd members ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .LOST_HOSTS */ .jA}. Otherwise, declare them as servers again, and run:`;
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...names.map((host) => ({ kind: 'declare', host, role: 'server' })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)(advice, ...names.map((host) => ({ kind: 'power-off', host })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
 }
 
 
@@ -18834,6 +18950,8 @@ var lists = __webpack_require__(80314);
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
 var fleet = __webpack_require__(54248);
+// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
+var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/fleet/tools/tools.js
 var tools = __webpack_require__(31747);
 // EXTERNAL MODULE: ./lib/fleet/topology/assign-roles.js
@@ -18843,6 +18961,7 @@ var role_edit = __webpack_require__(60695);
 // EXTERNAL MODULE: ./lib/fleet/diff/variable-edits.js
 var variable_edits = __webpack_require__(35208);
 ;// CONCATENATED MODULE: ./lib/fleet/diff/side-effect-warnings.js
+
 
 
 
@@ -19016,13 +19135,12 @@ function endpointWarning({ base, head, pairs }) {
     const withoutOwnUrl = head.hosts.filter(({ serverUrl }) => serverUrl === null);
     const urls = new Set(withoutOwnUrl.flatMap(({ joinUrl }) => joinUrl ?? []));
     return [...urls].flatMap((url) => {
-        const address = (0,join_urls/* parseJoinUrl */.lg)(url)?.host;
-        const hasAddress = (host) => host.address.toLowerCase() === address;
-        const current = head.hosts.find(hasAddress);
-        const removed = (0,host_pairs/* removedHosts */.q5)(base, pairs).find(hasAddress);
-        if (current?.role === 'server' || (current === undefined && removed === undefined))
+        const address = (0,join_urls/* parseJoinUrl */.lg)(url)?.host ?? '';
+        const removed = (0,host_pairs/* removedHosts */.q5)(base, pairs);
+        const host = (0,host_aliases/* findHostAt */.jF)([...head.hosts, ...removed], address);
+        if (host === undefined || (host.role === 'server' && !removed.includes(host)))
             return [];
-        const owner = current === undefined ? `${removed?.name}, which is being removed` : `${current.name}, which is an agent`;
+        const owner = `${host.name}, which is ${removed.includes(host) ? 'being removed' : 'an agent'}`;
         const source = head.hosts.flatMap(({ sources }) => fleet_variables/* ENDPOINT_VARIABLES */.ci.flatMap((name) => sources.get(name) ?? []))[0];
         const message = `The join endpoint ${address} is the address of ${owner}. Set it to a server's address or to an address that all servers share.`;
         return [{ code: 'endpoint', message, file: source?.file ?? null, line: source?.line ?? null, hosts: [] }];
@@ -20924,43 +21042,6 @@ function parsePin(entry, variable) {
 
 /***/ }),
 
-/***/ 40417:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: () => (/* binding */ listHostAliases),
-/* harmony export */   w: () => (/* binding */ mentions)
-/* harmony export */ });
-/* harmony import */ var _inventory_inventory_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25532);
-/* harmony import */ var _join_urls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88721);
-
-
-const IP_ADDRESS = /^\d+(?:\.\d+){3}$|^[\da-f]*:[\da-f]*:[\da-f:]*$/i;
-const ADDRESS_VARIABLE = /(?:^|_)(?:ip(?:v?[46])?|addr(?:ess)?)$/;
-function listHostAliases(inventory, host, others = []) {
-    const { name, nodeName, address, connection } = host;
-    const shortName = IP_ADDRESS.test(name) ? name : name.replace(/\..*/, '');
-    const all = [name, shortName, nodeName ?? name, address, connection.host, ...ownAddresses(inventory, name)];
-    const shared = new Set(others.flatMap((other) => listHostAliases(inventory, other)));
-    return [...new Set(all.map((alias) => alias.toLowerCase()))].filter((alias) => !shared.has(alias) && !(0,_join_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopback */ .U9)(alias) && alias !== '0.0.0.0');
-}
-function ownAddresses(inventory, host) {
-    return inventory.namesOf(host).flatMap((name) => {
-        const [variable] = ADDRESS_VARIABLE.test(name) ? inventory.valuesOf(host, name) : [];
-        if (variable === undefined || !(0,_inventory_inventory_js__WEBPACK_IMPORTED_MODULE_0__/* .isOwn */ .N)(variable) || typeof variable.written !== 'string')
-            return [];
-        const address = variable.written.replace(/\/\d+$/, '');
-        return IP_ADDRESS.test(address) ? address : [];
-    });
-}
-function mentions(text, aliases) {
-    const words = text.toLowerCase().match(/(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?![\w.])|\w[\w.-]*/g) ?? [];
-    return words.some((word) => aliases.some((alias) => `${word}.`.startsWith(`${alias}.`) || word.includes(`.${alias}.`)));
-}
-
-
-/***/ }),
-
 /***/ 64630:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -22056,6 +22137,8 @@ var declare_cluster = __webpack_require__(72093);
 var deprecated = __webpack_require__(6599);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
 var fleet = __webpack_require__(54248);
+// EXTERNAL MODULE: ./lib/fleet/host-aliases.js
+var host_aliases = __webpack_require__(40417);
 // EXTERNAL MODULE: ./lib/fleet/join-urls.js
 var join_urls = __webpack_require__(88721);
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-override.js
@@ -22513,6 +22596,7 @@ function readProvisioning(inventory, reader, tool) {
 
 
 
+
 const DEFAULT_DATA_DIR = '/var/lib/rancher/k3s';
 function declareHost(inventory, member, tool) {
     const { name, location } = member;
@@ -22541,6 +22625,7 @@ function declareHost(inventory, member, tool) {
         nodeName,
         previousName: reader.text(variables/* PREVIOUS_NAME */.WZ),
         address,
+        otherAddresses: (0,host_aliases/* readOtherAddresses */.F3)(inventory, name),
         eligible: readFlag(reader, 'voter_eligible'),
         pinned: readFlag(reader, 'voter_pinned') ?? false,
         runtime,
@@ -22573,7 +22658,7 @@ function declareHost(inventory, member, tool) {
 function withAgentServers(inventory, hosts) {
     if (!inventory.defines('agent_config_yaml'))
         return hosts;
-    const own = new Set(hosts.flatMap(({ name, address, connection }) => [name, address, connection.host]));
+    const own = new Set(hosts.flatMap((host) => [host.address, ...(0,host_aliases/* listHostAliases */.XV)(host)]));
     return hosts.map((host) => {
         if (host.nodeRole !== 'agent' || host.serverUrl !== null || host.read.endpoint !== null)
             return host;
@@ -22861,6 +22946,7 @@ function credentialsAsSettings({ confidential }, hosts) {
 
 
 
+
 const INACTIVE_STATES = ['uninstalled', 'stopped', 'downloaded'];
 function inactiveHosts(hosts) {
     const byState = Map.groupBy(hosts, ({ read }) => read.reader.textIfKnown('k3s_state')?.toLowerCase() ?? '');
@@ -22907,10 +22993,9 @@ function findSharedAddress(inventory, hosts) {
         inventory.valuesOf(name, 'api_endpoint').length > 0;
     if (hosts.length < 2 || hosts.some(isDeclared))
         return undefined;
-    const hostAddresses = new Set(hosts.flatMap(({ name, address }) => [name, address]));
     for (const host of [...hosts.slice(0, 1), ...hosts.slice(-1)]) {
         for (const name of inventory.namesOf(host.name).filter(suggestsSharedAddress)) {
-            const shared = readSharedAddress(inventory, hosts, host, name, hostAddresses);
+            const shared = readSharedAddress(inventory, hosts, host, name);
             if (shared !== undefined)
                 return shared;
         }
@@ -22921,10 +23006,10 @@ function suggestsSharedAddress(name) {
     const words = name.replace(/([a-z0-9])([A-Z])/g, '$1_$2');
     return SHARED_ADDRESS.test(words) && API.test(words) && !OTHER_PURPOSE.test(words) && !name.startsWith(variables/* PREFIX */.H3);
 }
-function readSharedAddress(inventory, hosts, { name: host, read }, name, hostAddresses) {
+function readSharedAddress(inventory, hosts, { name: host, read }, name) {
     const text = read.reader.textIfKnown(name)?.replace(/\/\d+$/, '') ?? '';
     const address = ((0,join_urls/* parseJoinUrl */.lg)(text) ?? (0,join_urls/* parseJoinUrl */.lg)(`https://${text}`))?.host ?? text;
-    if (!/[.:]/.test(address) || !(0,join_urls/* isJoinable */.f5)(address) || (0,join_urls/* isLoopback */.U9)(address) || hostAddresses.has(address))
+    if (!/[.:]/.test(address) || !(0,join_urls/* isJoinable */.f5)(address) || (0,join_urls/* isLoopback */.U9)(address) || (0,host_aliases/* findHostAt */.jF)(hosts, address))
         return undefined;
     const feature = name.replace(/_(?:address|ip|vip)$/, '');
     const switches = [`${feature}_enabled`, `enable_${feature}`, `use_${feature}`];
@@ -23572,7 +23657,13 @@ function asEnabled(cluster) {
         ...host,
         joinUrlFile: host.joinUrl ?? otherServer(host),
     }));
-    return { ...cluster, isEnabled: true, settings: { ...settings, isEnabled: true }, hosts };
+    return {
+        ...cluster,
+        isEnabled: true,
+        isPreview: cluster.isEnabled !== true,
+        settings: { ...settings, isEnabled: true },
+        hosts,
+    };
 }
 function evenServers(found, servers) {
     const last = servers.at(-1);
@@ -25914,271 +26005,6 @@ function execute(command, { input, seconds, ...options }) {
 
 /***/ }),
 
-/***/ 55383:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: () => (/* binding */ CommitReader),
-/* harmony export */   p: () => (/* binding */ isEncrypted)
-/* harmony export */ });
-/* harmony import */ var ansible_vault__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39138);
-/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38815);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
-/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18062);
-/* harmony import */ var _inventory_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68486);
-/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68321);
-/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24851);
-/* harmony import */ var _sops_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25401);
-/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17969);
-/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5364);
-
-
-
-
-
-
-
-
-
-
-const NO_SOPS = () => ({ failure: 'sops is not available. Store the value unencrypted' });
-const MAX_TOTAL_BYTES = 4 * 1024 * 1024;
-class CommitReader {
-    locked = new Map();
-    secrets = new Set();
-    credentials = new Set();
-    paths;
-    #files;
-    #password;
-    #sops;
-    #layers = new Map();
-    #decrypted = new Map();
-    #lines = new Map();
-    #budget = new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .Budget */ .__();
-    #bytes = 0;
-    constructor(files, password, paths = [...files.keys()], sops = NO_SOPS) {
-        this.#sops = sops;
-        this.#files = files;
-        this.#password = password === '' ? null : password;
-        this.paths = paths;
-    }
-    read(path, read) {
-        try {
-            const bytes = this.#files.get(path);
-            if (bytes === undefined)
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('unreadable-file', 'symbolic links are not followed. Replace the link with a regular file', null);
-            this.#bytes += bytes.length;
-            if (this.#bytes > MAX_TOTAL_BYTES) {
-                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`the inventory and variables files exceed 4 MiB in total. Select a smaller inventory with the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('inventory')}`);
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', message, null);
-            }
-            read(decodeText(bytes), this.#budget);
-            return null;
-        }
-        catch (error) {
-            const known = error instanceof RangeError
-                ? new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', 'the file is nested too deeply. Reduce the nesting', null)
-                : error;
-            if (!(known instanceof _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp))
-                throw error;
-            return this.problemIn(path, known);
-        }
-    }
-    problemIn(path, { code, line, wording }) {
-        const message = wording.text((quotation) => this.#decrypted.has(path) || this.#mayBeCredential(quotation, path, line));
-        const hint = code === 'bad-syntax' || code === 'bad-structure' ? noBreakSpaceHint(this.#files.get(path)) : '';
-        return {
-            code,
-            message: `${path}${line === null ? '' : `, line ${line}`}: ${message}.${hint}`,
-            namesFile: true,
-            file: path,
-            line,
-            hosts: [],
-        };
-    }
-    #mayBeCredential(quotation, path, line) {
-        if ((0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(quotation) !== '')
-            return true;
-        const lines = this.#lines.get(path) ?? (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder().decode(this.#files.get(path))).split('\n');
-        this.#lines.set(path, lines);
-        const credential = (0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialIn */ .Lq)(lines.slice(Math.max((line ?? 0) - 2, 0), line ?? 0).join('\n'));
-        const words = quotation.match(/[\p{L}\p{N}]+/gu) ?? [''];
-        return credential !== '' && words.some((word) => credential.includes(word));
-    }
-    variablesIn(path) {
-        const known = this.#layers.get(path);
-        if (known !== undefined)
-            return known;
-        const variables = new Map();
-        const problem = this.read(path, (written, budget) => {
-            const isLocked = isEncrypted(written);
-            if (isLocked && this.#password === null) {
-                const why = `is encrypted with Ansible Vault and was not read. Set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`;
-                this.locked.set(path, { file: path, text: written, why, names: null });
-                return;
-            }
-            const yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(isLocked ? this.decryptedFile(path, written) : written, budget);
-            if (yaml.root === null)
-                return;
-            if (!(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(yaml.root))
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'variables must be a mapping. Use `name: value` lines', 1);
-            (0,_inventory_files_js__WEBPACK_IMPORTED_MODULE_4__/* .addVariables */ .zv)(variables, yaml, yaml.root, path);
-            if ((0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .isSopsFile */ .aI)(variables))
-                this.#openSops(path, written, variables);
-        });
-        this.keepSecrets(variables);
-        const layer = { source: path, variables, problem };
-        this.#layers.set(path, layer);
-        return layer;
-    }
-    #openSops(file, text, variables) {
-        variables.delete('sops');
-        const encrypted = [...variables].filter(([, { value }]) => (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .hasCiphertext */ .LS)(value));
-        const result = this.#sops(text);
-        if ('failure' in result) {
-            const why = `is encrypted with SOPS, and ${result.failure}`;
-            this.locked.set(file, { file, text, why, names: encrypted.map(([name]) => name) });
-            for (const [name, entry] of encrypted)
-                variables.set(name, { ...entry, value: (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .lockValues */ .SA)(entry.value, why) });
-            return;
-        }
-        this.#decrypted.set(file, 'sops');
-        const yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(result.text, this.#budget);
-        const decrypted = new Map();
-        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(yaml.root))
-            (0,_inventory_files_js__WEBPACK_IMPORTED_MODULE_4__/* .addVariables */ .zv)(decrypted, yaml, yaml.root, file);
-        for (const [name, entry] of encrypted) {
-            const value = decrypted.get(name)?.value ?? null;
-            this.#keepSecret(value);
-            this.keepCredentials(name, value);
-            variables.set(name, { ...entry, value, isDecrypted: true });
-        }
-    }
-    decrypted(envelope) {
-        const text = this.#open(envelope);
-        this.secrets.add(text);
-        return text;
-    }
-    decryptedFile(path, envelope) {
-        this.#decrypted.set(path, 'vault');
-        return (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(this.#open(envelope));
-    }
-    #open(envelope) {
-        if (this.#password === null) {
-            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`is encrypted with Ansible Vault. Set the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}, or store the value unencrypted`);
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', message, null);
-        }
-        try {
-            return new ansible_vault__WEBPACK_IMPORTED_MODULE_0__/* .Vault */ .nq({ password: this.#password }).decryptSync(envelope, undefined) ?? '';
-        }
-        catch {
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('vault-locked', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(`cannot be decrypted. Check the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .option */ .uK)('vault-password')}`), null);
-        }
-    }
-    keepSecrets(variables) {
-        for (const [name, entry] of variables) {
-            if (this.#decrypted.get(entry.file ?? '') !== 'vault')
-                continue;
-            variables.set(name, { ...entry, isDecrypted: true });
-            this.#keepSecret(entry.value);
-            this.keepCredentials(name, entry.value);
-        }
-    }
-    keepCredentials(name, value) {
-        for (const text of (0,_credentials_js__WEBPACK_IMPORTED_MODULE_3__/* .credentialsIn */ .Wr)(name, value))
-            this.credentials.add(text);
-    }
-    #keepSecret(value) {
-        if (typeof value === 'string')
-            this.secrets.add(value);
-        else if (typeof value === 'object' && value !== null)
-            for (const item of Object.values(value))
-                this.#keepSecret(item);
-    }
-}
-function isEncrypted(text) {
-    return text.startsWith('$ANSIBLE_VAULT');
-}
-const FORBIDDEN_PATTERNS = [
-    [
-        /[\v\f\u0085\u2028\u2029]/,
-        'the line contains an invisible character that Ansible treats as a line break. Remove it',
-    ],
-    [/^<{7} /m, 'the line contains a merge conflict marker. Resolve the conflict'],
-];
-function decodeText(bytes) {
-    let text;
-    try {
-        text = (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_9__/* .withLineFeeds */ .g)(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
-    }
-    catch {
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the file is not valid UTF-8. Save it as UTF-8', null);
-    }
-    for (const [pattern, message] of FORBIDDEN_PATTERNS) {
-        const found = pattern.exec(text);
-        if (found === null)
-            continue;
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(message), text.slice(0, found.index).split('\n').length);
-    }
-    return text;
-}
-function noBreakSpaceHint(bytes) {
-    const index = new TextDecoder()
-        .decode(bytes)
-        .split('\n')
-        .findIndex((line) => line.includes('\u00a0'));
-    return index < 0 ? '' : ` Line ${index + 1} contains a no-break space. Replace it with an ordinary space.`;
-}
-
-
-/***/ }),
-
-/***/ 18062:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FX: () => (/* binding */ awaitsCredential),
-/* harmony export */   Lq: () => (/* binding */ credentialIn),
-/* harmony export */   Wm: () => (/* binding */ withoutAssignedValue),
-/* harmony export */   Wr: () => (/* binding */ credentialsIn),
-/* harmony export */   mB: () => (/* binding */ hasCredential)
-/* harmony export */ });
-/* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
-/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17969);
-
-
-const LEAD = new RegExp(`${_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[\\s=:]|K10(?=\\w{1,64}::)|://[^\\s/:@]{1,64}:(?=[^\\s/@]{1,256}@)`, 'i');
-const ASSIGNED = new RegExp(`(=|${_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .CREDENTIAL_ENDING */ .sW}["']?[:\\s]).+`, 'is');
-function awaitsCredential(line) {
-    return line.endsWith('=') && _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .ENDS_LIKE_CREDENTIAL */ .Z.test(line.slice(0, -1));
-}
-function credentialIn(text) {
-    const lead = LEAD.exec(text);
-    return lead === null ? '' : text.slice(lead.index + lead[0].length).trim();
-}
-function hasCredential(value) {
-    if (typeof value === 'string')
-        return credentialIn(value.replace(/\{\{[\w\s.|()]*\}\}/g, '')) !== '';
-    if (typeof value !== 'object' || value === null)
-        return false;
-    return Object.entries(value).some(([key, item]) => (0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isCredentialName */ .hN)(key) || hasCredential(key) || hasCredential(item));
-}
-function credentialsIn(name, value) {
-    if ((0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name))
-        return (0,_value_js__WEBPACK_IMPORTED_MODULE_1__/* .textsIn */ .Ej)(value);
-    if (typeof value === 'string')
-        return hasCredential(value) ? (0,_value_js__WEBPACK_IMPORTED_MODULE_1__/* .textsIn */ .Ej)(value) : [];
-    if (typeof value !== 'object' || value === null || value instanceof _value_js__WEBPACK_IMPORTED_MODULE_1__/* .Vaulted */ .CT)
-        return [];
-    return Object.entries(value).flatMap(([key, item]) => credentialsIn(key, item));
-}
-function withoutAssignedValue(name) {
-    return name.replace(ASSIGNED, '$1…');
-}
-
-
-/***/ }),
-
 /***/ 21223:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -26235,1059 +26061,6 @@ async function possibleOrigins(files, file) {
         .slice(0, MAX_ORIGINS);
     const found = [...(await readTexts(files, candidates))].flatMap(([path, text]) => (0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .isDynamic */ .Q)(text) && (!(0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .isScript */ .Kh)(text) || /inventor/i.test(path) || text.includes('--list')) ? path : []);
     return found.some(isBeside) ? found.filter(isBeside) : found;
-}
-
-
-/***/ }),
-
-/***/ 28771:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   HL: () => (/* binding */ exportPathOf),
-/* harmony export */   Kh: () => (/* binding */ isScript),
-/* harmony export */   Q: () => (/* binding */ isDynamic),
-/* harmony export */   Vt: () => (/* binding */ computeExportChecksum),
-/* harmony export */   c1: () => (/* binding */ exportCommand),
-/* harmony export */   gG: () => (/* binding */ quoteExportCommand),
-/* harmony export */   jg: () => (/* binding */ exportedSource)
-/* harmony export */ });
-/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
-/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40906);
-/* harmony import */ var _line_endings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68321);
-
-
-
-function exportPathOf(source) {
-    return source.replace(/[^/]*$/, '.$&.export.json');
-}
-function exportedSource(path) {
-    const [, folder, name] = /^((?:.*\/)?)\.([^/]+)\.export\.json$/.exec(path) ?? [];
-    return name === undefined ? null : folder + name;
-}
-function exportCommand(source) {
-    return `fleet-role export -i ${(0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)(source)}`;
-}
-function quoteExportCommand(source) {
-    return (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCommand */ .vL)(['fleet-role', 'export'], `"${exportCommand(source)}"`);
-}
-function isScript(text) {
-    return text.startsWith('#!');
-}
-function isDynamic(text) {
-    const topLevelIndent = /^( *)[^\s#%-]/m.exec(text)?.[1] ?? '';
-    const isJson = /^\s*\{/.test(text);
-    const start = isJson ? String.raw `^\s*\{(?:[^{}]*,)?\s*` : `(?:^|\n) {${topLevelIndent.length}}`;
-    return isScript(text) || new RegExp(String.raw `${start}["']?plugin["']? *:(?: +["']?|")\w`).test(text);
-}
-function computeExportChecksum(sources) {
-    const text = sources.map((each) => (0,_line_endings_js__WEBPACK_IMPORTED_MODULE_2__/* .withLineFeeds */ .g)(each).trim()).join('\0');
-    let hash = 0x811c9dc5;
-    for (const byte of new TextEncoder().encode(text))
-        hash = Math.imul(hash ^ byte, 0x01000193);
-    return (hash >>> 0).toString(16).padStart(8, '0');
-}
-
-
-/***/ }),
-
-/***/ 66233:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   L: () => (/* binding */ expandHostPattern)
-/* harmony export */ });
-/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18062);
-/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24851);
-/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(17969);
-
-
-
-const MAX_HOSTS = 10_000;
-const RANGE = /\[([0-9]+|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]/;
-function expandHostPattern(pattern, line) {
-    const { name, port } = splitPort(pattern);
-    const names = expand(name, line);
-    const invalid = names.find((each) => each.length > 253 || /[\p{Cc}\p{Cf}\s{}[\],/]|^-|^\.*$/u.test(each));
-    if (invalid !== undefined) {
-        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_2__/* .show */ .WU)(invalid)} is not a valid host name. Write one name or address per line, without spaces, braces or slashes`;
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('bad-host-name', message, line);
-    }
-    return { names: names.map(_credentials_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutAssignedValue */ .Wm), port };
-}
-function splitPort(pattern) {
-    const bracketed = /^\[([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)\](?::([0-9]{1,5}))?$/.exec(pattern);
-    if (bracketed !== null && !RANGE.test(pattern))
-        return { name: bracketed[1] ?? '', port: toPort(bracketed[2]) };
-    const plain = /^((?:[^:[\]]|\[[^\]]*\])+):([0-9]{1,5})$/.exec(pattern);
-    return plain === null ? { name: pattern, port: null } : { name: plain[1] ?? '', port: toPort(plain[2]) };
-}
-function toPort(text) {
-    return text === undefined ? null : Number(text);
-}
-function expand(name, line) {
-    const range = RANGE.exec(name);
-    if (range === null)
-        return [name];
-    const [written, from = '', to = '', step = '1'] = range;
-    const items = expandRange(from, to, Number(step));
-    if (items === null) {
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('bad-range', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${written} is not a valid range. Use a form such as [1:9], [01:12] or [a:f]`, line);
-    }
-    const before = name.slice(0, range.index);
-    const rest = expand(name.slice(range.index + written.length), line);
-    if (items.length * rest.length > MAX_HOSTS) {
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_2__/* .InventoryParseError */ .sp('too-big', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_1__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_2__/* .show */ .WU)(name)} expands to more than 10,000 hosts. Use a smaller range`, line);
-    }
-    return items.flatMap((item) => rest.map((end) => before + item + end));
-}
-function expandRange(from, to, step) {
-    const isNumber = /^[0-9]/.test(from);
-    if (isNumber !== /^[0-9]/.test(to) || step < 1)
-        return null;
-    const [first, last] = isNumber ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
-    if (first > last || last - first > MAX_HOSTS * step)
-        return null;
-    const item = (at) => (isNumber ? String(at).padStart(from.length, '0') : String.fromCharCode(at));
-    return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, index) => item(first + index * step));
-}
-
-
-/***/ }),
-
-/***/ 68486:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ff: () => (/* binding */ INI_HEADER),
-/* harmony export */   uF: () => (/* binding */ isYamlInventory),
-/* harmony export */   w6: () => (/* binding */ addInventoryFile),
-/* harmony export */   zv: () => (/* binding */ addVariables)
-/* harmony export */ });
-/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
-/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38815);
-/* harmony import */ var _credentials_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(18062);
-/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(28771);
-/* harmony import */ var _host_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66233);
-/* harmony import */ var _quoting_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24851);
-/* harmony import */ var _sops_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25401);
-/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17969);
-/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5364);
-
-
-
-
-
-
-
-
-
-function addInventoryFile(file) {
-    const { path, text } = file;
-    if ((0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .isDynamic */ .Q)(text))
-        throw notExported(file);
-    const extension = extensionOf(path);
-    const isYaml = isYamlInventory(path, text);
-    if (isYaml && !YAML_EXTENSIONS.includes(extension) && extension !== '') {
-        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `Ansible does not read YAML from a file with the extension ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(extension)}. Rename it to end in .yml`;
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, null);
-    }
-    if (isYaml)
-        new YamlInventory(file).read();
-    else
-        new IniInventory(file).read();
-}
-function notExported({ path, text }) {
-    const message = `a plan does not run inventory ${(0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .isScript */ .Kh)(text) ? 'scripts' : 'plugins'}. To save this one's hosts, groups and addresses, run ${(0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteExportCommand */ .gG)(path)}`;
-    return new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(message), 1);
-}
-function isYamlInventory(path, text) {
-    const first = /^[ \t]*[^\s#;].*/m.exec(text)?.[0] ?? '';
-    return YAML_EXTENSIONS.includes(extensionOf(path)) ? !INI_START.test(first) : YAML_START.test(first);
-}
-function extensionOf(path) {
-    return /(?<=[^/])\.[^./]*$/.exec(path)?.[0] ?? '';
-}
-const YAML_EXTENSIONS = ['.yml', '.yaml', '.json'];
-const YAML_START = /^(?:---|\s*\{|[^[\s][^=\s]*:\s*(?:#.*)?$)/;
-const INI_START = /^\s*(?:\[[\w.:-]+\]\s*(?:#.*)?$|[\w.-]+\s+\w+=)/;
-const EXPORT_ROOT = /"children":\s*\[[^[\]]*"ungrouped"/;
-class YamlInventory {
-    #file;
-    #yaml;
-    #isExport = false;
-    constructor(file) {
-        this.#file = file;
-        this.#yaml = new _yaml_js__WEBPACK_IMPORTED_MODULE_8__/* .Yaml */ .Y(file.text, file.budget);
-    }
-    read() {
-        const root = this.#yaml.root;
-        if (root === null)
-            return;
-        if (!(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(root))
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'an inventory must be a mapping with groups as keys', 1);
-        const pairs = this.#yaml.pairs(root);
-        const plugin = pairs.find(({ key }) => key === 'plugin');
-        if (plugin !== undefined && (0,_exports_js__WEBPACK_IMPORTED_MODULE_3__/* .exportedSource */ .jg)(this.#file.path) === null) {
-            const message = 'the key plugin makes this the configuration of a plugin. Write it first, as `plugin: NAME`';
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', message, plugin.line);
-        }
-        if (pairs.some(({ key, node }) => key === 'sops' && (0,_sops_js__WEBPACK_IMPORTED_MODULE_6__/* .hasCiphertext */ .LS)(this.#yaml.value(node)))) {
-            const message = 'Ansible cannot read an inventory that is encrypted with SOPS. Encrypt only files in group_vars and host_vars';
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('not-read', message, null);
-        }
-        const meta = pairs.find(({ key }) => key === '_meta');
-        this.#isExport = meta !== undefined || EXPORT_ROOT.test(this.#file.text);
-        for (const pair of pairs)
-            if (pair !== meta)
-                this.#group(pair);
-        if (meta !== undefined)
-            this.#hostVariables(meta);
-    }
-    #place(line) {
-        return { file: this.#file.path, line };
-    }
-    #group({ key, line, node }) {
-        const group = this.#file.groups.add((0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(key), this.#place(line));
-        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) && this.#isExport)
-            this.#hosts(group, node, line);
-        else if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node)) {
-            for (const section of this.#yaml.pairs(node))
-                this.#section(group, section);
-        }
-        else if (this.#yaml.value(node) !== null) {
-            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${key} ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) ? 'is a list, which Ansible ignores' : 'has a scalar value')}. Use a mapping with the key hosts, children or vars`;
-            this.#skip(group, { key, line, node }, message);
-        }
-        return group;
-    }
-    #skip(group, { key, line, node }, message) {
-        const entry = {
-            group: group.name,
-            names: [key, ...this.#yaml.namesIn(node)],
-            isScalar: (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isScalar */ .jn)(node) && node.value !== null,
-        };
-        this.#file.report(new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, line), entry);
-    }
-    #section(group, { key, line, node }) {
-        if ((key === 'hosts' || key === 'children') && (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) && !this.#isExport) {
-            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${group.name} has a list under ${(0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .ownWords */ .I1)(key)}, so Ansible rejects the file. Write each entry as \`name:\` without a dash`;
-            this.#file.report(new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, line));
-            if (node.items.some(yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh))
-                return;
-        }
-        if (key === 'vars')
-            this.#variables(group.variables, node, line);
-        else if (key === 'hosts')
-            this.#hosts(group, node, line);
-        else if (key === 'children') {
-            for (const child of this.#entries(group, node, line)) {
-                this.#file.groups.addChild(group, (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(child.key), this.#place(child.line));
-                this.#group(child);
-            }
-        }
-        else {
-            const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${group.name} has the key ${key}, which Ansible ignores. Correct its indentation, or use hosts, children or vars`;
-            this.#skip(group, { key, line, node }, message);
-        }
-    }
-    #hosts(group, node, line) {
-        for (const host of this.#entries(group, node, line)) {
-            if (host.node !== null && !(0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(host.node) && this.#yaml.value(host.node) !== null) {
-                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${host.key} is listed as a host but has a value. If it is a variable, indent it below its host`;
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', message, host.line);
-            }
-            const { names, port } = (0,_host_names_js__WEBPACK_IMPORTED_MODULE_4__/* .expandHostPattern */ .L)(host.key, host.line);
-            this.#file.budget.spend(names.length, host.line);
-            for (const name of names) {
-                const location = this.#place(host.line);
-                const variables = this.#file.groups.addHost(group, name, location);
-                if (port !== null)
-                    variables.set('ansible_port', { value: port, ...location });
-                this.#variables(variables, host.node, host.line);
-            }
-        }
-    }
-    #entries(group, node, line) {
-        const onRepeat = (error, ...pairs) => {
-            const names = pairs.flatMap((pair) => [pair.key, ...this.#yaml.namesIn(pair.node)]);
-            this.#file.report(error, { group: group.name, names, isScalar: false });
-        };
-        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node))
-            return this.#yaml.pairs(node, onRepeat);
-        const value = this.#yaml.value(node);
-        if (value === null)
-            return [];
-        const names = Array.isArray(value) ? value : [value];
-        return names.map((name) => ({
-            key: typeof name === 'object' ? (0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(name) : String(name),
-            line: (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isSeq */ .oP)(node) ? line : this.#yaml.lineOf(node),
-            node: null,
-        }));
-    }
-    #variables(into, node, line) {
-        if ((0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node))
-            addVariables(into, this.#yaml, node, this.#file.path);
-        else if (this.#yaml.value(node) !== null) {
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-structure', 'variables must be a mapping. Use `name: value` lines', line);
-        }
-    }
-    #hostVariables({ node }) {
-        const hosts = (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(node) ? this.#yaml.pairs(node).find(({ key }) => key === 'hostvars') : undefined;
-        for (const host of (0,yaml__WEBPACK_IMPORTED_MODULE_1__/* .isMap */ .jh)(hosts?.node) ? this.#yaml.pairs(hosts.node) : []) {
-            const known = this.#file.groups.hosts.get(host.key);
-            if (known !== undefined)
-                this.#variables(known, host.node, host.line);
-        }
-    }
-}
-function addVariables(into, yaml, node, file) {
-    const repetitions = new Map();
-    for (const { key, line, node: written } of yaml.pairs(node, (error, { key }) => repetitions.set(key, error))) {
-        const value = yaml.value(written, (error) => repetitions.set(key, error));
-        const repetition = repetitions.get(key);
-        into.set(key, repetition === undefined ? { value, file, line } : { value, file, line, repetition });
-    }
-}
-const INI_HEADER = /^\[([^:\]\s]+)(?::(hosts|children|vars))?\]\s*(?:#.*)?$/;
-const MAX_LINE_LENGTH = 65_536;
-class IniInventory {
-    #file;
-    constructor(file) {
-        this.#file = file;
-    }
-    read() {
-        const { groups, path, text, budget } = this.#file;
-        let group = null;
-        let section = 'hosts';
-        const declared = new Set();
-        const referenced = new Map();
-        const lines = text.split('\n');
-        for (const [index, written] of lines.entries()) {
-            const line = index + 1;
-            const content = written.trim();
-            if (content === '' || /^[#;]/.test(content))
-                continue;
-            budget.spend(1, line);
-            if (content.length > MAX_LINE_LENGTH) {
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('too-big', 'the line has more than 65,536 characters. Use a variables file', line);
-            }
-            if (continuesCredential(lines[index - 1] ?? '', written))
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the line seems to be the value that the previous line lacks. Join the two lines', line);
-            const location = { file: path, line };
-            const header = INI_HEADER.exec(content);
-            if (header !== null) {
-                const name = header[1];
-                section = header[2] ?? 'hosts';
-                if (section !== 'vars')
-                    declared.add(name);
-                else if (groups.get(name) === undefined)
-                    referenced.set(name, line);
-                group = groups.add(name, location);
-            }
-            else if (content.startsWith('[') && content.endsWith(']')) {
-                const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(content)} is not a valid section header. Use [group], [group:children] or [group:vars]`;
-                throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, line);
-            }
-            else if (section === 'children' && group !== null) {
-                const child = (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutAssignedValue */ .Wm)(content.replace(/\s*#.*$/, ''));
-                if (groups.get(child) === undefined)
-                    referenced.set(child, line);
-                groups.addChild(group, child, location);
-                groups.add(child, location);
-            }
-            else if (section === 'vars' && group !== null) {
-                const [name, value] = this.#assignment(content, line);
-                group.variables.set(name, { value: literal(value), ...location });
-            }
-            else
-                this.#host(group ?? groups.add('ungrouped', location), content, location);
-        }
-        const undeclared = [...referenced].find(([name]) => !declared.has(name) && name !== 'all' && name !== 'ungrouped');
-        if (undeclared !== undefined) {
-            const [name, line] = undeclared;
-            const message = name.includes('=')
-                ? (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `a variable is listed as a child group. Move it to a [group:vars] section`
-                : (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `the group ${name} is referenced but never declared. Add [${name}] or correct the name`;
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('undefined-group', message, line);
-        }
-    }
-    #host(group, content, location) {
-        const line = location.line ?? 0;
-        const [pattern = '', ...rest] = this.#words(content, line);
-        const { names, port } = (0,_host_names_js__WEBPACK_IMPORTED_MODULE_4__/* .expandHostPattern */ .L)(pattern, line);
-        const assignments = rest.map((word) => this.#assignment(word, line));
-        this.#file.budget.spend(names.length * (1 + rest.length), line);
-        for (const name of names) {
-            const variables = this.#file.groups.addHost(group, name, location);
-            if (port !== null)
-                variables.set('ansible_port', { value: port, ...location });
-            for (const [variable, value] of assignments)
-                variables.set(variable, { value: literal(value), ...location });
-        }
-    }
-    #words(content, line) {
-        const code = /^(?:[^#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*/s.exec(content)?.[0] ?? '';
-        try {
-            return (0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .split */ .lD)(content[code.length] === '#' ? code : content);
-        }
-        catch {
-            throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', 'the line has an unclosed quote or a trailing backslash. Close the quote or remove the backslash', line);
-        }
-    }
-    #assignment(word, line) {
-        const equals = word.indexOf('=');
-        if (equals > 0)
-            return [word.slice(0, equals).trim(), word.slice(equals + 1).trim()];
-        const message = (0,_quoting_js__WEBPACK_IMPORTED_MODULE_5__/* .quoting */ .yu) `${(0,_value_js__WEBPACK_IMPORTED_MODULE_7__/* .show */ .WU)(word)} is not a variable assignment. Use name=value, and quote values that contain spaces`;
-        throw new _value_js__WEBPACK_IMPORTED_MODULE_7__/* .InventoryParseError */ .sp('bad-syntax', message, line);
-    }
-}
-function continuesCredential(previous, line) {
-    return !/^\s*[#;]/.test(previous) && (0,_credentials_js__WEBPACK_IMPORTED_MODULE_2__/* .awaitsCredential */ .FX)(previous.trim()) && line.search(/\S/) > previous.search(/\S/);
-}
-function literal(written) {
-    const text = /^(True|False|None|0|[1-9]\d*|'[^']*'|"[^"]*"|\[[^#]*\])\s*#/.exec(written)?.[1] ?? written;
-    if (/^[+-]?(?:0|[1-9][0-9]{0,14})$/.test(text))
-        return Number(text);
-    if (text === 'True' || text === 'False')
-        return text === 'True';
-    if (text === 'None')
-        return null;
-    const quoted = /^(['"])(.*)\1$/s.exec(text);
-    if (quoted !== null && !quoted[2]?.includes(quoted[1]))
-        return quoted[2];
-    if (!/^\[.*\]$/s.test(text))
-        return text;
-    const items = text.slice(1, -1).match(/\s*(?:"[^"]*"|'[^']*')?[^,]*/g) ?? [];
-    return items.map((item) => item.trim()).flatMap((item) => (item === '' ? [] : [literal(item)]));
-}
-
-
-/***/ }),
-
-/***/ 25532:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  r: () => (/* binding */ Inventory),
-  N: () => (/* binding */ isOwn)
-});
-
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/text/secret-names.js
-var secret_names = __webpack_require__(76938);
-// EXTERNAL MODULE: ./lib/inventory/commit-reader.js
-var commit_reader = __webpack_require__(55383);
-// EXTERNAL MODULE: ./lib/inventory/credentials.js
-var credentials = __webpack_require__(18062);
-// EXTERNAL MODULE: ./lib/inventory/exports.js
-var inventory_exports = __webpack_require__(28771);
-// EXTERNAL MODULE: ./lib/inventory/quoting.js
-var quoting = __webpack_require__(24851);
-// EXTERNAL MODULE: ./lib/inventory/value.js
-var inventory_value = __webpack_require__(17969);
-;// CONCATENATED MODULE: ./lib/inventory/groups.js
-
-
-const MAX_GROUPS = 2000;
-const MAX_LINKS = 10_000;
-const MAX_HOSTS = 10_000;
-const MAX_DEPTH = 50;
-const MAX_CACHED_GROUPS = 16;
-class Groups {
-    #groups = new Map();
-    #parents = new Map();
-    #groupsByHost = new Map();
-    #namesCache = new Map();
-    #hostsCache = new Map();
-    #links = 0;
-    #depths = new Map();
-    hosts = new Map();
-    constructor() {
-        for (const name of ['all', 'ungrouped'])
-            this.add(name, { file: null, line: null });
-    }
-    add(name, location) {
-        const known = this.#groups.get(name);
-        if (known !== undefined)
-            return known;
-        checkLimit(MAX_GROUPS, this.#groups.size, 'groups', location);
-        const group = { name, location, hosts: new Map(), children: new Map(), variables: new Map() };
-        this.#groups.set(name, group);
-        return group;
-    }
-    addChild(group, child, location) {
-        if (child === 'all')
-            throw new inventory_value/* InventoryParseError */.sp('group-loop', 'the group "all" cannot be a child group. Remove this entry', location.line);
-        checkLimit(MAX_LINKS, this.#links++, 'child group entries', location);
-        if (!group.children.has(child))
-            group.children.set(child, location);
-        if (group.name !== 'all')
-            addTo(this.#parents, child, group.name);
-    }
-    addHost(group, name, location) {
-        if (!group.hosts.has(name))
-            group.hosts.set(name, location);
-        addTo(this.#groupsByHost, name, group.name);
-        const known = this.hosts.get(name);
-        if (known !== undefined)
-            return known;
-        checkLimit(MAX_HOSTS, this.hosts.size, 'hosts', location);
-        const variables = new Map();
-        this.hosts.set(name, variables);
-        return variables;
-    }
-    get(name) {
-        return this.#groups.get(name);
-    }
-    get named() {
-        return [...this.#groups.values()].slice(2);
-    }
-    directGroupsOf(host) {
-        return [...(this.#groupsByHost.get(host) ?? [])];
-    }
-    hostsOf(name) {
-        const known = this.#hostsCache.get(name);
-        if (known !== undefined)
-            return known;
-        const hosts = new Map();
-        for (const member of this.#traverse(name, (each) => this.#childrenOf(each))) {
-            for (const [host, location] of this.#groups.get(member)?.hosts ?? [])
-                if (!hosts.has(host))
-                    hosts.set(host, location);
-        }
-        if (this.#hostsCache.size >= MAX_CACHED_GROUPS)
-            this.#hostsCache.clear();
-        this.#hostsCache.set(name, hosts);
-        return hosts;
-    }
-    namesOf(name) {
-        const names = this.#namesCache.get(name) ?? [...this.hostsOf(name).keys()];
-        this.#namesCache.set(name, names);
-        return names;
-    }
-    ancestorsOf(name) {
-        return new Set(this.#traverse(name, (each) => this.#parents.get(each) ?? []).slice(1));
-    }
-    chainOf(host) {
-        const names = new Set(this.directGroupsOf(host).flatMap((direct) => [direct, ...this.ancestorsOf(direct)]));
-        names.delete('all');
-        const ranked = [...names].map((name) => {
-            const group = this.#groups.get(name);
-            const priority = Number(group.variables.get('ansible_group_priority')?.value ?? 1);
-            return { group, depth: this.#depths.get(name) ?? 0, priority };
-        });
-        ranked.sort((a, b) => a.depth - b.depth || a.priority - b.priority || (a.group.name < b.group.name ? -1 : 1));
-        return ranked.map(({ group }) => group);
-    }
-    finish() {
-        const depths = new Map();
-        const pendingParents = new Map([...this.#parents].map(([name, parents]) => [name, parents.size]));
-        const releaseChild = (name) => {
-            pendingParents.set(name, (pendingParents.get(name) ?? 0) - 1);
-            return pendingParents.get(name) === 0;
-        };
-        let level = [...this.#groups.keys()].filter((name) => !pendingParents.has(name));
-        for (let depth = 0; level.length > 0 && depth <= MAX_DEPTH; depth++) {
-            for (const name of level)
-                depths.set(name, depth);
-            level = level.flatMap((name) => [...(this.#groups.get(name)?.children.keys() ?? [])].filter(releaseChild));
-        }
-        this.#depths = depths;
-        const [deep] = level;
-        if (deep !== undefined) {
-            const message = `The group ${deep} is nested more than ${MAX_DEPTH} levels deep. Reduce the nesting.`;
-            return [{ code: 'too-big', message, ...this.#groups.get(deep).location, hosts: [] }];
-        }
-        return depths.size === this.#groups.size ? [] : [this.#cycleProblem(depths)];
-    }
-    #cycleProblem(depths) {
-        const above = (name) => [...(this.#parents.get(name) ?? [])].find((parent) => !depths.has(parent));
-        let child = [...this.#groups.keys()].find((name) => !depths.has(name));
-        for (const _ of this.#groups)
-            child = above(child);
-        const parent = above(child);
-        const location = this.#groups.get(parent)?.children.get(child);
-        const message = child === parent
-            ? `The group ${child} is its own child. Remove it from its children.`
-            : `The groups ${parent} and ${child} contain each other. Remove one of the two links.`;
-        return { code: 'group-loop', message, ...location, hosts: [] };
-    }
-    #childrenOf(name) {
-        const own = this.#groups.get(name)?.children.keys() ?? [];
-        if (name !== 'all')
-            return own;
-        return ['ungrouped', ...own, ...[...this.#groups.keys()].filter((each) => !this.#parents.has(each))];
-    }
-    #traverse(name, next) {
-        const found = new Set([name]);
-        for (const group of found)
-            for (const each of next(group))
-                found.add(each);
-        return [...found];
-    }
-}
-function checkLimit(limit, count, what, { line }) {
-    if (count < limit)
-        return;
-    throw new inventory_value/* InventoryParseError */.sp('too-big', (0,quoting/* ownWords */.I1)(`the inventory has more than ${limit.toLocaleString('en')} ${what}. Split it into smaller inventories`), line);
-}
-function addTo(map, key, value) {
-    const values = map.get(key);
-    if (values === undefined)
-        map.set(key, new Set([value]));
-    else
-        values.add(value);
-}
-
-// EXTERNAL MODULE: ./lib/inventory/inventory-files.js
-var inventory_files = __webpack_require__(68486);
-// EXTERNAL MODULE: ./lib/inventory/sops.js
-var sops = __webpack_require__(25401);
-// EXTERNAL MODULE: ./lib/inventory/templates.js + 1 modules
-var templates = __webpack_require__(34554);
-// EXTERNAL MODULE: ./lib/inventory/paths.js
-var inventory_paths = __webpack_require__(15360);
-// EXTERNAL MODULE: ./lib/inventory/variables-files.js
-var variables_files = __webpack_require__(59531);
-;// CONCATENATED MODULE: ./lib/inventory/variable-layers.js
-
-
-class VariableLayers {
-    #groups;
-    #reader;
-    #folders;
-    #variablesFiles;
-    #byHost = new Map();
-    #byGroups = new Map();
-    constructor(groups, reader, folders) {
-        this.#groups = groups;
-        this.#reader = reader;
-        this.#folders = folders;
-        this.#variablesFiles = (0,variables_files/* variablesFiles */.f3)(reader.paths);
-    }
-    of(host) {
-        const known = this.#byHost.get(host);
-        if (known !== undefined)
-            return known;
-        const inherited = this.#inheritedBy(host);
-        const layers = [...this.ownOf(host), ...inherited];
-        this.#byHost.set(host, layers);
-        return layers;
-    }
-    ownOf(host) {
-        const variables = this.#groups.hosts.get(host) ?? new Map();
-        return [...this.#readFiles('host_vars', [host]), { source: `host ${host}`, group: null, variables, problem: null }];
-    }
-    #inheritedBy(host) {
-        const key = JSON.stringify(this.#groups.directGroupsOf(host));
-        const known = this.#byGroups.get(key);
-        if (known !== undefined)
-            return known;
-        const chain = this.#groups.chainOf(host);
-        const names = chain.map(({ name }) => name);
-        const inline = [this.#groups.get('all'), ...chain]
-            .reverse()
-            .map(({ name, variables }) => ({ source: `group ${name}`, group: name, variables, problem: null }));
-        const layers = [...this.#readFiles('group_vars', names), ...this.#readFiles('group_vars', ['all']), ...inline];
-        this.#byGroups.set(key, layers);
-        return layers;
-    }
-    #readFiles(kind, names) {
-        if (this.#variablesFiles.size === 0)
-            return [];
-        const paths = this.#folders.flatMap((folder) => {
-            const within = (0,inventory_paths/* joinPath */.uJ)(folder, kind);
-            const files = names.flatMap((name) => (this.#variablesFiles.get((0,inventory_paths/* joinPath */.uJ)(within, name)) ?? []).map((path) => ({ name, path })));
-            return files.sort((a, b) => Number((0,variables_files/* hasSopsName */.Tu)(a.path)) - Number((0,variables_files/* hasSopsName */.Tu)(b.path)));
-        });
-        return paths
-            .reverse()
-            .map(({ name, path }) => ({ ...this.#reader.variablesIn(path), group: kind === 'group_vars' ? name : null }));
-    }
-}
-
-;// CONCATENATED MODULE: ./lib/inventory/inventory.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-function isOwn({ group }) {
-    return group === null;
-}
-const MAX_ERRORS = 50;
-const MAX_LOOKUPS = 20;
-const NO_VALUES = [];
-class Inventory {
-    groups = new Groups();
-    problems;
-    skipped = [];
-    exports = new Set();
-    confidential = new Map();
-    #sensitivities = new Set();
-    #reader;
-    #layers;
-    #values = new Map();
-    #repeated = new Map();
-    #isConfidential = new Map();
-    #defined;
-    #scope = {
-        variable: (host, name) => this.#resolveForTemplate(host, name),
-        group: (name) => (this.groups.get(name) === undefined ? undefined : this.groups.namesOf(name)),
-        decrypt: (value) => this.#evaluate(value, ''),
-        hasHost: (name) => this.groups.hosts.has(name),
-        selected: (key) => {
-            if ((0,secret_names/* isCredentialName */.hN)(key))
-                this.#sensitivities.add('credential');
-        },
-        converted: (from, to) => {
-            const { secrets } = this.#reader;
-            const isSecret = [...secrets].some((secret) => secret !== '' && String(from).includes(secret));
-            if (isSecret && typeof to === 'string')
-                secrets.add(to);
-        },
-    };
-    constructor(paths, reader, playbookDir = null, tree = reader.paths) {
-        this.#reader = reader;
-        this.#layers = new VariableLayers(this.groups, reader, (0,variables_files/* variablesFolders */.Hy)(paths, tree, playbookDir));
-        this.problems = [...paths.flatMap((path) => this.#addFile(path, paths)), ...this.groups.finish()];
-        this.#keepSecrets();
-    }
-    #addFile(path, paths) {
-        const origin = (0,inventory_exports/* exportedSource */.jg)(path);
-        const isObsoleteExport = origin !== null && paths.includes(origin) && !this.exports.has(path);
-        if (isObsoleteExport)
-            return [];
-        const problems = [];
-        const report = (error, entry) => {
-            if (problems.length >= MAX_ERRORS)
-                throw error;
-            const problem = this.#reader.problemIn(path, error);
-            problems.push(problem);
-            if (entry !== undefined)
-                this.skipped.push({ ...entry, problem });
-        };
-        const fatal = this.#reader.read(path, (written, budget) => {
-            const text = (0,commit_reader/* isEncrypted */.p)(written) ? this.#reader.decryptedFile(path, written) : written;
-            if ((0,inventory_exports/* isDynamic */.Q)(text) && paths.includes((0,inventory_exports/* exportPathOf */.HL)(path)))
-                this.exports.add((0,inventory_exports/* exportPathOf */.HL)(path));
-            else
-                (0,inventory_files/* addInventoryFile */.w6)({ path, text, groups: this.groups, budget, report });
-        });
-        return fatal === null ? problems : [...problems, fatal];
-    }
-    #keepSecrets() {
-        const groupVariables = [this.groups.get('all'), this.groups.get('ungrouped'), ...this.groups.named].map((group) => group?.variables ?? new Map());
-        for (const variables of [...groupVariables, ...this.groups.hosts.values()])
-            this.#reader.keepSecrets(variables);
-    }
-    problemsOf(host) {
-        const layers = this.#layers.of(host);
-        const repeated = [...this.#repeated].filter(([, { layer }]) => layers.some(({ variables }) => variables === layer));
-        return [...layers.flatMap(({ problem }) => problem ?? []), ...repeated.map(([, { problem }]) => problem)];
-    }
-    get secrets() {
-        return this.#reader.secrets;
-    }
-    get credentials() {
-        return this.#reader.credentials;
-    }
-    get locked() {
-        return new Set([...this.#reader.locked.values()].filter(({ names }) => names === null).map(({ file }) => file));
-    }
-    lockedFilesOf(host) {
-        const layers = this.#layers.of(host);
-        const { locked } = this.#reader;
-        return locked.size === 0 ? [] : layers.flatMap(({ source }) => locked.get(source) ?? []);
-    }
-    namesOf(host) {
-        const names = new Set();
-        for (const { variables } of this.#layers.of(host))
-            for (const name of variables.keys())
-                names.add(name);
-        return [...names];
-    }
-    ownNamesOf(host) {
-        return new Set(this.#layers.ownOf(host).flatMap(({ variables }) => [...variables.keys()]));
-    }
-    defines(name) {
-        this.#defined ??= this.#allNames();
-        return this.#defined.has(name);
-    }
-    #allNames() {
-        const layers = new Set([...this.groups.hosts.keys()].flatMap((host) => this.#layers.of(host)));
-        return new Set([...layers].flatMap(({ variables }) => [...variables.keys()]));
-    }
-    valuesOf(host, name) {
-        if (!this.defines(name))
-            return NO_VALUES;
-        const values = [];
-        for (const { source, group, variables } of this.#layers.of(host)) {
-            const found = variables.get(name);
-            if (found === undefined)
-                continue;
-            const { value: written, file, line } = found;
-            values.push({ name, written, source, group, file, line, isConfidential: this.#checkConfidential(found) });
-            this.#recordRepetition(found, variables);
-        }
-        return values;
-    }
-    #checkConfidential(assignment) {
-        const known = this.#isConfidential.get(assignment);
-        if (known !== undefined)
-            return known;
-        const isConfidential = assignment.isDecrypted === true || (0,credentials/* hasCredential */.mB)(assignment.value);
-        this.#isConfidential.set(assignment, isConfidential);
-        return isConfidential;
-    }
-    #recordRepetition(assignment, layer) {
-        const { file, repetition } = assignment;
-        if (repetition === undefined || this.#repeated.has(assignment))
-            return;
-        this.#repeated.set(assignment, { layer, problem: this.#reader.problemIn(file ?? '', repetition) });
-    }
-    resolve(host, name) {
-        const variable = this.valuesOf(host, name)[0];
-        if (variable === undefined)
-            return null;
-        this.#sensitivities = new Set(variable.isConfidential ? ['confidential'] : []);
-        try {
-            const value = this.#evaluate(variable.written, host);
-            const isConfidential = this.#sensitivities.size > 0;
-            if (isConfidential)
-                this.#keepConfidential(name, value);
-            return { ...variable, kind: 'known', value, isConfidential };
-        }
-        catch (error) {
-            return { ...variable, kind: 'unresolved', ...this.#explainFailure(error) };
-        }
-    }
-    #explainFailure(error) {
-        if (error instanceof inventory_value/* InventoryParseError */.sp)
-            return { why: error.message, code: error.code, isLocked: error.code === 'vault-locked' };
-        const code = 'unresolved-template';
-        if (error instanceof RangeError)
-            return { why: 'is nested too deeply', code, isLocked: false };
-        if (!(error instanceof templates/* Unresolved */.UG))
-            throw error;
-        const why = error.wording.text(() => this.#sensitivities.size > 0);
-        const [lockedFile] = error instanceof templates/* Missing */.JR ? this.locked : [];
-        if (lockedFile === undefined)
-            return { why, code, isLocked: false };
-        const hint = `(it may be in ${lockedFile}, which requires the ${(0,option_names/* option */.uK)('vault-password')})`;
-        return { why: `${why} ${hint}`, code, isLocked: true };
-    }
-    #keepConfidential(variable, value) {
-        this.#reader.keepCredentials(variable, value);
-        if ((0,secret_names/* isCredentialName */.hN)(variable))
-            return;
-        const isCredential = this.#sensitivities.has('credential');
-        for (const text of (0,inventory_value/* textsIn */.Ej)(value))
-            if (isCredential || !this.confidential.has(text))
-                this.confidential.set(text, { text, variable, isCredential });
-    }
-    render(host, value) {
-        try {
-            return this.#evaluate(value, host);
-        }
-        catch (error) {
-            if (error instanceof inventory_value/* InventoryParseError */.sp || error instanceof templates/* Unresolved */.UG || error instanceof RangeError)
-                return undefined;
-            throw error;
-        }
-    }
-    renderPublic(host, value) {
-        this.#sensitivities = new Set();
-        const rendered = this.render(host, value);
-        return this.#sensitivities.size === 0 ? rendered : undefined;
-    }
-    inlineVaultOf(host, name) {
-        const origins = new Map();
-        let lookups = 0;
-        const scope = {
-            group: this.#scope.group,
-            hasHost: this.#scope.hasHost,
-            decrypt: (value) => value,
-            variable: (owner, variableName) => {
-                if (++lookups > MAX_LOOKUPS)
-                    throw new templates/* Unresolved */.UG('refers to too many variables');
-                const variable = this.valuesOf(owner, variableName)[0];
-                const written = variable?.written;
-                if (typeof written !== 'string' || !(0,templates/* isTemplate */.Fl)(written)) {
-                    if (variable !== undefined)
-                        origins.set(written, variable);
-                    return written;
-                }
-                return (0,templates/* resolveTemplate */.XZ)(written.replace(/\|\s*string\b/g, ''), owner, scope);
-            },
-        };
-        try {
-            const value = scope.variable(host, name);
-            if (!(value instanceof inventory_value/* Vaulted */.CT) || value instanceof sops/* SopsValue */.f6)
-                return null;
-            return origins.get(value) ?? [...origins.values()].at(-1) ?? null;
-        }
-        catch (error) {
-            if (error instanceof templates/* Unresolved */.UG || error instanceof RangeError)
-                return null;
-            throw error;
-        }
-    }
-    #resolveForTemplate(host, name) {
-        const variable = this.valuesOf(host, name)[0];
-        if (variable === undefined)
-            return undefined;
-        const key = `${host} ${name}`;
-        const known = this.#values.get(key);
-        if (known !== undefined) {
-            for (const each of known.sensitivities)
-                this.#sensitivities.add(each);
-            return known.value;
-        }
-        if (this.#values.has(key))
-            throw new templates/* Unresolved */.UG((0,quoting/* quoting */.yu) `uses ${name}, which refers to itself`);
-        this.#values.set(key, undefined);
-        const outer = this.#sensitivities;
-        this.#sensitivities = new Set();
-        if ((0,secret_names/* isCredentialName */.hN)(name))
-            this.#sensitivities.add('credential');
-        else if (variable.isConfidential)
-            this.#sensitivities.add('confidential');
-        try {
-            const value = this.#evaluate(variable.written, host);
-            this.#values.set(key, { value, sensitivities: this.#sensitivities });
-            return value;
-        }
-        catch (error) {
-            this.#values.delete(key);
-            throw error;
-        }
-        finally {
-            this.#sensitivities = new Set([...outer, ...this.#sensitivities]);
-        }
-    }
-    #evaluate(value, host) {
-        if (value instanceof sops/* SopsValue */.f6)
-            throw new inventory_value/* InventoryParseError */.sp('vault-locked', (0,quoting/* ownWords */.I1)(value.why), null);
-        if (value instanceof inventory_value/* Vaulted */.CT) {
-            this.#sensitivities.add('confidential');
-            return this.#reader.decrypted(value.envelope);
-        }
-        if (Array.isArray(value))
-            return value.map((item) => this.#evaluate(item, host));
-        return typeof value === 'string' && (0,templates/* isTemplate */.Fl)(value) ? (0,templates/* resolveTemplate */.XZ)(value, host, this.#scope) : value;
-    }
-}
-
-
-/***/ }),
-
-/***/ 68321:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   g: () => (/* binding */ withLineFeeds)
-/* harmony export */ });
-function withLineFeeds(text) {
-    return text.replace(/\r\n?/g, '\n');
-}
-
-
-/***/ }),
-
-/***/ 15360:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EY: () => (/* binding */ hasInventoryName),
-/* harmony export */   Fd: () => (/* binding */ normalizePath),
-/* harmony export */   I0: () => (/* binding */ HAS_INVENTORY_NAME),
-/* harmony export */   II: () => (/* binding */ isSmallFile),
-/* harmony export */   Le: () => (/* binding */ iniFilesIn),
-/* harmony export */   Q7: () => (/* binding */ withExports),
-/* harmony export */   iZ: () => (/* binding */ NOT_SEARCHED),
-/* harmony export */   nn: () => (/* binding */ hasExport),
-/* harmony export */   oW: () => (/* binding */ inventoryAt),
-/* harmony export */   tG: () => (/* binding */ isExample),
-/* harmony export */   uJ: () => (/* binding */ joinPath),
-/* harmony export */   yS: () => (/* binding */ folderOf)
-/* harmony export */ });
-/* harmony import */ var _exports_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28771);
-
-const MAX_FILE_BYTES = 1024 * 1024;
-const NOT_SEARCHED = /(?:^|\/)(?:\.[^/]*|node_modules|roles|collections|group_vars|host_vars|vendor|charts?)\//;
-const EXAMPLE = /(?:^|[/._-])(?:samples?|examples?|templates?|tests|molecule|vagrant|old|backup|bak|copy)(?:[/._-]|$)/i;
-const HAS_INVENTORY_NAME = /(?:^|\/)inventor(?:y|ies)\/|(?<!known_)(?:hosts|inventory)[^/]*$/i;
-const IGNORED_BY_ANSIBLE = /(?:^|\/)(?:\.[^/]*|(?:group|host)_vars\/.*|[^/]*(?:\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|ini|cfg|retry)|~))$/;
-function isExample(path) {
-    return EXAMPLE.test(path);
-}
-function hasInventoryName(path) {
-    return HAS_INVENTORY_NAME.test(path) && !NOT_SEARCHED.test(path);
-}
-function hasExport(entries, path) {
-    return entries.has((0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path));
-}
-function withExports(entries, paths) {
-    return paths.flatMap((path) => (hasExport(entries, path) ? [path, (0,_exports_js__WEBPACK_IMPORTED_MODULE_0__/* .exportPathOf */ .HL)(path)] : path));
-}
-function inventoryAt(entries, path) {
-    const normal = normalizePath(path);
-    if (normal === null)
-        return null;
-    if (entries.has(normal))
-        return { path: normal, files: withExports(entries, [normal]) };
-    const within = normal === '' ? '' : `${normal}/`;
-    const files = [...entries.keys()].filter((each) => each.startsWith(within)).sort();
-    const read = files.filter((file) => !IGNORED_BY_ANSIBLE.test(file.slice(within.length)) && entries.get(file)?.type === 'file');
-    return read.length === 0 ? null : { path: normal, files: withExports(entries, read) };
-}
-function iniFilesIn(entries, { path, files }) {
-    if (entries.has(path))
-        return [];
-    const within = joinPath(path, '');
-    const isRead = (name) => !IGNORED_BY_ANSIBLE.test(name) && !/(?:^|\/)\./.test(name);
-    return [...entries.keys()].filter((file) => file.startsWith(within) &&
-        file.endsWith('.ini') &&
-        !files.includes(file) &&
-        isRead(file.slice(within.length, -4)));
-}
-function isSmallFile(entries, path) {
-    const entry = entries.get(path);
-    return entry?.type === 'file' && entry.size <= MAX_FILE_BYTES;
-}
-function joinPath(folder, name) {
-    return folder === '' ? name : `${folder}/${name}`;
-}
-function folderOf(path) {
-    return path.slice(0, Math.max(0, path.lastIndexOf('/')));
-}
-function normalizePath(path) {
-    if (/^[/~$]/.test(path))
-        return null;
-    const names = [];
-    for (const name of path.split('/')) {
-        if (name === '' || name === '.')
-            continue;
-        if (name !== '..')
-            names.push(name);
-        else if (names.pop() === undefined)
-            return null;
-    }
-    return names.join('/');
 }
 
 
@@ -27387,707 +26160,6 @@ function inventoriesIn(config) {
     const value = /^([ \t]*)inventory\s*[=:](.*(?:\n\1[ \t]+\S.*)*)/m.exec(defaults)?.[2] ?? '';
     const paths = value.replace(/[ \t][;#].*$/gm, '').split(/[,\n]/);
     return paths.flatMap((path) => path.trim() || []);
-}
-
-
-/***/ }),
-
-/***/ 25401:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LS: () => (/* binding */ hasCiphertext),
-/* harmony export */   SA: () => (/* binding */ lockValues),
-/* harmony export */   aI: () => (/* binding */ isSopsFile),
-/* harmony export */   f6: () => (/* binding */ SopsValue)
-/* harmony export */ });
-/* harmony import */ var _value_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(17969);
-
-class SopsValue extends _value_js__WEBPACK_IMPORTED_MODULE_0__/* .Vaulted */ .CT {
-    why;
-    constructor(envelope, why) {
-        super(envelope);
-        this.why = why;
-    }
-}
-function isCiphertext(value) {
-    return typeof value === 'string' && value.startsWith('ENC[AES256_GCM,');
-}
-function hasCiphertext(value) {
-    return typeof value === 'object' && value !== null ? Object.values(value).some(hasCiphertext) : isCiphertext(value);
-}
-function isSopsFile(variables) {
-    return variables.has('sops') && [...variables.values()].some(({ value }) => hasCiphertext(value));
-}
-function lockValues(value, why) {
-    if (Array.isArray(value))
-        return value.map((item) => lockValues(item, why));
-    if ((0,_value_js__WEBPACK_IMPORTED_MODULE_0__/* .isValueMap */ .wj)(value))
-        return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, lockValues(item, why)]));
-    return isCiphertext(value) ? new SopsValue(value, why) : value;
-}
-
-
-/***/ }),
-
-/***/ 34554:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  JR: () => (/* binding */ Missing),
-  UG: () => (/* binding */ Unresolved),
-  Fl: () => (/* binding */ isTemplate),
-  XZ: () => (/* binding */ resolveTemplate)
-});
-
-;// CONCATENATED MODULE: ./lib/inventory/filters.js
-const CONVERSIONS = new Map(Object.entries({
-    string: toText,
-    lower: (value) => toText(value).toLowerCase(),
-    upper: (value) => toText(value).toUpperCase(),
-    bool: (value) => (value === null ? null : /^(?:yes|on|1|true)$/i.test(String(value))),
-    int: toInteger,
-}));
-function toText(value) {
-    if (typeof value === 'boolean')
-        return value ? 'True' : 'False';
-    return value === null ? 'None' : String(value);
-}
-function toInteger(value, fallback = 0) {
-    if (typeof value === 'boolean')
-        return Number(value);
-    const text = String(value)
-        .trim()
-        .replace(/(?<=\d)_(?=\d)/g, '');
-    return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? Math.trunc(Number(text)) : fallback;
-}
-
-// EXTERNAL MODULE: ./lib/inventory/quoting.js
-var quoting = __webpack_require__(24851);
-// EXTERNAL MODULE: ./lib/inventory/value.js
-var value = __webpack_require__(17969);
-;// CONCATENATED MODULE: ./lib/inventory/templates.js
-
-
-
-class Unresolved extends quoting/* InputError */.dz {
-}
-function isTemplate(text) {
-    return /\{[{%#]/.test(text);
-}
-function resolveTemplate(text, host, scope) {
-    if (text.length > MAX_LENGTH)
-        throw new Unresolved(TOO_LONG);
-    if (/\{[%#]/.test(text))
-        throw new Unresolved('contains a Jinja statement or comment');
-    const parts = text.split(/\{\{(.*?)\}\}/s);
-    const results = parts.map((part, index) => index % 2 === 0 ? part : requireDefined(new Expression(part, host, scope).evaluate()));
-    const [before, only, after] = results;
-    const isSingleExpression = parts.length === 3 && before === '' && /^\n?$/.test(String(after));
-    if (isSingleExpression)
-        return only;
-    const rendered = results.map(stringify).join('');
-    if (rendered.length > MAX_LENGTH)
-        throw new Unresolved(TOO_LONG);
-    return rendered;
-}
-const MAX_LENGTH = 10_000;
-const TOO_LONG = 'is longer than 10,000 characters';
-function stringify(value) {
-    if (value === null)
-        return '';
-    if (typeof value === 'boolean')
-        return value ? 'True' : 'False';
-    return typeof value === 'object' ? JSON.stringify(value) : String(value);
-}
-class Missing extends Unresolved {
-    constructor(what) {
-        super((0,quoting/* quoting */.yu) `uses ${what}, which is not set`);
-    }
-}
-class Lookup {
-    item;
-    constructor(item) {
-        this.item = item;
-    }
-}
-function requireDefined(result) {
-    if (result instanceof Missing)
-        throw result;
-    if (result instanceof Lookup)
-        throw new Unresolved('uses groups or hostvars without selecting an item');
-    return result;
-}
-const TOKEN = /\s*(?:(?<name>[A-Za-z_]\w*)|(?<number>-?\d+)|'(?<singleQuoted>(?:[^'\\]|\\.)*)'|"(?<doubleQuoted>(?:[^"\\]|\\.)*)"|(?<symbol>[[\]().|,{}+~]))/y;
-class Expression {
-    #text;
-    #host;
-    #scope;
-    #position = 0;
-    constructor(text, host, scope) {
-        this.#text = text.trim();
-        this.#host = host;
-        this.#scope = scope;
-    }
-    evaluate() {
-        const result = this.#parseConditional();
-        if (this.#position < this.#text.length)
-            throw this.#unsupported();
-        return result;
-    }
-    #unsupported() {
-        return new Unresolved((0,quoting/* quoting */.yu) `uses ${(0,value/* show */.WU)(this.#text.slice(this.#position).trim())}, which only Ansible can evaluate`);
-    }
-    #peek() {
-        TOKEN.lastIndex = this.#position;
-        const match = TOKEN.exec(this.#text);
-        return match === null ? null : { ...match.groups, length: match[0].length };
-    }
-    #accept(text) {
-        const token = this.#peek();
-        if (token === null || (token.symbol ?? token.name) !== text)
-            return false;
-        this.#position += token.length;
-        return true;
-    }
-    #expect(symbol) {
-        if (!this.#accept(symbol))
-            throw this.#unsupported();
-    }
-    #parseConditional() {
-        const result = this.#parseListSum();
-        if (!this.#accept('if'))
-            return result;
-        const condition = this.#parseListSum();
-        this.#expect('else');
-        const otherwise = this.#parseConditional();
-        return isTruthy(requireDefined(condition)) ? result : otherwise;
-    }
-    #parseListSum() {
-        let result = this.#parseTextJoin();
-        while (this.#accept('+')) {
-            const [left, right] = [requireDefined(result), requireDefined(this.#parseTextJoin())];
-            if (!Array.isArray(left) || !Array.isArray(right))
-                throw new Unresolved('applies + to something other than lists');
-            result = [...left, ...right];
-        }
-        return result;
-    }
-    #parseTextJoin() {
-        const operands = [this.#parseFilters()];
-        while (this.#accept('~'))
-            operands.push(this.#parseFilters());
-        if (operands.length === 1)
-            return operands[0];
-        const missing = operands.find((each) => each instanceof Missing);
-        if (missing !== undefined)
-            return missing;
-        const values = operands.map(requireDefined);
-        if (values.some((each) => typeof each === 'object' && each !== null))
-            throw new Unresolved('applies ~ to a list or a mapping');
-        const text = values.map((each) => (each === null ? 'None' : stringify(each))).join('');
-        if (text.length > MAX_LENGTH)
-            throw new Unresolved(TOO_LONG);
-        return text;
-    }
-    #parseFilters() {
-        let result = this.#parseItemAccess();
-        for (;;) {
-            const start = this.#position;
-            if (!this.#accept('|'))
-                return result;
-            const name = this.#peek()?.name ?? '';
-            const convert = CONVERSIONS.get(name);
-            if (name !== 'default' && name !== 'd' && convert === undefined) {
-                this.#position = start;
-                throw this.#unsupported();
-            }
-            this.#expect(name);
-            result = convert === undefined ? this.#applyDefault(result) : this.#applyConversion(result, name, convert);
-        }
-    }
-    #applyDefault(input) {
-        const [fallback, replacesEmpty] = this.#parseArguments(['default_value', 'boolean']);
-        const isReplaced = input instanceof Missing || (replacesEmpty === true && !isTruthy(input));
-        return isReplaced ? (fallback ?? '') : input;
-    }
-    #applyConversion(input, name, convert) {
-        const [fallback] = this.#parseArguments(name === 'int' ? ['default'] : []);
-        const value = requireDefined(input);
-        if (typeof value === 'object' && value !== null)
-            throw new Unresolved((0,quoting/* quoting */.yu) `applies ${name} to a list or a mapping`);
-        const converted = convert(value, fallback === undefined ? undefined : requireDefined(fallback));
-        this.#scope.converted?.(value, converted);
-        return converted;
-    }
-    #parseArguments(names) {
-        const results = [];
-        if (!this.#accept('('))
-            return results;
-        while (!this.#accept(')')) {
-            if (results.length > 0)
-                this.#expect(',');
-            const [prefix = '', keyword] = /^\s*(\w+)\s*=/.exec(this.#text.slice(this.#position)) ?? [];
-            const index = keyword === undefined ? results.length : names.indexOf(keyword);
-            if (names[index] === undefined)
-                throw this.#unsupported();
-            this.#position += prefix.length;
-            results[index] = this.#parseTextJoin();
-        }
-        return results;
-    }
-    #parseList(end) {
-        const results = [];
-        while (!this.#accept(end)) {
-            if (results.length > 0)
-                this.#expect(',');
-            results.push(this.#parseTextJoin());
-        }
-        return results;
-    }
-    #parseItemAccess() {
-        let result = this.#parsePrimary();
-        for (;;) {
-            if (this.#accept('[')) {
-                const key = requireDefined(this.#parseFilters());
-                this.#expect(']');
-                result = this.#selectItem(result, key);
-            }
-            else if (this.#accept('.')) {
-                const token = this.#peek();
-                if (token === null || (token.name ?? token.number) === undefined)
-                    throw this.#unsupported();
-                this.#position += token.length;
-                result = this.#selectItem(result, token.name ?? Number(token.number));
-            }
-            else
-                return result instanceof value/* Vaulted */.CT ? this.#scope.decrypt(result) : result;
-        }
-    }
-    #parsePrimary() {
-        if (this.#accept('(')) {
-            const result = this.#parseConditional();
-            this.#expect(')');
-            return result;
-        }
-        if (this.#accept('['))
-            return this.#parseList(']').map(requireDefined);
-        if (this.#accept('{')) {
-            this.#expect('}');
-            return {};
-        }
-        const token = this.#peek();
-        if (token === null || token.symbol !== undefined)
-            throw this.#unsupported();
-        this.#position += token.length;
-        const { name, number, singleQuoted, doubleQuoted } = token;
-        if (number !== undefined)
-            return Number(number);
-        if (name === undefined)
-            return (singleQuoted ?? doubleQuoted ?? '').replace(/\\(.)/g, '$1');
-        if (/^[Tt]rue$|^[Ff]alse$/.test(name))
-            return /^t/i.test(name);
-        return /^[Nn]one$/.test(name) ? null : this.#lookUpName(name);
-    }
-    #lookUpName(name) {
-        const scope = this.#scope;
-        if (name === 'groups')
-            return new Lookup((group) => scope.group(group) ?? new Missing((0,quoting/* quoting */.yu) `the group ${group}`));
-        if (name === 'hostvars') {
-            return new Lookup((host) => scope.hasHost(host)
-                ? new Lookup((key) => this.#lookUpVariable(host, key))
-                : new Missing((0,quoting/* quoting */.yu) `the host ${host}`));
-        }
-        if (name === 'inventory_hostname')
-            return this.#host;
-        if (name === 'inventory_hostname_short')
-            return this.#host.replace(/\..*/, '');
-        const result = this.#lookUpVariable(this.#host, name);
-        if (result instanceof Missing && RUNTIME.test(name)) {
-            throw new Unresolved((0,quoting/* quoting */.yu) `uses ${name}, which has a value only while Ansible runs`);
-        }
-        return result;
-    }
-    #lookUpVariable(host, name) {
-        try {
-            const value = this.#scope.variable(host, name);
-            return value === undefined ? new Missing(host === this.#host ? name : `${name} of ${host}`) : value;
-        }
-        catch (error) {
-            if (error instanceof Missing)
-                return error;
-            throw error;
-        }
-    }
-    #selectItem(container, key) {
-        if (container instanceof Missing)
-            return container;
-        if (container instanceof Lookup)
-            return container.item(String(key));
-        if (Array.isArray(container) && typeof key === 'number')
-            return container.at(key) ?? new Missing((0,quoting/* quoting */.yu) `list item ${String(key)}`);
-        if ((0,value/* isValueMap */.wj)(container) && Object.hasOwn(container, String(key))) {
-            this.#scope.selected?.(String(key));
-            return container[String(key)];
-        }
-        return new Missing((0,quoting/* quoting */.yu) `the item ${(0,value/* show */.WU)(key)}`);
-    }
-}
-const RUNTIME = /^(?:ansible_(?!(?:host|port|user|connection|become|password|private_key_file|ssh_\w+)$)\w+|playbook_dir|inventory_(?:dir|file)|lookup|query|role_path)$/;
-function isTruthy(result) {
-    if (result instanceof value/* Vaulted */.CT || result instanceof Lookup)
-        return true;
-    if (typeof result === 'object' && result !== null)
-        return Object.keys(result).length > 0;
-    return Boolean(result);
-}
-
-
-/***/ }),
-
-/***/ 59531:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E$: () => (/* binding */ hostsOfTarget),
-/* harmony export */   Hy: () => (/* binding */ variablesFolders),
-/* harmony export */   Lp: () => (/* binding */ findHiddenFiles),
-/* harmony export */   Tu: () => (/* binding */ hasSopsName),
-/* harmony export */   XO: () => (/* binding */ otherVariablesFolders),
-/* harmony export */   Ym: () => (/* binding */ withoutIgnoredFiles),
-/* harmony export */   Z1: () => (/* binding */ EXTENSIONS),
-/* harmony export */   ap: () => (/* binding */ hasUpperCaseExtension),
-/* harmony export */   f3: () => (/* binding */ variablesFiles),
-/* harmony export */   fX: () => (/* binding */ linkedVariables),
-/* harmony export */   lG: () => (/* binding */ filesToRead)
-/* harmony export */ });
-/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15360);
-
-const HAS_INVENTORY_FILE_NAME = /(?:^|\/)[^/]*(?:(?<!known_)hosts|inventory)[^/]*$|\.ini$/i;
-function filesToRead(entries, places, playbookDir = null) {
-    const paths = places.flatMap(({ files }) => files);
-    const all = [...entries.keys()];
-    const folders = new Set(places.flatMap(({ files }) => variablesFolders(files, all, playbookDir)));
-    const isVariables = (path) => {
-        const parts = /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path);
-        return parts !== null && folders.has(parts[1] ?? '');
-    };
-    return [...new Set([...paths, ...all.filter(isVariables)])];
-}
-function otherVariablesFolders(entries, source) {
-    const all = [...entries.keys()];
-    const read = variablesFolders(source.files, all, null);
-    const besideInventories = new Set(all.filter((path) => HAS_INVENTORY_FILE_NAME.test(path)).map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS));
-    return [...foldersWithVariables(all)].filter((folder) => !read.includes(folder) &&
-        !besideInventories.has(folder) &&
-        !(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isExample */ .tG)(folder) &&
-        !_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .NOT_SEARCHED */ .iZ.test(`${folder}/`));
-}
-function foldersWithVariables(all) {
-    return new Set(all.flatMap((path) => /^(.*?)(?:^|\/)(?:group|host)_vars\//.exec(path)?.[1] ?? []));
-}
-function linkedVariables(entries, inventory, playbookDir = null) {
-    const folders = new Set([...inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS), playbookDir]);
-    return [...entries.keys()].filter((path) => /(?:^|\/)(?:group|host)_vars$/.test(path) && folders.has((0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path)));
-}
-const NOT_PLAYBOOK = /(?:^|\/)(?:inventor(?:y|ies)\/|\.|requirements|galaxy|hosts|inventory)[^/]*$/;
-function containsPlaybook(folder, all, inventory) {
-    return all.some((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path) === folder && /\.ya?ml$/.test(path) && !inventory.includes(path) && !NOT_PLAYBOOK.test(path));
-}
-function playbookFoldersAbove(folder) {
-    const names = folder === '' ? [] : folder.split('/');
-    const parents = names.map((_, depth) => names.slice(0, depth).join('/')).reverse();
-    return parents.flatMap((parent) => [(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .joinPath */ .uJ)(parent, 'playbooks'), parent]);
-}
-function variablesFolders(inventory, all, playbookDir) {
-    const own = [...new Set(inventory.map(_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS))];
-    if (playbookDir !== null)
-        return [...own.filter((folder) => folder !== playbookDir), playbookDir];
-    const withVariables = foldersWithVariables(all);
-    const detected = own.flatMap((folder) => detectPlaybookFolder(folder, withVariables, all, inventory) ?? []);
-    return [...new Set([...own, ...detected])];
-}
-function detectPlaybookFolder(folder, withVariables, all, inventory) {
-    const hasPlaybook = (each) => containsPlaybook(each, all, inventory);
-    const hasPlaybooksFolder = (each) => all.some((path) => path.startsWith(`${(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .joinPath */ .uJ)(each, 'playbooks')}/`));
-    const hasOtherYaml = (each) => all.some((path) => (0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path) === each && /\.ya?ml$/.test(path) && !inventory.includes(path));
-    const candidates = playbookFoldersAbove(folder);
-    return candidates.find((candidate, index) => {
-        if (!withVariables.has(candidate))
-            return false;
-        if (hasPlaybooksFolder(candidate) && !hasOtherYaml(candidate))
-            return false;
-        return hasPlaybook(candidate) || !candidates.slice(index + 1).some(hasPlaybook);
-    });
-}
-function variablesFiles(paths) {
-    return new Map([...groupByTarget(paths)].map(([target, own]) => [target, selectReadFiles(own)]));
-}
-function findHiddenFiles(paths) {
-    return [...groupByTarget(paths)].flatMap(([target, own]) => {
-        const [first, ...others] = EXTENSIONS.flatMap((each) => own.find(({ extension }) => extension === each) ?? []);
-        if (first === undefined)
-            return [];
-        const hiddenBy = first.within === '' ? first.path : `${target}${first.extension}/`;
-        return others.map(({ path }) => ({ file: path, target, hiddenBy }));
-    });
-}
-function hostsOfTarget(target, groups) {
-    const [kind, name = ''] = target.split('/').slice(-2);
-    if (kind === 'host_vars')
-        return groups.hosts.has(name) ? [name] : [];
-    return groups.get(name) === undefined ? [] : groups.namesOf(name);
-}
-function withoutIgnoredFiles(paths, groups) {
-    const applying = [...variablesFiles(paths)].filter(([target]) => hostsOfTarget(target, groups).length > 0);
-    const read = new Set(applying.flatMap(([, files]) => files));
-    const contested = new Set(findHiddenFiles(paths).map(({ target }) => target));
-    return paths.filter((path) => {
-        const target = VARIABLES_FILE.exec(path)?.[1];
-        return target === undefined || read.has(path) || contested.has(target);
-    });
-}
-function groupByTarget(paths) {
-    const files = [...paths].sort().flatMap((path) => {
-        const [, target, extension = '', within = ''] = VARIABLES_FILE.exec(path) ?? [];
-        return target === undefined || path.endsWith('~') ? [] : [{ path, target, extension, within }];
-    });
-    return Map.groupBy(files, ({ target }) => target);
-}
-function selectReadFiles(files) {
-    const withFirstExtension = (extensions) => {
-        const first = extensions.find((each) => files.some(({ extension }) => extension === each));
-        return files
-            .filter(({ extension, within }) => extension === first && READ_IN_DIRECTORY.test(within))
-            .map(({ path }) => path);
-    };
-    const builtIn = withFirstExtension(EXTENSIONS);
-    return [
-        ...builtIn.filter((path) => !hasSopsName(path)),
-        ...withFirstExtension(SOPS_EXTENSIONS),
-        ...builtIn.filter(hasSopsName),
-    ];
-}
-const VARIABLES_FILE = /^((?:.*?\/)?(?:group|host)_vars\/[^/]+?)((?:\.sops)?\.(?:ya?ml|json))?(\/.*)?$/;
-const READ_IN_DIRECTORY = /^(?:\/[^/.]+)*(?:\/[^/.][^/]*\.(?:ya?ml|json))?$/;
-const EXTENSIONS = ['', '.yml', '.yaml', '.json'];
-const SOPS_EXTENSIONS = ['.sops.yaml', '.sops.yml', '.sops.json'];
-function hasSopsName(path) {
-    return SOPS_EXTENSIONS.some((extension) => path.endsWith(extension));
-}
-function hasUpperCaseExtension(path) {
-    return VARIABLES_FILE.test(path) && /\.(?:ya?ml|json)$/i.test(path) && !/\.(?:ya?ml|json)$/.test(path);
-}
-
-
-/***/ }),
-
-/***/ 5364:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  Y: () => (/* binding */ Yaml),
-  $: () => (/* binding */ parseValue)
-});
-
-// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
-var dist = __webpack_require__(38815);
-// EXTERNAL MODULE: ./lib/inventory/quoting.js
-var quoting = __webpack_require__(24851);
-// EXTERNAL MODULE: ./lib/inventory/value.js
-var value = __webpack_require__(17969);
-;// CONCATENATED MODULE: ./lib/inventory/yaml-errors.js
-
-const QUOTE_IT = 'Put the value in single quotes';
-const TAG = `a value that starts with '!' is a YAML tag, and only !vault and !unsafe before text are supported. ${QUOTE_IT}`;
-const ANCHOR = `a value that starts with '&' or '*' is a YAML anchor or alias, which is not valid here. ${QUOTE_IT}`;
-const CAUSES = {
-    ALIAS_PROPS: ANCHOR,
-    BAD_ALIAS: ANCHOR,
-    BAD_COLLECTION_TYPE: TAG,
-    BAD_DIRECTIVE: "a line that starts with '%' is a YAML directive, and this one is not supported. Remove it",
-    BAD_DQ_ESCAPE: `a backslash in double quotes starts an escape sequence, and this one is not valid. ${QUOTE_IT}`,
-    BAD_INDENT: 'the indentation is wrong. Items of one mapping or list must start at the same column',
-    BAD_PROP_ORDER: "an anchor or a tag precedes a '-' or '?'. Move it after that character",
-    BAD_SCALAR_START: `a value starts with a character that YAML reserves. ${QUOTE_IT}`,
-    BLOCK_AS_IMPLICIT_KEY: "a second ':' is not allowed here. Put a value that contains ': ' in quotes",
-    BLOCK_IN_FLOW: 'an indented mapping or list is inside brackets. Close the bracket, or add the missing comma',
-    DUPLICATE_KEY: 'a key is defined twice. Remove one definition',
-    IMPOSSIBLE: 'the YAML cannot be parsed. Check the quotes and brackets',
-    KEY_OVER_1024_CHARS: 'a key is longer than 1,024 characters. Check for a missing line break',
-    MISSING_CHAR: "a ':', a comma, a closing bracket or a closing quote is missing",
-    MULTILINE_IMPLICIT_KEY: "this line has no ':' where a key is expected. Use `key: value` or `name:`",
-    MULTIPLE_ANCHORS: ANCHOR,
-    MULTIPLE_DOCS: "the file contains more than one YAML document. Remove this '---'",
-    MULTIPLE_TAGS: TAG,
-    NON_STRING_KEY: 'a key must be a string. A template needs quotes, as in "{{ name }}", and so does text with a comma or a brace',
-    RESOURCE_EXHAUSTION: 'the file is nested too deeply. Reduce the nesting',
-    TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Indent with spaces',
-    TAG_RESOLVE_FAILED: TAG,
-    UNEXPECTED_TOKEN: "YAML does not expect this text here. Check the indentation, and put a value that starts with punctuation, such as '|' or '{', in quotes",
-};
-function describeYamlError({ code, message = '', }) {
-    const bracket = code === 'BAD_INDENT' ? /end with a ([\]}])$/.exec(message)?.[1] : undefined;
-    if (bracket !== undefined)
-        return (0,quoting/* ownWords */.I1)(`a value that starts with a bracket must be indented and end with a ${bracket}. If it is text, put it in quotes`);
-    return (0,quoting/* ownWords */.I1)(CAUSES[code]);
-}
-
-;// CONCATENATED MODULE: ./lib/inventory/yaml.js
-
-
-
-
-function reject(error) {
-    throw error;
-}
-function unwrap(map) {
-    const { __ansible_unsafe: unsafe, __ansible_vault: vault } = map;
-    if (typeof unsafe === 'string')
-        return unsafe;
-    return typeof vault === 'string' ? new value/* Vaulted */.CT(vault) : map;
-}
-const YES_AND_NO = {
-    tag: 'tag:yaml.org,2002:bool',
-    default: true,
-    test: /^(?:yes|Yes|YES|on|On|ON|no|No|NO|off|Off|OFF)$/,
-    resolve: (text) => /^(?:yes|on)$/i.test(text),
-};
-const VAULT = { tag: '!vault', resolve: (text) => new value/* Vaulted */.CT(text) };
-const UNSAFE = { tag: '!unsafe', resolve: (text) => text };
-class Yaml {
-    root;
-    #lines = new dist/* LineCounter */.HN();
-    #targets = new Map();
-    #budget;
-    constructor(text, budget) {
-        this.#budget = budget;
-        const composer = new dist/* Composer */.Dk({
-            schema: 'core',
-            customTags: (tags) => [YES_AND_NO, VAULT, UNSAFE, ...tags],
-            stringKeys: true,
-            uniqueKeys: false,
-        });
-        const [first, second] = composer.compose(this.#parse(text), true, text.length);
-        const document = first;
-        const error = [...document.errors, ...document.warnings][0];
-        if (error !== undefined) {
-            if (/call stack/.test(error.message))
-                throw new RangeError(error.message);
-            const [begin, end] = error.pos;
-            const { line } = this.#lines.linePos(error.code === 'BAD_INDENT' ? end : begin);
-            throw new value/* InventoryParseError */.sp('bad-syntax', describeYamlError(error), line);
-        }
-        if (second !== undefined) {
-            const message = describeYamlError({ code: 'MULTIPLE_DOCS' });
-            throw new value/* InventoryParseError */.sp('bad-syntax', message, this.#lines.linePos(second.range[0]).line);
-        }
-        if (text.includes('*'))
-            this.#resolveAliases(document);
-        const root = this.#follow(document.contents);
-        this.root = (0,dist/* isScalar */.jn)(root) && root.value === null ? null : root;
-    }
-    *#parse(text) {
-        const parser = new dist/* Parser */.iX(this.#lines.addNewLine);
-        this.#lines.addNewLine(0);
-        for (const token of new dist/* Lexer */.JG().lex(text)) {
-            this.#budget.spend(1, null);
-            yield* parser.next(token);
-        }
-        yield* parser.end();
-    }
-    #resolveAliases(document) {
-        const anchors = new Map();
-        (0,dist/* visit */.YR)(document, {
-            Value: (_, node) => {
-                if (node.anchor !== undefined)
-                    anchors.set(node.anchor, node);
-            },
-            Alias: (_, alias) => {
-                const target = anchors.get(alias.source);
-                if (target === undefined)
-                    throw new value/* InventoryParseError */.sp('bad-syntax', describeYamlError({ code: 'BAD_ALIAS' }), this.lineOf(alias));
-                this.#targets.set(alias, target);
-            },
-        });
-    }
-    pairs(mapping, onRepeat = reject) {
-        const merged = new Map();
-        const own = new Map();
-        this.#budget.spend(mapping.items.length, this.lineOf(mapping));
-        for (const item of mapping.items) {
-            const written = this.#follow(item.key);
-            const line = this.lineOf(item.key);
-            if (!(0,dist/* isScalar */.jn)(written))
-                throw new value/* InventoryParseError */.sp('bad-syntax', 'a key must be a string. Put it in quotes', line);
-            const key = String(written.value);
-            const node = this.#follow(item.value);
-            const first = own.get(key);
-            if (first !== undefined) {
-                const message = (0,quoting/* quoting */.yu) `the key ${(0,value/* show */.WU)(key)} is already defined on line ${first.line}. Remove one definition or merge the two`;
-                onRepeat(new value/* InventoryParseError */.sp('duplicate-key', message, line), first, { key, line, node });
-            }
-            if (key !== '<<')
-                own.set(key, { key, line, node });
-            else
-                for (const pair of this.#mergedFrom(node))
-                    if (!merged.has(pair.key))
-                        merged.set(pair.key, pair);
-        }
-        return [...(merged.size === 0 ? own : new Map([...merged, ...own])).values()];
-    }
-    #mergedFrom(node) {
-        const from = (0,dist/* isSeq */.oP)(node) ? node.items.map((item) => this.#follow(item)) : [node];
-        return from.flatMap((each) => ((0,dist/* isMap */.jh)(each) ? this.pairs(each) : []));
-    }
-    value(node, onRepeat = reject) {
-        if ((0,dist/* isMap */.jh)(node))
-            return unwrap(Object.fromEntries(this.pairs(node, onRepeat).map((pair) => [pair.key, this.value(pair.node, onRepeat)])));
-        if ((0,dist/* isSeq */.oP)(node)) {
-            this.#budget.spend(node.items.length, this.lineOf(node));
-            return node.items.map((item) => this.value(this.#follow(item), onRepeat));
-        }
-        return (0,dist/* isScalar */.jn)(node) ? (node.value ?? null) : null;
-    }
-    namesIn(root) {
-        const names = [];
-        const nodes = new Set([root]);
-        for (const node of nodes) {
-            for (const pair of (0,dist/* isMap */.jh)(node) ? this.pairs(node, () => { }) : []) {
-                names.push(pair.key);
-                nodes.add(pair.node);
-            }
-            for (const item of (0,dist/* isSeq */.oP)(node) ? node.items.map((each) => this.#follow(each)) : []) {
-                this.#budget.spend(1, null);
-                if ((0,dist/* isScalar */.jn)(item))
-                    names.push(String(item.value));
-                else
-                    nodes.add(item);
-            }
-        }
-        return names;
-    }
-    lineOf(node) {
-        return this.#lines.linePos(node?.range?.[0] ?? 0).line;
-    }
-    #follow(node) {
-        return (this.#targets.get(node) ?? node);
-    }
-}
-function parseValue(text) {
-    try {
-        const yaml = new Yaml(text, new value/* Budget */.__());
-        return yaml.value(yaml.root);
-    }
-    catch (error) {
-        if (error instanceof value/* InventoryParseError */.sp || error instanceof RangeError)
-            return undefined;
-        throw error;
-    }
 }
 
 
@@ -28630,6 +26702,7 @@ const REFUSAL_CODES = (/* unused pure expression or super */ null && ([
     'unusable-snapshot',
     'unusable-token',
     'no-space',
+    'setting-differs',
     'unconfirmed',
     'maintenance-pending',
     'no-target-version',
@@ -29601,6 +27674,125 @@ function workAfterSuccess(facts, baseCommit) {
 
 /***/ }),
 
+/***/ 7671:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   U: () => (/* binding */ keptFileNotes),
+/* harmony export */   e: () => (/* binding */ planStopManaging)
+/* harmony export */ });
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54248);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73165);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35855);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86884);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(60217);
+
+
+
+
+
+
+
+
+const WHY = 'fleet-role is disabled for this cluster.';
+function planStopManaging(facts, hosts) {
+    const olderCommit = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterBlockers */ .Sd)(facts).filter(({ code }) => code === 'rollback');
+    if (olderCommit.length > 0)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(olderCommit);
+    const hostPlans = hosts.map((host) => planFileRemoval(facts, host));
+    const refused = [...hostPlans.flatMap((plan) => plan.refused ?? []), ...checkPendingRemovals(facts)];
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(hostPlans.flatMap(({ steps }) => steps));
+}
+function keptFileNotes(facts, hosts) {
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(facts.state).kind !== 'disable' || !wasManaged(facts))
+        return [];
+    const leftOut = hosts.filter((host) => cannotRemoveFiles(host) && planFileRemoval(facts, host).refused === null);
+    return leftOut.map(({ name, host, isMember }) => {
+        const files = host.runtime === 'compose'
+            ? `the Compose override and fleet-role.d in ${host.directory}`
+            : 'the systemd drop-ins and /etc/github-runner';
+        const member = isMember ? ' Its etcd member stays too, and counts towards quorum.' : '';
+        const message = `${name} is left out, so its guards and role files stay: ${files}.${member} If it returns, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/adopt.md#a-host-is-dead')}.`;
+        return { code: 'unreachable', message, hosts: [name] };
+    });
+}
+function checkPendingRemovals(facts) {
+    const names = (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .storedWork */ .RD)(facts).removed.map(({ host }) => host);
+    if (names.length === 0 || facts.state.intent.forceUnreachable)
+        return [];
+    const forced = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, forceUnreachable: true };
+    const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(forced)}.`;
+    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)({ kind: 'enable' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), fallback: [forced] };
+    return [{ code: 'pending-change', message, hosts: names, remedy }];
+}
+function planFileRemoval(facts, host) {
+    const { current, runningRole } = host;
+    if (current === null || cannotRemoveFiles(host))
+        return { steps: [], refused: facts.state.intent.forceUnreachable ? null : (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .accessBlocker */ .fo)(facts, host) };
+    if (!wasManaged(facts) || current.managedFiles === 'none')
+        return _host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_STEPS */ .OH;
+    const refused = checkRoleSwitch(host, current) ?? checkSecondCluster(facts, host);
+    if (refused !== null)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .refuseHost */ .p1)(refused);
+    const steps = [];
+    const wouldStayFenced = current.keepsRoleFile === true && host.hasFenceFile;
+    if (wouldStayFenced && runningRole !== null) {
+        steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .step */ .PM)(host, { action: 'write-role', role: runningRole }, WHY));
+    }
+    steps.push((0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .step */ .PM)(host, { action: 'remove-guards' }, WHY));
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .proceed */ .rj)(steps);
+}
+function cannotRemoveFiles({ current }) {
+    if (current === null || current.services.kind === 'unknown')
+        return true;
+    return current.managedFiles === 'own' && current.obstacle !== null && current.takenDown === undefined;
+}
+function wasManaged({ isAdopted, hosts }) {
+    return isAdopted || hosts.some((host) => host.current?.managedFiles === 'own' || host.did('remove-guards'));
+}
+function checkRoleSwitch(host, current) {
+    const { runningRole, desiredRole, name } = host;
+    if (runningRole === null || runningRole === desiredRole)
+        return null;
+    const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
+    if (followsRoleFile)
+        return null;
+    const message = `${name} runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(runningRole)} but is declared ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(host.host.role)}, and would start in the declared role without its role file. Declare it ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
+    return { code: 'running-role', message, hosts: [name], remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)({ kind: 'enable' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) };
+}
+function checkSecondCluster({ hosts }, host) {
+    const { name } = host;
+    const isLeavingEtcd = host.isMember && host.node?.removalRequested === true;
+    const needsGuards = isLeavingEtcd || isStoppedServerWithoutData(host);
+    if (!needsGuards)
+        return null;
+    const hasOtherServers = hosts.some((other) => other !== host && other.hasEtcdDatastore);
+    if (!hasOtherServers)
+        return null;
+    const cause = isLeavingEtcd ? 'is being removed from etcd' : 'has no usable datastore';
+    const message = `The server on ${name} ${cause}, and only its guards keep it from starting a second cluster. Commit fleet_role_enabled: true and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}. Disable fleet-role once that has succeeded.`;
+    return { code: 'pending-change', message, hosts: [name], remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)({ kind: 'enable' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) };
+}
+function isStoppedServerWithoutData(host) {
+    const hasServerInstalled = host.service('server')?.state !== 'absent';
+    const isStoppedServer = hasServerInstalled && host.runningRole === null;
+    const isServerOrFenced = host.current?.roleFile === 'server' || host.hasFenceFile;
+    return isStoppedServer && isServerOrFenced && !hasUsableDatastore(host);
+}
+function hasUsableDatastore(host) {
+    if (host.isOnSqlite)
+        return true;
+    if (host.member === 'none' || host.isSuperseded)
+        return false;
+    return host.hasEtcdDatastore;
+}
+
+
+/***/ }),
+
 /***/ 34164:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -30072,7 +28264,11 @@ function describeIgnoredPreviousNames(base, hosts) {
     return sentences;
 }
 
+// EXTERNAL MODULE: ./lib/fleet/topology/assign-roles.js
+var assign_roles = __webpack_require__(54771);
 ;// CONCATENATED MODULE: ./lib/plan/inputs/validate-edit.js
+
+
 
 
 
@@ -30108,11 +28304,19 @@ function rejectLostServer(before, cluster) {
     const problems = (0,lost_hosts/* lostServerProblems */.M5)(before, cluster);
     return problems.length === 0 ? cluster : { ...cluster, valid: false, problems, warnings: [] };
 }
-function rejectEvenServers(before, cluster, { changes }) {
+function makesServersEven(before, { servers: { length } }) {
+    return length !== before.servers.length && length % 2 === 0 && length > 0;
+}
+function rejectEvenServers(before, cluster, { changes, pairs }) {
+    if (!makesServersEven(before, cluster))
+        return cluster;
+    const limit = findLimitInTheWay(cluster, pairs);
+    if (limit !== null)
+        return reject(cluster, limit);
+    if (before.isEnabled !== true || before.isPreview)
+        return cluster;
     const oldCount = before.servers.length;
     const newCount = cluster.servers.length;
-    if (newCount === oldCount || newCount % 2 !== 0 || newCount === 0)
-        return cluster;
     const changesCount = ({ role }) => {
         if (role.from === role.to)
             return false;
@@ -30133,6 +28337,19 @@ function rejectEvenServers(before, cluster, { changes }) {
     };
     const warnings = cluster.warnings.filter(({ code }) => code !== 'even-servers');
     return reject(cluster, problem, warnings);
+}
+function findLimitInTheWay({ hosts, servers, settings }, pairs) {
+    const displaced = hosts.filter(({ name, role, nodeRole }) => role === 'agent' && nodeRole === null && pairs.get(name)?.role === 'server');
+    const [first] = displaced;
+    if (first === undefined || settings === null)
+        return null;
+    const maxServers = servers.length + displaced.length;
+    const { roles } = (0,assign_roles/* assignRoles */.L)(hosts, { ...settings, maxServers });
+    if (displaced.some(({ name }) => roles.get(name) !== 'server'))
+        return null;
+    const { file, line } = first.sources.get(`${variables/* PREFIX */.H3}max_servers`) ?? first.location;
+    const message = `${variables/* PREFIX */.H3}max_servers is ${settings.maxServers}, so this edit would demote ${(0,lists/* listOf */.c3)(displaced)}. To have ${maxServers} servers, set it to ${maxServers}.`;
+    return { code: 'even-servers', message, file, line, hosts: servers };
 }
 function rejectNewBootstrapServer(before, cluster, { pairs, leaving }) {
     const firstListed = cluster.hosts.find(({ role }) => role === 'server');
@@ -30220,7 +28437,7 @@ function planInputs(head, baseOf, { preview = false } = {}) {
 function compareWithBase(head, declared, base, preview) {
     const atBase = findClusterAtBase(base.fleet, declared, head);
     const whyUnreadable = base.unreadable ?? unreadableBaseReason(atBase, base.commit);
-    const readable = whyUnreadable === null ? atBase : null;
+    const readable = whyUnreadable === null && atBase !== null ? withDescribedRoles(atBase, declared) : null;
     const isPreview = preview && declared.isEnabled === false && readable?.isEnabled !== true;
     const after = isPreview ? (0,declare_cluster/* asEnabled */.y)(declared) : declared;
     const before = isPreview && readable !== null ? (0,declare_cluster/* asEnabled */.y)(readable) : readable;
@@ -30245,6 +28462,13 @@ function compareWithBase(head, declared, base, preview) {
         comparison,
         notes,
     };
+}
+function withDescribedRoles(base, head) {
+    if (base.isEnabled || !head.isEnabled || !head.valid || !makesServersEven(base, head))
+        return base;
+    const atBase = new Map(base.hosts.map((host) => [host.name, host]));
+    const hosts = head.hosts.map((host) => ({ ...(atBase.get(host.name) ?? host), role: host.role }));
+    return { ...base, hosts, servers: head.servers, datastore: head.datastore };
 }
 function indexTransfers(compared) {
     const removedFrom = new Map();
@@ -30447,8 +28671,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(58341);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
+var next_steps = __webpack_require__(55719);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
 var join_urls = __webpack_require__(74848);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
@@ -30481,7 +28705,9 @@ function describeLoss(facts, host) {
     const { name } = host;
     if (host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host)) {
         const order = `${name} is declared lost, so it leaves etcd without a drain, before its replacement joins.`;
-        return host.answersSsh ? order : `${order} If it is off, keep it off until the apply has finished.`;
+        return host.answersSsh || !facts.isAdopted
+            ? order
+            : `${order} If it is off, keep it off until the apply has finished.`;
     }
     if (facts.state.observed.isLive) {
         const isBack = host.isHealthyVoter && host.current?.obstacle === null;
@@ -30504,18 +28730,19 @@ function skippedServerNotes(facts) {
     const notes = [{ code: 'unreachable', message: warning.text + rollout, hosts: (0,lists/* namesOf */.eZ)(leftDown) }];
     const addedAgents = facts.hosts.filter((host) => (0,lost_hosts_absence/* isAddedAgent */.aB)(host) && host.isInService);
     const replaceable = leftDown.filter((host) => !host.isTakenOut);
+    const replaced = (0,lists/* namesOf */.eZ)(replaceable.slice(0, addedAgents.length));
     for (const [index, server] of replaceable.entries()) {
         const agent = addedAgents[index];
         if (agent !== undefined)
-            notes.push(offerMove(facts.state.desired.cluster, server.name, agent.name));
+            notes.push(offerMove(facts.state.desired.cluster, server.name, agent.name, replaced));
     }
     return notes;
 }
-function offerMove(cluster, host, to) {
+function offerMove(cluster, host, to, allLost) {
     const move = { kind: 'move', host, to, lost: true };
     return {
         code: 'replace-server',
-        message: `${host} is still down after this apply. If it is permanently lost, keep it off and ${(0,advice/* introduceMove */.TQ)(cluster, move, 'run')} ${(0,remedy/* quoteCommands */.PH)(move)}.`,
+        message: `${host} is still down after this apply. If it is permanently lost, keep it off and ${(0,advice/* introduceMove */.TQ)(cluster, move, 'run', allLost)} ${(0,remedy/* quoteCommands */.PH)(move)}.`,
         hosts: [host, to],
         remedy: { actions: [{ kind: 'reconnect', host }, remedy/* APPLY */.pJ], fallback: [{ kind: 'power-off', host }, move, remedy/* APPLY */.pJ] },
     };
@@ -30525,6 +28752,8 @@ function offerMove(cluster, host, to) {
 var access = __webpack_require__(112);
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -30543,16 +28772,27 @@ var progress = __webpack_require__(27611);
 
 
 
+
 function pendingNotes(facts) {
     const { desired, observed, intent } = facts.state;
     const isEnabled = desired.cluster.isEnabled === true && intent.recovery === undefined;
-    if (!observed.isLive || !isEnabled || facts.members.nodes === null)
+    if (!isEnabled || facts.members.nodes === null)
         return [];
+    if (!observed.isLive)
+        return facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? []);
     return [
-        ...facts.hosts.flatMap((host) => hostNote(facts, host) ?? []),
+        ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? hostNote(facts, host) ?? []),
         ...outdatedGuards(facts),
         ...protectedSecrets(facts),
     ];
+}
+function unguardedServerNote(facts, host) {
+    if (!facts.isKnownUnadopted || host.isMember || !(0,deferred_work/* wasServer */.tk)(host) || !(0,lost_hosts_absence/* isGivenUp */.hF)(facts, host))
+        return null;
+    if (host.desiredRole !== 'agent')
+        return null;
+    const message = `${host.name} has no guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${(0,manual/* manualLink */.RV)('docs/adopt.md#a-server-is-already-dead')}.`;
+    return { code: 'unreachable', message, hosts: [host.name] };
 }
 function hostNote(facts, host) {
     const absence = (0,lost_hosts_absence/* findAbsence */.vl)(facts, host);
@@ -30762,7 +29002,7 @@ function observedGoal(facts, change, steps) {
     const host = facts.host(change.host);
     if (host === undefined)
         return (0,outline_goals/* declaredGoal */.Ez)(change);
-    const demotesLostServer = change.kind === 'demotion' && host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host);
+    const demotesLostServer = host.desiredRole === 'agent' && host.isMember && (0,lost_hosts_absence/* isGivenUp */.hF)(facts, host);
     if (demotesLostServer && !steps.some(({ action }) => action === 'start-service')) {
         return [{ kind: 'demote', hosts: [host.name], isLost: true }];
     }
@@ -30804,16 +29044,12 @@ var running_versions = __webpack_require__(74743);
 var plan = __webpack_require__(41729);
 // EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
 var plan_steps = __webpack_require__(16580);
-// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
-var rewind = __webpack_require__(97860);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/fleet/diff/host-pairs.js
 var host_pairs = __webpack_require__(89998);
 // EXTERNAL MODULE: ./lib/fleet/diff/lost-hosts.js
 var lost_hosts = __webpack_require__(45212);
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(60217);
 ;// CONCATENATED MODULE: ./lib/plan/rules/offline.js
@@ -30848,7 +29084,6 @@ function serverRenameRefusals(state) {
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/make-plan.js
-
 
 
 
@@ -30915,8 +29150,6 @@ function startingState({ desired }, intent, observed) {
 }
 function planObserved(state) {
     const planned = (0,plan_steps/* planSteps */.Dv)(state);
-    if (planned.refused.length > 0 && (0,rewind/* isAboutToRewind */.oR)(new state_facts/* Facts */.A(state)))
-        return { ...planned, steps: [], end: state };
     const lacksReview = planned.steps.length === 0 && planned.refused.some(({ code }) => code === 'plan-differs');
     if (!lacksReview)
         return planned;
@@ -31124,7 +29357,7 @@ function describeRemaining(declared, scope) {
 function asPlainApply({ desired, observed, intent }) {
     const { maintenance: _, ...withoutMaintenance } = intent;
     const options = { allowRollback: false, forceUnreachable: false, skipGuards: false, skipsRollout: true };
-    const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined };
+    const run = { mode: 'apply', host: null, runsOn: [], runnerUnknown: undefined, review: undefined };
     return { desired, observed: { ...observed, done: [] }, intent: { ...withoutMaintenance, ...options, ...run } };
 }
 const SETTING_UPDATES = ['write-join-url', 'write-tls-sans', 'write-identity'];
@@ -31243,7 +29476,7 @@ function findChangeSituation(input, scope, isLocked) {
 
 /***/ }),
 
-/***/ 58341:
+/***/ 55719:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -31633,101 +29866,8 @@ function planAllFileUpdates(facts, hosts, targeted) {
     return hosts.filter((host) => needed.includes(host)).flatMap((host) => (0,file_updates/* planFileUpdates */.Y)(facts, host));
 }
 
-// EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet = __webpack_require__(54248);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var operations_remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
-var deferred_work = __webpack_require__(73165);
-;// CONCATENATED MODULE: ./lib/plan/apply/stop-managing.js
-
-
-
-
-
-
-const WHY = 'fleet-role is disabled for this cluster.';
-function planStopManaging(facts, hosts) {
-    const olderCommit = (0,rules_blockers/* clusterBlockers */.Sd)(facts).filter(({ code }) => code === 'rollback');
-    if (olderCommit.length > 0)
-        return (0,host_plan/* stop */.ds)(olderCommit);
-    const hostPlans = hosts.map((host) => planFileRemoval(facts, host));
-    const refused = [...hostPlans.flatMap((plan) => plan.refused ?? []), ...checkPendingRemovals(facts)];
-    if (refused.some(reportsUnfinishedChange))
-        return (0,host_plan/* stop */.ds)(refused);
-    return { steps: hostPlans.flatMap(({ steps }) => steps), refused };
-}
-function reportsUnfinishedChange({ code }) {
-    return code === 'running-role' || code === 'pending-change';
-}
-function checkPendingRemovals(facts) {
-    const names = (0,deferred_work/* storedWork */.RD)(facts).removed.map(({ host }) => host);
-    if (names.length === 0 || facts.state.intent.forceUnreachable)
-        return [];
-    const forced = { ...operations_remedy/* APPLY */.pJ, forceUnreachable: true };
-    const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${(0,operations_remedy/* quoteCommands */.PH)(forced)}.`;
-    const remedy = { ...(0,operations_remedy/* remedyOf */.SM)({ kind: 'enable' }, operations_remedy/* APPLY */.pJ), fallback: [forced] };
-    return [{ code: 'pending-change', message, hosts: names, remedy }];
-}
-function planFileRemoval(facts, host) {
-    const { current, runningRole } = host;
-    if (current === null || current.services.kind === 'unknown') {
-        return { steps: [], refused: (0,host_blockers/* accessBlocker */.fo)(facts, host) };
-    }
-    const wasManaged = facts.isAdopted || facts.hosts.some(hasFilesOnlyFleetRoleWrites);
-    if (!wasManaged || current.managedFiles === 'none')
-        return host_plan/* NO_STEPS */.OH;
-    const refused = checkRoleSwitch(host, current) ?? checkSecondCluster(facts, host);
-    if (refused !== null)
-        return (0,host_plan/* refuseHost */.p1)(refused);
-    const steps = [];
-    const wouldStayFenced = current.keepsRoleFile === true && host.hasFenceFile;
-    if (wouldStayFenced && runningRole !== null) {
-        steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role: runningRole }, WHY));
-    }
-    steps.push((0,host_plan/* step */.PM)(host, { action: 'remove-guards' }, WHY));
-    return (0,host_plan/* proceed */.rj)(steps);
-}
-function hasFilesOnlyFleetRoleWrites(host) {
-    return host.current?.managedFiles === 'own';
-}
-function checkRoleSwitch(host, current) {
-    const { runningRole, desiredRole, name } = host;
-    if (runningRole === null || runningRole === desiredRole)
-        return null;
-    const followsRoleFile = current.keepsRoleFile === true && host.host.eligible === true;
-    if (followsRoleFile)
-        return null;
-    const message = `${name} runs as ${(0,fleet/* withArticle */.vJ)(runningRole)} but is declared ${(0,fleet/* withArticle */.vJ)(host.host.role)}, and would start in the declared role without its role file. Declare it ${(0,fleet/* withArticle */.vJ)(runningRole)} in the same commit, or keep fleet-role enabled until the role change is applied.`;
-    return { code: 'running-role', message, hosts: [name], remedy: (0,operations_remedy/* remedyOf */.SM)({ kind: 'enable' }, operations_remedy/* APPLY */.pJ) };
-}
-function checkSecondCluster({ hosts }, host) {
-    const { name } = host;
-    const isLeavingEtcd = host.isMember && host.node?.removalRequested === true;
-    const needsGuards = isLeavingEtcd || isStoppedServerWithoutData(host);
-    if (!needsGuards)
-        return null;
-    const hasOtherServers = hosts.some((other) => other !== host && other.hasEtcdDatastore);
-    if (!hasOtherServers)
-        return null;
-    const cause = isLeavingEtcd ? 'is being removed from etcd' : 'has no usable datastore';
-    const message = `The server on ${name} ${cause}, and only its guards keep it from starting a second cluster. Commit fleet_role_enabled: true and run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* APPLY */.pJ)}. Disable fleet-role once that has succeeded.`;
-    return { code: 'pending-change', message, hosts: [name], remedy: (0,operations_remedy/* remedyOf */.SM)({ kind: 'enable' }, operations_remedy/* APPLY */.pJ) };
-}
-function isStoppedServerWithoutData(host) {
-    const hasServerInstalled = host.service('server')?.state !== 'absent';
-    const isStoppedServer = hasServerInstalled && host.runningRole === null;
-    const isServerOrFenced = host.current?.roleFile === 'server' || host.hasFenceFile;
-    return isStoppedServer && isServerOrFenced && !hasUsableDatastore(host);
-}
-function hasUsableDatastore(host) {
-    if (host.isOnSqlite)
-        return true;
-    if (host.member === 'none' || host.isSuperseded)
-        return false;
-    return host.hasEtcdDatastore;
-}
-
+// EXTERNAL MODULE: ./lib/plan/apply/stop-managing.js
+var stop_managing = __webpack_require__(7671);
 // EXTERNAL MODULE: ./lib/state/restart/maintenance-progress.js
 var maintenance_progress = __webpack_require__(24136);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/rollouts.js
@@ -31742,6 +29882,8 @@ var advice = __webpack_require__(65098);
 var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/state/restart/overridable-checks.js
 var overridable_checks = __webpack_require__(36084);
 // EXTERNAL MODULE: ./lib/state/upgrade/faults.js
@@ -31784,7 +29926,7 @@ function checkAdopted({ isAdopted, hosts, state }) {
     if (isAdopted)
         return [];
     const hasServerContainer = hosts.some((host) => host.isUp('server') && !host.runsUnderSystemd);
-    const adopt = hasServerContainer ? (0,rollouts/* buildRolloutCommand */.Ri)(state, hosts) : operations_remedy/* APPLY */.pJ;
+    const adopt = hasServerContainer ? (0,rollouts/* buildRolloutCommand */.Ri)(state, hosts) : remedy/* APPLY */.pJ;
     const cause = `No apply is on record for ${state.desired.cluster.name}.`;
     return [(0,finding/* findingToNotice */.jO)('adoption', { ...(0,finding/* finding */.gk)(cause, 'To adopt it first, run:', adopt), hosts: [] })];
 }
@@ -31849,8 +29991,8 @@ function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
         if (host.isInService)
             return [];
         const commands = [(0,maintenance_unfinished/* abandon */.e9)(record), { kind: 'maintenance', mode, host: host.name }];
-        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,operations_remedy/* quoteCommands */.PH)(...commands)}.`;
-        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,operations_remedy/* remedyOf */.SM)(...commands));
+        const message = `k3s did not restart on ${host.name}, and the node is not Ready. Run this again once the node is Ready. To restart k3s there instead, run ${(0,remedy/* quoteCommands */.PH)(...commands)}.`;
+        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(...commands));
     }
     const offer = usesCommand && !command_properties/* COMMANDS */.Lo[mode].upgrades
         ? ` If your command restarts k3s only where something has changed, add ${(0,option_names/* optionValue */.TN)('allow-unchanged', true)} instead.`
@@ -31862,14 +30004,14 @@ function checkPreserved(facts, host, record) {
     const { name } = host;
     const member = facts.members.memberOf(host.host)?.name ?? null;
     if (member !== record.active.member) {
-        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,operations_remedy/* quoteCommands */.PH)((0,maintenance_unfinished/* abandon */.e9)(record))} and begin again.`;
-        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,operations_remedy/* remedyOf */.SM)((0,maintenance_unfinished/* abandon */.e9)(record)));
+        const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,remedy/* quoteCommands */.PH)((0,maintenance_unfinished/* abandon */.e9)(record))} and begin again.`;
+        return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)((0,maintenance_unfinished/* abandon */.e9)(record)));
     }
     if (!record.active.guarded || (0,maintenance_progress/* hasActiveGuards */.xH)(host))
         return [];
     const rollout = (0,rollouts/* buildRolloutCommand */.Ri)(facts.state, [host]);
-    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,operations_remedy/* quoteCommands */.PH)(rollout)}, then run this again.`;
-    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,operations_remedy/* remedyOf */.SM)(rollout));
+    const message = `The guards are no longer active on ${name}. Change your command so that it keeps the guards. Restore them with ${(0,remedy/* quoteCommands */.PH)(rollout)}, then run this again.`;
+    return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)(rollout));
 }
 
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
@@ -31882,7 +30024,7 @@ var node_restart = __webpack_require__(13989);
 
 
 
-const drain_WHY = 'A drain was requested.';
+const WHY = 'A drain was requested.';
 const FINISHED = { steps: [], refused: [] };
 function planDrain(facts, host) {
     const blockers = nodeOperationBlockers(facts);
@@ -31904,7 +30046,7 @@ function planDrain(facts, host) {
 function planTakeOut(facts, host, isBrokenAgent) {
     const next = (0,node_restart/* beginRestart */.D5)(facts, {
         host,
-        why: drain_WHY,
+        why: WHY,
         isRepair: isBrokenAgent,
         preparation: (0,node_restart/* recordNode */.oh)(host),
         action: { action: 'take-out' },
@@ -31914,7 +30056,7 @@ function planTakeOut(facts, host, isBrokenAgent) {
         return next;
     if (!host.did('drain'))
         return next;
-    return (0,host_plan/* batch */.vA)(host.name, drain_WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
+    return (0,host_plan/* batch */.vA)(host.name, WHY, ...next.steps, { action: 'await-workloads', ifUnready: 'warns', takenOut: 'this' });
 }
 
 // EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
@@ -32293,7 +30435,7 @@ function planRun(facts, hosts, run) {
         case 'drift':
             return planDrift(facts, hosts);
         case 'disable':
-            return planStopManaging(facts, hosts);
+            return (0,stop_managing/* planStopManaging */.e)(facts, hosts);
     }
 }
 function planBlockedByRecovery(facts, run, refused) {
@@ -32526,11 +30668,14 @@ var state_facts = __webpack_require__(51077);
 var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/plan/apply/stop-managing.js
+var stop_managing = __webpack_require__(7671);
 // EXTERNAL MODULE: ./lib/plan/recovery/notes.js
 var recovery_notes = __webpack_require__(67482);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
 var join_urls = __webpack_require__(74848);
 ;// CONCATENATED MODULE: ./lib/plan/notes/state-notes.js
+
 
 
 
@@ -32564,6 +30709,7 @@ function collectStateNotes(state) {
         ...unreachedRemovalNotes(state, hosts),
         ...hostOrMissingClusterNotes(state, facts, hosts),
         ...buildClusterConditionNotes(facts),
+        ...(0,stop_managing/* keptFileNotes */.U)(facts, hosts),
         ...keptJoinUrlFileNotes(state, hosts),
         ...keyRotationNotes(state, hosts),
         ...ownPodNotes(facts),
@@ -33042,15 +31188,20 @@ function pendingChange(facts, host, edit) {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  uB: () => (/* binding */ planRound),
   Dv: () => (/* binding */ planSteps),
   On: () => (/* binding */ restoresApi),
   RI: () => (/* binding */ simulateStep)
 });
 
+// EXTERNAL MODULE: ./lib/state/adoption.js
+var adoption = __webpack_require__(62801);
 // EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
-var facts = __webpack_require__(51077);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
-var next_steps = __webpack_require__(58341);
+var state_facts = __webpack_require__(51077);
+// EXTERNAL MODULE: ./lib/plan/host-plan.js
+var host_plan = __webpack_require__(66305);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
+var next_steps = __webpack_require__(55719);
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
@@ -33136,7 +31287,7 @@ var predict_step = __webpack_require__(70688);
 
 const MAX_ROUNDS_PER_RESTART = 20;
 function simulateAgentRestarts(state, next) {
-    const whole = new facts/* Facts */.A(state);
+    const whole = new state_facts/* Facts */.A(state);
     const first = whole.host(next[0]?.host ?? '');
     if (first === undefined || !areRestartSteps(first, next) || !isIndependentAgent(whole, first))
         return null;
@@ -33159,7 +31310,7 @@ function simulateAgentRestarts(state, next) {
     if (restarts.length === 0)
         return null;
     const steps = restarts.flatMap((restart) => restart.steps);
-    const subsets = restarts.map(({ end }) => new facts/* Facts */.A(end));
+    const subsets = restarts.map(({ end }) => new state_facts/* Facts */.A(end));
     const done = [...state.observed.done, ...steps.map(({ action, host }) => ({ action, host }))];
     return { steps, end: { ...state, observed: { ...mergeSubsets(whole, subsets), done } } };
 }
@@ -33201,7 +31352,12 @@ function isIndependentAgent(facts, host) {
     return (0,end_state/* findUnmetEndState */.JJ)(facts, host) === null && (0,host_blockers/* hostBlocker */.vy)(facts, host) === null;
 }
 
+// EXTERNAL MODULE: ./lib/plan/recovery/rewind.js
+var rewind = __webpack_require__(97860);
 ;// CONCATENATED MODULE: ./lib/plan/plan-steps.js
+
+
+
 
 
 
@@ -33211,6 +31367,7 @@ function planSteps(start) {
     const steps = [];
     let state = start;
     let next = (0,next_steps/* nextSteps */.Z)(state);
+    let heldBack = isAllOrNothing(state) ? { steps: [...steps], end: state } : null;
     while (next.steps.length > 0) {
         const simulated = simulateAgentsQuickly(next.steps, state) ?? simulateRound(next.steps, state);
         for (const { step, voters } of simulated.steps) {
@@ -33218,11 +31375,23 @@ function planSteps(start) {
         }
         if (restoresApi(next))
             return { steps, refused: next.refused, end: state };
+        if (heldBack?.end === state && isAllOrNothing(simulated.end))
+            heldBack = { steps: [...steps], end: simulated.end };
         state = simulated.end;
         throwIfEndless(steps, state);
         next = (0,next_steps/* nextSteps */.Z)(state);
     }
+    if (heldBack !== null && next.refused.length > 0)
+        return { ...heldBack, refused: next.refused };
     return { steps, refused: next.refused, end: state };
+}
+function planRound(state) {
+    const whole = isAllOrNothing(state) ? planSteps(state) : null;
+    return whole?.steps.length === 0 ? (0,host_plan/* stop */.ds)(whole.refused) : (0,next_steps/* nextSteps */.Z)(state);
+}
+function isAllOrNothing(state) {
+    const facts = new state_facts/* Facts */.A(state);
+    return (0,adoption/* isAboutToAdopt */.xP)(facts) || ((0,rewind/* isAboutToRewind */.oR)(facts) && state.observed.done.length === 0);
 }
 function restoresApi({ steps }) {
     return steps.some((step) => 'restoresApi' in step);
@@ -33263,7 +31432,7 @@ function compareVoters(before, after) {
 }
 const byName = new Intl.Collator('en', { numeric: true });
 function findVoters(state) {
-    const { members } = new facts/* Facts */.A(state);
+    const { members } = new state_facts/* Facts */.A(state);
     if (!members.isApiUp)
         return null;
     if (members.isSqlite)
@@ -33970,6 +32139,8 @@ var finding = __webpack_require__(988);
 var beyond_repair = __webpack_require__(95621);
 // EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
 var conflicts = __webpack_require__(18992);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
+var former_servers = __webpack_require__(85705);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/refusal.js
@@ -33995,6 +32166,7 @@ var recovery_refusals = __webpack_require__(13570);
 
 
 
+
 const checkMemberNames = (facts, _survivor, request) => facts.hosts.flatMap((host) => {
     const member = (0,recovery_evidence/* inspectionOf */.Ms)(request, host)?.member;
     const { nodeName } = host.host;
@@ -34003,6 +32175,10 @@ const checkMemberNames = (facts, _survivor, request) => facts.hosts.flatMap((hos
     const found = (0,conflicts/* explainRenamedHost */.o$)(facts, host, nodeName, (0,recovery_evidence/* nodeNameIn */.tq)(member));
     return (0,finding/* findingToNotice */.jO)('unknown-node', { ...found, hosts: [host.name] });
 });
+const checkNoUnlistedMajority = (_facts, { name }, { evidence }) => {
+    const advice = (0,former_servers/* adviseUnlistedMajority */.aQ)(evidence.unlistedMajority);
+    return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
+};
 const checkFencing = (facts, survivor, request) => {
     const servers = facts.hosts.filter((host) => (0,recovery_evidence/* mayBeOldServer */.Di)(request, host));
     const forcible = servers.filter((host) => host.current === null || (!(0,voters/* isObserved */.XJ)(host) && !(0,voters/* hasSignOfServer */.AZ)(host)));
@@ -34228,7 +32404,13 @@ const FIRST_CHECKS = [
 ];
 const CHECKS_OF_NEW_RECOVERY = [checkQuorumKnown, survivor_checks/* checkUsableServer */.OG, survivor_checks/* checkSameCluster */.Ru, survivor_checks/* checkSource */.As, checkNotRepeated];
 const CHECKS_OF_CONTINUED_RECOVERY = [survivor_checks/* checkSameMachine */.md, survivor_checks/* checkSameDatastore */.UG];
-const CHECKS_OF_OTHER_SERVERS = [checkNoConflictingDatastores, checkMemberNames, checkFencing, checkUnlistedMembers];
+const CHECKS_OF_OTHER_SERVERS = [
+    checkNoConflictingDatastores,
+    checkMemberNames,
+    checkNoUnlistedMajority,
+    checkFencing,
+    checkUnlistedMembers,
+];
 function checkReset(facts, survivor, request) {
     const isContinued = survivor.recovery.marker?.id === request.id;
     const survivorChecks = isContinued ? CHECKS_OF_CONTINUED_RECOVERY : CHECKS_OF_NEW_RECOVERY;
@@ -34371,18 +32553,16 @@ function planMarkerRemoval(hosts) {
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95234);
-/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41165);
 /* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(99180);
-/* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82106);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61042);
-/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(2776);
-/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(63713);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(58114);
-/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(97860);
-
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61042);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17457);
+/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2776);
+/* harmony import */ var _checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(63713);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(58114);
+/* harmony import */ var _rewind_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(97860);
 
 
 
@@ -34399,10 +32579,10 @@ function planMarkerRemoval(hosts) {
 function supersededNotes(facts) {
     if (facts.members.recoveries.pending.length > 0)
         return [];
-    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
+    const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(facts.hosts.filter((host) => host.isSuperseded && host.member === 'none'));
     if (hosts.length === 0)
         return [];
-    const message = `${(0,_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
+    const message = `${(0,_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .describeSuperseded */ .Oy)(facts, hosts)} To fence such servers and set their datastores aside, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')}.`;
     return [{ code: 'superseded', message, hosts, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) }];
 }
 function recoveryNotes(facts, request) {
@@ -34411,7 +32591,7 @@ function recoveryNotes(facts, request) {
     if (survivor?.current == null || request.abandons)
         return [];
     const isReset = members.recoveries.lastReset?.id === request.id;
-    if (!isReset && (0,_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkReset */ .m)(facts, survivor, request).length > 0)
+    if (!isReset && (0,_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkReset */ .m)(facts, survivor, request).length > 0)
         return [];
     const notes = [];
     const oldServers = hosts.filter(({ name }) => members.recoveries.oldServers.has(name));
@@ -34419,19 +32599,19 @@ function recoveryNotes(facts, request) {
         notes.push({ code: 'data-loss', message: describeLoss(facts, survivor, request), hosts: [survivor.name] });
     }
     else if (oldServers.length > 0) {
-        const message = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(oldServers)} still ${oldServers.length === 1 ? 'runs' : 'run'} the old cluster. Every write made there since the outage will be lost.`;
-        notes.push({ code: 'data-loss', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(oldServers) });
+        const message = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(oldServers)} still ${oldServers.length === 1 ? 'runs' : 'run'} the old cluster. Every write made there since the outage will be lost.`;
+        notes.push({ code: 'data-loss', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(oldServers) });
     }
-    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .mayBeOldServer */ .Di)(request, host));
-    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
+    const unobservedServers = hosts.filter((host) => !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isObserved */ .XJ)(host) && (0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .mayBeOldServer */ .Di)(request, host));
+    const unfenced = [...(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(unobservedServers), ...(0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .listUnlistedMembers */ ._v)(facts, survivor, request)];
     if (unfenced.length > 0) {
         const message = `${unfenced.join(', ')} cannot be fenced, and may still be running behind a network partition. Old servers that come back can form a second cluster. Keep them powered off. If you repair one, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('apply')} as soon as it boots.`;
         notes.push({ code: 'unfenced', message, hosts: unfenced });
     }
-    notes.push(...criticalFlagNotes(facts, survivor));
-    const leftOut = hosts.filter((host) => !(0,_access_js__WEBPACK_IMPORTED_MODULE_6__/* .isWritable */ .n)(host) && !unobservedServers.includes(host));
+    notes.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .findDifferingFlags */ .vL)(facts, survivor));
+    const leftOut = hosts.filter((host) => !(0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .isWritable */ .n)(host) && !unobservedServers.includes(host));
     for (const host of leftOut) {
-        const cause = (0,_access_js__WEBPACK_IMPORTED_MODULE_6__/* .checkAccess */ .x)(facts, host)[0]?.message ?? 'k3s is not installed there.';
+        const cause = (0,_access_js__WEBPACK_IMPORTED_MODULE_5__/* .checkAccess */ .x)(facts, host)[0]?.message ?? 'k3s is not installed there.';
         const needsRestart = request.snapshot !== null && host.desiredRole === 'agent' && host.current === null;
         const next = needsRestart
             ? `Once it is back, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)({ kind: 'maintenance', mode: 'restart', host: host.name })}.`
@@ -34443,32 +32623,18 @@ function recoveryNotes(facts, request) {
     notes.push({ code: 'datastore-copy', message, hosts: [survivor.name] });
     return notes;
 }
-function criticalFlagNotes(facts, survivor) {
-    const hasToJoin = (host) => !host.isHealthyVoter || (0,_rewind_js__WEBPACK_IMPORTED_MODULE_10__/* .isAboutToRewind */ .oR)(facts);
-    const targets = [{ name: survivor.name, flags: survivor.service('server')?.criticalFlags ?? {} }];
-    const joining = facts.hosts.filter((host) => host.desiredRole === 'server' && host.runningRole !== 'agent' && (0,_access_js__WEBPACK_IMPORTED_MODULE_6__/* .isWritable */ .n)(host) && hasToJoin(host));
-    return joining.flatMap((host) => {
-        const { name, runsUnderSystemd } = host;
-        const problems = (0,_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCriticalFlags */ .v)({ name, runsUnderSystemd, flags: host.service('server')?.criticalFlags }, targets);
-        return problems.map(({ evidence, fix }) => ({
-            code: 'setting-differs',
-            message: `${evidence} ${fix}`,
-            hosts: [name],
-        }));
-    });
-}
 function describeLoss(facts, survivor, request) {
     const { snapshot, evidence } = request;
     const lastWrite = (host) => {
-        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_9__/* .inspectionOf */ .Ms)(request, host)?.modified;
-        return modified == null ? 'an unknown time' : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_12__/* .formatTime */ .fU)(modified);
+        const modified = (0,_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .inspectionOf */ .Ms)(request, host)?.modified;
+        return modified == null ? 'an unknown time' : (0,_text_time_js__WEBPACK_IMPORTED_MODULE_11__/* .formatTime */ .fU)(modified);
     };
     const isDamaged = ({ name }) => (0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_4__/* .hasDamagedDatabase */ .Zh)(evidence, name);
-    const crashes = (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_13__/* .isCrashingInRecovery */ .um)(host, evidence);
+    const crashes = (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .isCrashingInRecovery */ .um)(host, evidence);
     const sentences = [];
     if (snapshot === null) {
         if (survivor.isSuperseded)
-            sentences.push((0,_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
+            sentences.push((0,_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .describeSuperseded */ .Oy)(facts, [survivor.name]));
         const written = survivor.recovery.marker === null ? ` Its etcd log was last written at ${lastWrite(survivor)}.` : '';
         sentences.push(`Every write that did not reach ${survivor.name} will be lost.${written}`);
     }
@@ -34476,8 +32642,8 @@ function describeLoss(facts, survivor, request) {
         sentences.push(`Every change since the snapshot will be lost. It dates from ${lastWrite(survivor)}.`);
         sentences.push('The data in volumes is not restored.');
     }
-    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_10__/* .isAboutToRewind */ .oR)(facts))
-        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_10__/* .describeDisruption */ .TT)(facts));
+    if ((0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .isAboutToRewind */ .oR)(facts))
+        sentences.push(...(0,_rewind_js__WEBPACK_IMPORTED_MODULE_9__/* .describeDisruption */ .TT)(facts));
     if (request.rewinds)
         return sentences.join(' ');
     const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .mayBeServer */ .GC)(host) && host.hasEtcdDatastore && !host.isSuperseded);
@@ -34489,11 +32655,11 @@ function describeLoss(facts, survivor, request) {
     }
     const fixable = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .runningMajority */ .D)(facts, isDamaged).filter(crashes);
     if (fixable.length > 0) {
-        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(fixable)}: first try to fix the error in the k3s log, which loses nothing.`);
+        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(fixable)}: first try to fix the error in the k3s log, which loses nothing.`);
     }
     const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_2__/* .runningMajority */ .D)(facts, (host) => isDamaged(host) || crashes(host));
     if (running.length > 1) {
-        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(running)} are a majority and are running: first check that they can reach each other on port 2380.`);
+        sentences.push(`${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(running)} are a majority and are running: first check that they can reach each other on port 2380.`);
     }
     return sentences.join(' ');
 }
@@ -34610,16 +32776,29 @@ function forcedRecovery({ name }, { snapshot, rewinds }) {
 /* harmony export */   YI: () => (/* binding */ planLastSnapshot),
 /* harmony export */   n5: () => (/* binding */ stopsWorkingCluster),
 /* harmony export */   oR: () => (/* binding */ isAboutToRewind),
-/* harmony export */   qk: () => (/* binding */ checkRewind)
+/* harmony export */   qk: () => (/* binding */ checkRewind),
+/* harmony export */   vL: () => (/* binding */ findDifferingFlags)
 /* harmony export */ });
-/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(72538);
-/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1473);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
-/* harmony import */ var _etcd_snapshot_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53748);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60217);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13570);
+/* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74189);
+/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(72538);
+/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1473);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(28656);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(25551);
+/* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82106);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _etcd_snapshot_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53748);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(66305);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17457);
+/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(13570);
+
+
+
+
+
+
 
 
 
@@ -34634,23 +32813,31 @@ function isAboutToRewind({ members, state }) {
         return false;
     return members.isApiUp && members.recoveries.lastReset?.id !== request.id;
 }
-const checkRewind = (facts, survivor) => {
+const checkRewind = (facts, survivor, request) => {
     if (!isAboutToRewind(facts))
         return [];
-    const checks = [checkCommit, checkLists, checkOutsideCluster, checkRolesApplied, checkNoneOutOfReach, checkCanRejoin];
-    return checks.map((check) => check(facts, survivor)).find((refusals) => refusals.length > 0) ?? [];
+    const checks = [
+        checkCommit,
+        checkLists,
+        checkOutsideCluster,
+        checkRolesApplied,
+        checkNoneOutOfReach,
+        checkCanRejoin,
+        checkSpace,
+    ];
+    return checks.map((check) => check(facts, survivor, request)).find((refusals) => refusals.length > 0) ?? [];
 };
-const checkCommit = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .findClusterBlockers */ .X)(facts, 'commit');
-const checkLists = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_1__/* .findClusterBlockers */ .X)(facts, 'lists');
+const checkCommit = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .findClusterBlockers */ .X)(facts, 'commit');
+const checkLists = (facts) => (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_2__/* .findClusterBlockers */ .X)(facts, 'lists');
 const checkOutsideCluster = ({ state: { intent } }) => {
     if (intent.runnerUnknown !== undefined) {
-        const text = `The pods could not be listed (${intent.runnerUnknown}), so this job may run in one of them. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseLeavingCluster */ .T)(intent)}`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .refuseReset */ .wV)('unknown-state', [], text);
+        const text = `The pods could not be listed (${intent.runnerUnknown}), so this job may run in one of them. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseLeavingCluster */ .T)(intent)}`;
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [], text);
     }
     if (intent.runsOn.length === 0)
         return [];
-    const text = `This job runs in a pod of this cluster, which the restore would end. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseLeavingCluster */ .T)(intent)}`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .refuseReset */ .wV)('runs-on-node', [], text);
+    const text = `This job runs in a pod of this cluster, which the restore would end. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseLeavingCluster */ .T)(intent)}`;
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('runs-on-node', [], text);
 };
 const checkRolesApplied = ({ hosts }) => {
     const changed = hosts.filter(({ desiredRole, runningRole, isMember, node }) => {
@@ -34660,41 +32847,74 @@ const checkRolesApplied = ({ hosts }) => {
     });
     if (changed.length === 0)
         return [];
-    const text = `The role of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(changed)} differs from the inventory, and a restore changes no role. Revert that edit, or apply it first:`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .refuseReset */ .wV)('pending-change', changed, text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
+    const text = `The role of ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(changed)} differs from the inventory, and a restore changes no role. Revert that edit, or apply it first:`;
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('pending-change', changed, text, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
 };
 const checkNoneOutOfReach = ({ hosts, state }) => {
     const running = hosts.filter((host) => host.current === null && host.isMember && host.node?.ready === true);
     if (running.length === 0 || !state.intent.forceUnreachable)
         return [];
-    const text = `The server on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(running)} cannot be fenced, and its Node is still Ready. Restore SSH access, or power it off and wait a minute. Then run this again.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_6__/* .refuseReset */ .wV)('unreachable', running, text);
+    const text = `The server on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(running)} cannot be fenced, and its Node is still Ready. Restore SSH access, or power it off and wait a minute. Then run this again.`;
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unreachable', running, text);
 };
 const checkCanRejoin = (facts, survivor) => {
-    const blocker = facts.members.voters.length > 1 ? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .versionBlocker */ .fK)(facts, survivor) : null;
-    return blocker === null ? [] : [blocker];
+    const blocker = facts.members.voters.length > 1 ? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__/* .versionBlocker */ .fK)(facts, survivor) : null;
+    if (blocker !== null)
+        return [blocker];
+    const crashing = facts.hosts.filter((host) => host.desiredRole === 'server' && host.keepsExiting);
+    if (crashing.length === 0)
+        return findDifferingFlags(facts, survivor);
+    const text = `k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(crashing)}, which could keep the other servers from rejoining. Power off a server that you cannot repair. Otherwise, fix the error in its log:`;
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unhealthy-voter', crashing, text, ...crashing.map(_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_0__/* .readLog */ .x6));
 };
+const checkSpace = (facts, _survivor, { evidence }) => {
+    const probes = evidence.probes ?? new Map();
+    const sizes = [...probes.values()].map((probe) => (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__/* .valueOr */ .dd)(probe, null)?.datastoreBytes ?? 0);
+    const needed = (0,_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateSpaceOfMember */ .ec)(Math.max(0, ...sizes));
+    return facts.hosts
+        .filter(({ name }) => probes.has(name))
+        .flatMap((host) => {
+        const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_13__/* .measured */ .j)(probes, host.name, (probe) => probe.disk);
+        if (disk.kind === 'unknown')
+            return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('unknown-state', [host], `The free disk space of ${host.name} could not be read: ${disk.why}. Fix that, then run this again.`);
+        const { freeBytes, path } = disk.value;
+        const text = `${host.name} has ${(0,_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(freeBytes)} free in ${path}, and its new etcd member needs ${(0,_preflight_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .formatBytes */ .z3)(needed)}. Free some space, then run this again.`;
+        return freeBytes < needed ? (0,_refusals_js__WEBPACK_IMPORTED_MODULE_10__/* .refuseReset */ .wV)('no-space', [host], text) : [];
+    });
+};
+function findDifferingFlags(facts, survivor) {
+    const hasToJoin = (host) => !host.isHealthyVoter || isAboutToRewind(facts);
+    const targets = [{ name: survivor.name, flags: survivor.service('server')?.criticalFlags ?? {} }];
+    const joining = facts.hosts.filter((host) => host.desiredRole === 'server' && host.runningRole !== 'agent' && (0,_access_js__WEBPACK_IMPORTED_MODULE_9__/* .isWritable */ .n)(host) && hasToJoin(host));
+    return joining.flatMap((host) => {
+        const { name, runsUnderSystemd } = host;
+        const flags = host.service('server')?.criticalFlags;
+        const problems = (0,_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .checkCriticalFlags */ .v)({ name, runsUnderSystemd, flags }, targets);
+        return problems.map(({ evidence, fix }) => ({
+            code: 'setting-differs',
+            message: `${evidence} ${fix}`,
+            hosts: [name],
+        }));
+    });
+}
 function planLastSnapshot(facts, survivor) {
     if (!isAboutToRewind(facts) || facts.hosts.some((host) => host.did('snapshot')))
         return [];
     const why = 'The restore discards the present state of the cluster.';
-    return survivor.isHealthyVoter ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .step */ .PM)(survivor, { action: 'snapshot' }, why)] : (0,_etcd_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .snapshotFirst */ .Z)(facts, why);
+    return survivor.isHealthyVoter ? [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .step */ .PM)(survivor, { action: 'snapshot' }, why)] : (0,_etcd_snapshot_js__WEBPACK_IMPORTED_MODULE_6__/* .snapshotFirst */ .Z)(facts, why);
 }
 function describeDisruption({ hosts }) {
     const sentences = ['The API will be down, and k3s restarts on every node without a drain, which ends running jobs.'];
     const takenOut = hosts.filter((host) => host.isTakenOut);
     if (takenOut.length > 0)
-        sentences.push(`Although taken out, ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(takenOut)} may return to service.`);
-    const crashing = hosts.filter((host) => host.desiredRole === 'server' && host.keepsExiting);
-    if (crashing.length > 0)
-        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(crashing)}. Unless etcd's data is the cause, the run will fail there.`);
+        sentences.push(`Although taken out, ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(takenOut)} may return to service.`);
     return [...sentences, 'The present state is saved in a new snapshot first.'];
 }
 function describeUndo({ state }, host, path) {
     const saved = `The state before the restore is saved on ${host}`;
     if (host !== state.intent.host)
         return `${saved}: ${path}. That file moves with the datastore when ${host} rejoins.`;
-    const undo = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({
+    const undo = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)({
         kind: 'recover',
         host,
         snapshot: path.replace(/.*\/server\/db\/snapshots\//, ''),
@@ -36893,15 +35113,17 @@ function beginsWithMembershipChange(remedy) {
 /* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98258);
 /* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1473);
 /* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89998);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(50278);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(62801);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(41165);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3401);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35855);
-/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(34164);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(62801);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(41165);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(55988);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35855);
+/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(34164);
+
 
 
 
@@ -36956,7 +35178,7 @@ const checkRunnerNode = ({ state }, host) => {
 };
 const checkAdoption = (facts, host) => {
     const { intent } = facts.state;
-    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_12__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
+    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_14__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
         return null;
     if (facts.members.recoveries.lastReset !== null)
         return null;
@@ -36964,29 +35186,32 @@ const checkAdoption = (facts, host) => {
     const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
     if (needsNoRoleChange)
         return null;
-    const replacesLostServer = desiredRole === 'server' && (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_14__/* .refillsCluster */ .Wq)(facts);
-    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_11__/* .isGivenUp */ .hF)(facts, each);
+    const replacesLostServer = desiredRole === 'server' && (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .refillsCluster */ .Wq)(facts);
+    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_12__/* .isGivenUp */ .hF)(facts, each);
     if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost)))
         return null;
     return refuseBeforeAdoption(facts, host, replacesLostServer);
 };
 function refuseBeforeAdoption(facts, host, replacesLostServer) {
     const { name, runningRole } = host;
-    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_15__/* .withArticle */ .vJ)(runningRole)}`;
+    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(runningRole)}`;
     const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
     if (runningRole !== null && replacesLostServer) {
+        const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
+        if (dead !== undefined)
+            return { ...refuse('adoption', host, cause), causedBy: dead.name };
         const forced = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ, forceUnreachable: true };
         return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
     }
     const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
         return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
-    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_14__/* .joinsAfterAdoption */ .Co)(facts, host)) {
+    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const role = runningRole ?? 'agent';
-        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_15__/* .withArticle */ .vJ)(role)} for now, and run:`;
+        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(role)} for now, and run:`;
         return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
     }
-    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_10__/* .isForeign */ .jq)(facts, host)) {
+    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_11__/* .isForeign */ .jq)(facts, host)) {
         const start = (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .startService */ .iL)(host, 'server');
         if (start !== _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ)
             return refuse('adoption', host, `${cause} Start k3s there:`, start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
@@ -37000,14 +35225,14 @@ const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (!isPartOfMove)
         return null;
     const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
-    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_13__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
+    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_15__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
     return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
 };
 const versionBlocker = (_facts, host) => {
     const version = host.node?.version ?? '';
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq))
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .OLDEST_SUPPORTED */ .nq))
         return null;
-    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
+    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
     return refuse('old-k3s', host, message);
 };
 function firstOf(...checks) {
@@ -37053,14 +35278,16 @@ function stopsServingApi(scope, host) {
     return host.desiredRole === 'server' ? takesOut(scope, host) : scope.has(host, 'confirm-removed');
 }
 function findEndpoints({ facts }) {
-    const hostsBefore = facts.hosts.map(({ entry }) => entry.before ?? entry.host);
-    const urls = facts.hosts.map(({ entry: { before } }) => (before?.bootstrap ? null : before?.joinUrl));
-    const all = [...new Set(urls.flatMap((url) => (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .parseJoinUrl */ .lg)(url ?? '')?.host ?? []))];
-    return { all, shared: all.find((endpoint) => !hostsBefore.some((host) => isAt(host, endpoint))) };
+    const urls = [
+        ...new Set(facts.hosts.flatMap(({ entry: { before } }) => (!before?.bootstrap && before?.joinUrl) || [])),
+    ];
+    const targets = urls.map((url) => facts.joinUrls.targetOf(url)?.name);
+    const shared = urls.find((_, index) => targets[index] === undefined);
+    return { servers: targets.filter((name) => name !== undefined), shared: (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_1__/* .parseJoinUrl */ .lg)(shared ?? '')?.host };
 }
-function checkServer({ name, entry, desiredRole }, { all, shared }) {
+function checkServer({ name, entry, desiredRole }, { servers, shared }) {
     const host = entry.before ?? entry.host;
-    const isEndpoint = all.some((endpoint) => isAt(host, endpoint)) || (host.bootstrap && shared === undefined);
+    const isEndpoint = servers.includes(name) || (host.bootstrap && shared === undefined);
     const isTemporary = desiredRole === 'server';
     if (isEndpoint && isTemporary) {
         const evidence = `While ${name} is off, kubeconfigs that point to it fail.`;
@@ -37078,9 +35305,6 @@ function checkServer({ name, entry, desiredRole }, { all, shared }) {
 }
 function takesOut(scope, host) {
     return scope.has(host, 'take-out') && scope.servers.length >= 3;
-}
-function isAt({ name, nodeName, address }, endpoint) {
-    return [name, nodeName, address].some((each) => each !== null && `${endpoint}.`.startsWith(`${each.toLowerCase()}.`));
 }
 
 
@@ -37207,6 +35431,173 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
     const concerned = named.length > 0 ? named : scope.changing;
     const isOwnFault = status === 'failure' && named.length > 0;
     return concerned.every((host) => (0,_repairs_js__WEBPACK_IMPORTED_MODULE_1__/* .waivesChecks */ .T)(scope.facts, scope, host) || (host.needsRejoin && !isOwnFault));
+}
+
+
+/***/ }),
+
+/***/ 28656:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Lq: () => (/* binding */ checkConfiguration),
+/* harmony export */   W6: () => (/* binding */ compareWithServers),
+/* harmony export */   ec: () => (/* binding */ estimateSpaceOfMember),
+/* harmony export */   ek: () => (/* binding */ checkDiskSpace),
+/* harmony export */   pJ: () => (/* binding */ checkVersionSkew),
+/* harmony export */   z3: () => (/* binding */ formatBytes),
+/* harmony export */   zV: () => (/* binding */ checkClockSkew)
+/* harmony export */ });
+/* harmony import */ var _diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94093);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25551);
+/* harmony import */ var _state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4219);
+/* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82106);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43719);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94080);
+
+
+
+
+
+
+
+
+const MIB = 2 ** 20;
+const WAL_BYTES = 512 * MIB;
+const RECOMMENDED_BYTES = 2048 * MIB;
+const MINIMUM_BYTES = 16 * MIB;
+function formatBytes(bytes) {
+    return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
+}
+function notMeasured(code, host, what, why) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)(code);
+    const lead = `The ${what} of ${host.name} could not be read`;
+    const fix = `Check the ${what} on the host.`;
+    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_3__/* .canProbe */ .rt)(host))
+        return result('unknown', [host.name], `${lead}: ${why}.`, fix);
+    return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
+}
+function checkDiskSpace(scope, probes) {
+    const serverProbes = scope.servers.map(({ name }) => probes.get(name));
+    const sizes = serverProbes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0));
+    const datastoreBytes = Math.max(0, ...sizes);
+    return scope.facts.hosts
+        .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'))
+        .filter((host) => !scope.isStoppedForChange(host))
+        .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
+}
+function checkHostDisk(scope, probes, host, datastoreBytes) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('disk-space');
+    const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    if (disk.kind === 'unknown')
+        return notMeasured('disk-space', host, 'free disk space', disk.why);
+    const { path, freeBytes } = disk.value;
+    const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
+    const { bytes, purpose } = estimateSpace(startsEtcd, scope.has(host, 'snapshot'), datastoreBytes);
+    const need = `${purpose} needs ${formatBytes(bytes)}`;
+    const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
+    const fix = 'Free some space there, or enlarge the file system.';
+    if (freeBytes < bytes)
+        return result('failure', [host.name], evidence, fix);
+    if (startsEtcd && freeBytes < RECOMMENDED_BYTES)
+        return result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix);
+    return result('pass', [host.name], evidence);
+}
+const estimateSpaceOfMember = (datastoreBytes) => WAL_BYTES + 2 * datastoreBytes;
+function estimateSpace(startsEtcd, savesSnapshot, datastoreBytes) {
+    if (startsEtcd)
+        return { bytes: estimateSpaceOfMember(datastoreBytes), purpose: 'a new etcd member' };
+    if (savesSnapshot)
+        return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
+    return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
+}
+function listReferenceServers({ servers }) {
+    const staying = servers.filter(({ desiredRole }) => desiredRole === 'server');
+    return staying.length > 0 ? staying : servers;
+}
+function checkVersionSkew(scope, probes, hosts) {
+    return hosts
+        .filter((host) => !scope.isStoppedForChange(host))
+        .map((host) => {
+        const { name } = host;
+        const installed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, name, ({ version }) => version);
+        if (installed.kind === 'unknown')
+            return notMeasured('version-skew', host, 'k3s version', installed.why);
+        const fix = `Install the same k3s version on ${name} and the servers.`;
+        return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
+    });
+}
+function compareWithServers(scope, probes, installation) {
+    const { name, label, installed, maxLag, fix } = installation;
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('version-skew');
+    const versionOf = (server) => {
+        const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(probed, null);
+    };
+    const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
+    if (versions.length === 0 || !versions.every((version) => version !== null))
+        return result('unknown', [name], "A server's k3s version is unknown.", 'Check that every server has a Node.');
+    const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
+    if (versions.every((version) => version === installed))
+        return result('pass', [name], evidence);
+    const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const lags = versions.map((version) => minorOf(version) - minorOf(installed));
+    const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
+    return result(isAllowed ? 'warning' : 'failure', [name], evidence, fix);
+}
+const SKEW_SECONDS = { warning: 1, failure: 60 };
+function checkClockSkew(scope, probes) {
+    return scope.joining
+        .filter((host) => !scope.isStoppedForChange(host))
+        .map((host) => checkHostClock(scope, probes, host));
+}
+function checkHostClock(scope, probes, host) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('clock-skew');
+    const own = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    if (own.kind === 'unknown')
+        return notMeasured('clock-skew', host, 'clock', own.why);
+    let worst = { seconds: 0, peer: '' };
+    for (const peer of listReferenceServers(scope)) {
+        const other = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        if (other.kind === 'unknown')
+            return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
+        const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
+        if (seconds > worst.seconds)
+            worst = { seconds, peer: peer.name };
+    }
+    if (worst.seconds <= SKEW_SECONDS.warning)
+        return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
+    const status = worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning';
+    const pair = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
+    const [wrong] = pair.flatMap((each) => (0,_diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__/* .wrongClock */ .o)(scope.facts, each) ?? []);
+    if (wrong !== undefined)
+        return result(status, [host.name], wrong.cause, wrong.fix.text);
+    const evidence = `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`;
+    return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
+}
+function checkConfiguration(scope, configs) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('configuration');
+    const common = (0,_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_7__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    return [...configs].flatMap(([name, problems]) => {
+        if (problems.kind === 'unknown') {
+            const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
+            return result('unknown', [name], evidence, 'Fix that, then run this again.');
+        }
+        const specific = problems.value.filter(({ command }) => command === undefined || !common.has(command));
+        const found = [...specific, ...checkComposeFlags(scope, name)];
+        if (found.length === 0)
+            return result('pass', [name], `The new configuration of ${name} can be generated.`);
+        return found.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));
+    });
+}
+function checkComposeFlags(scope, name) {
+    const host = scope.facts.host(name);
+    if (host === undefined || host.runsUnderSystemd)
+        return [];
+    const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
+    return (0,_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
 }
 
 
@@ -37635,6 +36026,8 @@ var command_properties = __webpack_require__(18297);
 var remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
+// EXTERNAL MODULE: ./lib/state/adoption.js
+var adoption = __webpack_require__(62801);
 // EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
 var facts = __webpack_require__(51077);
 // EXTERNAL MODULE: ./lib/state/host-facts.js
@@ -37730,6 +36123,7 @@ var repairs = __webpack_require__(73685);
 
 
 
+
 class Scope extends PlannedSteps {
     facts;
     refusals;
@@ -37792,7 +36186,8 @@ class Scope extends PlannedSteps {
         return listDisruptedNodes(this.facts, this, this.changing, this.servers);
     }
     get hostsAllowedToRepair() {
-        return this.facts.hosts
+        const { hosts } = this.facts;
+        return ((0,adoption/* isAboutToAdopt */.xP)(this.facts) ? hosts.filter(host_facts/* isUnprovisionedServer */.B) : hosts)
             .filter((host) => this.#hasMoreThanHousekeeping(host) && (0,repairs/* proceedsWhileBlocked */.X)(this.facts, this, host))
             .map(({ name }) => name);
     }
@@ -38143,12 +36538,13 @@ function planAssessed({ input, intent, observed }) {
 async function assess(declared, options, knownHosts) {
     const { intent } = options;
     const first = await (0,observe_cluster/* observe */.l)(declared.desired, options, { done: [] }, knownHosts);
-    const { members } = factsOf({ input: declared, intent, observed: first });
+    const { members, isKnownUnadopted } = factsOf({ input: declared, intent, observed: first });
     let { record } = members;
     if (record === null && first.hosts.size === 0 && options.usesLastAppliedBase)
         record = await (0,observe_cluster/* readLastApplied */.g)(declared.desired, options);
     const history = members.recoveries.isRestoreUnfinished ? null : record;
-    const extended = history === null ? declared : await (0,base_commit/* applyRecordedHistory */.r)(declared, history, options);
+    const requested = withFirstApply(declared, isKnownUnadopted && !intent.forceUnreachable);
+    const extended = history === null ? requested : await (0,base_commit/* applyRecordedHistory */.r)(requested, history, options);
     const second = await updateObservation(first, declared, extended, options);
     const input = (0,former_hosts/* withoutUnrelatedFormerHosts */.f)(extended, factsOf({ input: extended, intent, observed: second }));
     const observed = await updateObservation(second, extended, input, options);
@@ -38175,6 +36571,11 @@ async function assess(declared, options, knownHosts) {
         observed: { ...observed, leader },
         intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
     };
+}
+function withFirstApply(input, isFirstApply) {
+    if (isFirstApply === Boolean(input.desired.isFirstApply))
+        return input;
+    return { ...input, desired: { ...input.desired, isFirstApply } };
 }
 async function updateObservation(observed, from, to, clients) {
     if (to === from)
@@ -38465,11 +36866,11 @@ async function withJoinUrlProbes(desired, observed, { hosts, cluster, sleep }) {
 async function observeEndpoints(desired, observed, hosts, sleep) {
     if (hosts.reach === undefined)
         return undefined;
-    const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ desired, observed, intent: ANY_INTENT });
+    const facts = new _state_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .Facts */ .A({ desired, observed: { ...observed, endpoints: undefined }, intent: ANY_INTENT });
     const hasBegun = observed.done.length > 0;
     const probes = new Map(hasBegun ? observed.endpoints : []);
     const usersByUrl = Map.groupBy(facts.hosts, ({ current }) => current?.joinUrl ?? '');
-    const unprobed = [...usersByUrl].filter(([url]) => url !== '' && !probes.has(url) && facts.joinUrls.targetOf(url) === undefined);
+    const unprobed = [...usersByUrl].filter(([url]) => url !== '' && !probes.has(url) && facts.joinUrls.needsProbe(url));
     const attempts = facts.members.isApiUp ? ENDPOINT_ATTEMPTS : 1;
     const isNotSilent = ({ answers }) => (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .valueOr */ .dd)(answers, true);
     const retries = { sleep, attempts, pauseSeconds: ENDPOINT_RETRY_SECONDS, until: isNotSilent };
@@ -39031,7 +37432,7 @@ async function readLastApplied({ cluster, hosts }, clients) {
 
 /***/ }),
 
-/***/ 67941:
+/***/ 47212:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -39058,166 +37459,12 @@ var client_endpoints = __webpack_require__(20815);
 var preflight_cluster = __webpack_require__(79533);
 // EXTERNAL MODULE: ./lib/preflight/evaluate.js
 var evaluate = __webpack_require__(60824);
-// EXTERNAL MODULE: ./lib/diagnosis/cluster/clocks.js
-var clocks = __webpack_require__(94093);
-// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
-var k3s_version = __webpack_require__(50278);
-// EXTERNAL MODULE: ./lib/state/observed/known.js
-var known = __webpack_require__(88313);
-// EXTERNAL MODULE: ./lib/state/observed/preflight-evidence.js
-var preflight_evidence = __webpack_require__(25551);
-// EXTERNAL MODULE: ./lib/state/role-change/agent-commands.js
-var agent_commands = __webpack_require__(4219);
-// EXTERNAL MODULE: ./lib/state/role-change/critical-flags.js
-var critical_flags = __webpack_require__(82106);
-// EXTERNAL MODULE: ./lib/preflight/scope.js + 2 modules
-var preflight_scope = __webpack_require__(94080);
-;// CONCATENATED MODULE: ./lib/preflight/hosts.js
-
-
-
-
-
-
-
-
-const MIB = 2 ** 20;
-const WAL_BYTES = 512 * MIB;
-const RECOMMENDED_BYTES = 2048 * MIB;
-const MINIMUM_BYTES = 16 * MIB;
-function formatBytes(bytes) {
-    return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
-}
-function notMeasured(code, host, what, why) {
-    const result = (0,check/* createResultBuilder */.Vt)(code);
-    const lead = `The ${what} of ${host.name} could not be read`;
-    const fix = `Check the ${what} on the host.`;
-    if ((0,preflight_scope/* canProbe */.rt)(host))
-        return result('unknown', [host.name], `${lead}: ${why}.`, fix);
-    return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
-}
-function checkDiskSpace(scope, probes) {
-    const serverProbes = scope.servers.map(({ name }) => probes.get(name));
-    const sizes = serverProbes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0));
-    const datastoreBytes = Math.max(0, ...sizes);
-    return scope.facts.hosts
-        .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'))
-        .filter((host) => !scope.isStoppedForChange(host))
-        .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
-}
-function checkHostDisk(scope, probes, host, datastoreBytes) {
-    const result = (0,check/* createResultBuilder */.Vt)('disk-space');
-    const disk = (0,preflight_evidence/* measured */.j)(probes, host.name, (evidence) => evidence.disk);
-    if (disk.kind === 'unknown')
-        return notMeasured('disk-space', host, 'free disk space', disk.why);
-    const { path, freeBytes } = disk.value;
-    const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
-    const { bytes, purpose } = estimateSpace(startsEtcd, scope.has(host, 'snapshot'), datastoreBytes);
-    const need = `${purpose} needs ${formatBytes(bytes)}`;
-    const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
-    const fix = 'Free some space there, or enlarge the file system.';
-    if (freeBytes < bytes)
-        return result('failure', [host.name], evidence, fix);
-    if (startsEtcd && freeBytes < RECOMMENDED_BYTES)
-        return result('warning', [host.name], `${evidence} etcd can grow to 2 GiB by default.`, fix);
-    return result('pass', [host.name], evidence);
-}
-function estimateSpace(startsEtcd, savesSnapshot, datastoreBytes) {
-    if (startsEtcd)
-        return { bytes: WAL_BYTES + 2 * datastoreBytes, purpose: 'a new etcd member' };
-    if (savesSnapshot)
-        return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
-    return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
-}
-function listReferenceServers({ servers }) {
-    const staying = servers.filter(({ desiredRole }) => desiredRole === 'server');
-    return staying.length > 0 ? staying : servers;
-}
-function checkVersionSkew(scope, probes, hosts) {
-    return hosts
-        .filter((host) => !scope.isStoppedForChange(host))
-        .map((host) => {
-        const { name } = host;
-        const installed = (0,preflight_evidence/* measured */.j)(probes, name, ({ version }) => version);
-        if (installed.kind === 'unknown')
-            return notMeasured('version-skew', host, 'k3s version', installed.why);
-        const fix = `Install the same k3s version on ${name} and the servers.`;
-        return compareWithServers(scope, probes, { name, label: name, installed: installed.value, maxLag: 0, fix });
-    });
-}
-function compareWithServers(scope, probes, installation) {
-    const { name, label, installed, maxLag, fix } = installation;
-    const result = (0,check/* createResultBuilder */.Vt)('version-skew');
-    const versionOf = (server) => {
-        const probed = (0,preflight_evidence/* measured */.j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,known/* valueOr */.dd)(probed, null);
-    };
-    const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
-    if (versions.length === 0 || !versions.every((version) => version !== null))
-        return result('unknown', [name], "A server's k3s version is unknown.", 'Check that every server has a Node.');
-    const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
-    if (versions.every((version) => version === installed))
-        return result('pass', [name], evidence);
-    const minorOf = (version) => (0,k3s_version/* parseK3sVersion */.$t)(version)?.minor ?? Number.NaN;
-    const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-    const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
-    return result(isAllowed ? 'warning' : 'failure', [name], evidence, fix);
-}
-const SKEW_SECONDS = { warning: 1, failure: 60 };
-function checkClockSkew(scope, probes) {
-    return scope.joining
-        .filter((host) => !scope.isStoppedForChange(host))
-        .map((host) => checkHostClock(scope, probes, host));
-}
-function checkHostClock(scope, probes, host) {
-    const result = (0,check/* createResultBuilder */.Vt)('clock-skew');
-    const own = (0,preflight_evidence/* measured */.j)(probes, host.name, ({ clockOffset }) => clockOffset);
-    if (own.kind === 'unknown')
-        return notMeasured('clock-skew', host, 'clock', own.why);
-    let worst = { seconds: 0, peer: '' };
-    for (const peer of listReferenceServers(scope)) {
-        const other = (0,preflight_evidence/* measured */.j)(probes, peer.name, ({ clockOffset }) => clockOffset);
-        if (other.kind === 'unknown')
-            return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
-        const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
-        if (seconds > worst.seconds)
-            worst = { seconds, peer: peer.name };
-    }
-    if (worst.seconds <= SKEW_SECONDS.warning)
-        return result('pass', [host.name], `No clock skew was measured between ${host.name} and the servers.`);
-    const status = worst.seconds > SKEW_SECONDS.failure ? 'failure' : 'warning';
-    const pair = [host, ...scope.servers.filter(({ name }) => name === worst.peer)];
-    const [wrong] = pair.flatMap((each) => (0,clocks/* wrongClock */.o)(scope.facts, each) ?? []);
-    if (wrong !== undefined)
-        return result(status, [host.name], wrong.cause, wrong.fix.text);
-    const evidence = `The clocks of ${host.name} and ${worst.peer} differ by at least ${Math.floor(worst.seconds)} s.`;
-    return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
-}
-function checkConfiguration(scope, configs) {
-    const result = (0,check/* createResultBuilder */.Vt)('configuration');
-    const common = (0,agent_commands/* findCommonCommands */.f)(scope.facts.hosts);
-    return [...configs].flatMap(([name, problems]) => {
-        if (problems.kind === 'unknown') {
-            const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
-            return result('unknown', [name], evidence, 'Fix that, then run this again.');
-        }
-        const specific = problems.value.filter(({ command }) => command === undefined || !common.has(command));
-        const found = [...specific, ...checkComposeFlags(scope, name)];
-        if (found.length === 0)
-            return result('pass', [name], `The new configuration of ${name} can be generated.`);
-        return found.map(({ severity, evidence, fix }) => result(severity, [name], evidence, fix));
-    });
-}
-function checkComposeFlags(scope, name) {
-    const host = scope.facts.host(name);
-    if (host === undefined || host.runsUnderSystemd)
-        return [];
-    const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
-    return (0,critical_flags/* checkCriticalFlags */.v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
-}
-
+// EXTERNAL MODULE: ./lib/preflight/hosts.js
+var hosts = __webpack_require__(28656);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/state/observed/known.js
+var known = __webpack_require__(88313);
 // EXTERNAL MODULE: ./lib/state/pods/workloads.js
 var pods_workloads = __webpack_require__(39556);
 // EXTERNAL MODULE: ./lib/state/pods/scheduling.js
@@ -39721,6 +37968,10 @@ function checkJobs({ workloads, node, evictedPods }) {
 var ports = __webpack_require__(5919);
 // EXTERNAL MODULE: ./lib/preflight/restart/node-operations.js + 1 modules
 var node_operations = __webpack_require__(59598);
+// EXTERNAL MODULE: ./lib/preflight/scope.js + 2 modules
+var preflight_scope = __webpack_require__(94080);
+// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
+var k3s_version = __webpack_require__(50278);
 ;// CONCATENATED MODULE: ./lib/preflight/starts.js
 
 
@@ -39790,11 +38041,13 @@ function checkImageVersion(scope, { host, role, version }, image, probes) {
         return result('failure', [host.name], `${label} has k3s ${installed}, not ${wanted}.`, fix);
     }
     const maxLag = role === 'agent' ? MAX_KUBELET_SKEW : 0;
-    return compareWithServers(scope, probes, { name: host.name, label, installed, maxLag, fix });
+    return (0,hosts/* compareWithServers */.W6)(scope, probes, { name: host.name, label, installed, maxLag, fix });
 }
 
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/state/observed/preflight-evidence.js
+var preflight_evidence = __webpack_require__(25551);
 ;// CONCATENATED MODULE: ./lib/preflight/tokens.js
 
 
@@ -39972,7 +38225,7 @@ function checkSameVersion(scope, host, { path, installed }, probes) {
         `and run ${(0,option_names/* commandFor */.Fw)('upgrade')}, which checks the path and the order.`;
     if (!scope.keepsVersion(host)) {
         const maxLag = desiredRole === 'agent' ? MAX_KUBELET_SKEW : 0;
-        return [compareWithServers(scope, probes, { name, label, installed: installed.value, maxLag, fix })];
+        return [(0,hosts/* compareWithServers */.W6)(scope, probes, { name, label, installed: installed.value, maxLag, fix })];
     }
     const evidence = `${label} is k3s ${installed.value}, but the node runs ${node?.version}, ` +
         'so a restart would change its version.';
@@ -40111,8 +38364,8 @@ function checkSpace({ host: { name }, role }, copy) {
         return result('unknown', [name], `The local-path volumes on ${name} take too long to measure here.`, 'A dry run of its promotion measures them.');
     const { bytes, freeBytes, totalBytes, reclaimCommand } = copy;
     const needed = bytes + RESERVE_BYTES;
-    const evidence = `${name} has ${formatBytes(freeBytes)} free, ` +
-        `and needs ${formatBytes(needed)} to copy its local-path volumes and start the ${role}.`;
+    const evidence = `${name} has ${(0,hosts/* formatBytes */.z3)(freeBytes)} free, ` +
+        `and needs ${(0,hosts/* formatBytes */.z3)(needed)} to copy its local-path volumes and start the ${role}.`;
     const reclaim = copy.hasRetired ? ` To delete the copies that were set aside, run "${reclaimCommand}" there.` : '';
     const fix = `Free some space, or enlarge Docker's disk.${reclaim}`;
     if (freeBytes < needed)
@@ -40123,7 +38376,7 @@ function checkSpace({ host: { name }, role }, copy) {
         return result('warning', [name], `${evidence} A rollback would lack the space to copy them back.`, fix);
     if (bytes < LARGE_BYTES)
         return result('pass', [name], evidence);
-    return result('warning', [name], `${name} is down while ${formatBytes(bytes)} of local-path volumes are copied. ` +
+    return result('warning', [name], `${name} is down while ${(0,hosts/* formatBytes */.z3)(bytes)} of local-path volumes are copied. ` +
         `The originals stay in ${volumes/* RETIRED_STORAGE */.eE}.`, `To reclaim that space afterwards, run "${reclaimCommand}" there.`);
 }
 function checkLosses({ host: { name }, role, isRestart }, uses, { lostPaths, lostImages }) {
@@ -40356,16 +38609,50 @@ async function checkHosts(scope, clients, builds) {
         ...(0,preflight_cluster/* checkEtcdAlarms */.XE)(scope, probes),
         ...(0,preflight_cluster/* checkUpgradeController */.l0)(scope, cluster),
         ...(0,ports/* checkPorts */.v)(scope, cluster, probes),
-        ...checkDiskSpace(scope, probes),
+        ...(0,hosts/* checkDiskSpace */.ek)(scope, probes),
         ...checkInspections(starts),
         ...checkImages(scope, starts, probes),
         ...checkBinaries(scope, starts, probes),
         ...(0,known_issues/* checkCgroups */.YV)(scope, probes),
         ...checkTokens(scope, starts, probes),
-        ...checkVersionSkew(scope, probes, joiningWithoutImage),
-        ...checkClockSkew(scope, probes),
-        ...checkConfiguration(scope, configs),
+        ...(0,hosts/* checkVersionSkew */.pJ)(scope, probes, joiningWithoutImage),
+        ...(0,hosts/* checkClockSkew */.zV)(scope, probes),
+        ...(0,hosts/* checkConfiguration */.Lq)(scope, configs),
     ];
+}
+
+
+/***/ }),
+
+/***/ 14228:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   J: () => (/* binding */ findUnlistedMajority)
+/* harmony export */ });
+/* harmony import */ var _plan_recovery_evidence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58114);
+/* harmony import */ var _preflight_scope_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94080);
+
+
+async function findUnlistedMajority(facts, databases, clients) {
+    const peers = databases
+        .filter(({ isForeign }) => !isForeign)
+        .flatMap(({ peerUrls = {} }) => Object.entries(peerUrls));
+    const urls = new Map(peers.map(([member, url]) => [(0,_plan_recovery_evidence_js__WEBPACK_IMPORTED_MODULE_0__/* .nodeNameIn */ .tq)(member), url]));
+    const listedUrls = new Set(facts.hosts.flatMap(({ host }) => urls.get(host.nodeName ?? host.name) ?? []));
+    const unlisted = [...urls].filter(([, url]) => !listedUrls.has(url));
+    if (unlisted.length <= listedUrls.size)
+        return [];
+    const origin = facts.hosts.find((host) => host.isSteady && (0,_preflight_scope_js__WEBPACK_IMPORTED_MODULE_1__/* .isRunning */ .W_)(host)) ?? facts.hosts.find(_preflight_scope_js__WEBPACK_IMPORTED_MODULE_1__/* .canProbe */ .rt);
+    const hasUnnamedHost = facts.hosts.some(({ host, current }) => current === null && host.nodeName === null);
+    const mayRun = await Promise.all(unlisted.map(async ([name, url]) => {
+        const probe = origin && (await clients.hosts.reach?.(origin.host, url, origin.runningRole ?? 'server'));
+        if (probe?.answers.kind === 'known')
+            return probe.answers.value;
+        return !hasUnnamedHost && !facts.state.desired.cluster.lostHosts?.includes(name);
+    }));
+    const names = unlisted.filter((_, index) => mayRun[index]).map(([name]) => name);
+    return names.length > listedUrls.size ? names : [];
 }
 
 
@@ -40381,7 +38668,7 @@ async function checkHosts(scope, clients, builds) {
 /* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88313);
 /* harmony import */ var _status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36386);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(67941);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47212);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90827);
 
 
@@ -40433,7 +38720,7 @@ function startCandidateChecks(facts, clients) {
 
 /***/ }),
 
-/***/ 29759:
+/***/ 64235:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -41356,25 +39643,29 @@ var reconcile_clients = __webpack_require__(43920);
 var leaderless = __webpack_require__(7159);
 // EXTERNAL MODULE: ./lib/reconcile/status/candidates.js
 var reconcile_status_candidates = __webpack_require__(6873);
-;// CONCATENATED MODULE: ./lib/reconcile/status/corrupt-databases.js
+// EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-majority.js
+var unlisted_majority = __webpack_require__(14228);
+;// CONCATENATED MODULE: ./lib/reconcile/status/inspect-databases.js
+
 
 
 
 const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
-async function detectCorruptDatabases(facts, datastores, clients) {
+async function inspectDatabases(facts, datastores, clients) {
     const isOutage = !facts.members.isApiUp;
     if (!isOutage || facts.members.recoveries.pending.length > 0)
-        return datastores;
+        return { datastores };
     const marked = new Map(datastores);
-    await (0,reconcile_clients/* hostLimit */.e)(clients).map((0,etcd_voters/* estimateMembership */.B7)(facts).certain, async ({ name, host }) => {
+    const databases = await (0,reconcile_clients/* hostLimit */.e)(clients).map((0,etcd_voters/* estimateMembership */.B7)(facts).certain, async ({ name, host }) => {
         const probe = datastores.get(name);
         if (probe?.metrics.kind !== 'unknown')
-            return;
+            return [];
         const inspected = (0,known/* valueOr */.dd)(await clients.hosts.inspectDatastore(host, DATABASE_QUERY), null);
         if (inspected?.hasDamagedDatabase)
             marked.set(name, { ...probe, isDamaged: true });
+        return inspected ?? [];
     });
-    return marked;
+    return { datastores: marked, unlistedMajority: await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, databases.flat(), clients) };
 }
 
 // EXTERNAL MODULE: ./lib/reconcile/status/shared-queries.js
@@ -41410,8 +39701,8 @@ async function readHealth(assess, clients, { checksCandidates = false } = {}) {
         checks?.candidates,
         readWorkloads(facts, shared),
     ]);
-    const datastores = await detectCorruptDatabases(facts, probed, clients);
-    const evidence = { datastores, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
+    const databases = await inspectDatabases(facts, probed, clients);
+    const evidence = { ...databases, versions, keys, volumes, workloads, lock, now, runsOn: intent.runsOn };
     const replacements = candidates && (0,lost_hosts_replacements/* chooseReplacements */.B)(facts, candidates);
     const state = (0,plan_next_apply/* asPlainApply */.nH)({ desired: input.desired, intent, observed: { ...observed, replacements } });
     return { facts, evidence, status: evaluateStatus(input, state, evidence, candidates ?? []) };
@@ -41699,17 +39990,18 @@ function summarizeBlocked(report, plan, { firstFinding }) {
     return { body: [...firstFinding, describeBlocked(report, plan)] };
 }
 function describeBlocked(report, plan) {
-    const blocked = `Blocked: ${(0,summary_purpose/* describePurpose */.S)(plan)}`;
+    const makesProgress = (0,steps_despite_refusals/* listChangedHosts */.m1)(report, plan).length > 0;
+    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,summary_purpose/* describePurpose */.S)(plan)}`;
     if (!(0,verdict/* executesSteps */.g)(report))
-        return `${blocked} ${(0,steps_despite_refusals/* describeStepsDespiteRefusals */._)(report, plan)}`.trimEnd();
+        return `${blocked} ${(0,steps_despite_refusals/* describeCourseOfRefusedRun */.RQ)(report, plan)}`.trimEnd();
     const done = (0,unfinished_run/* countDoneSteps */.dV)(plan.steps);
     if (done === 0)
         return `${blocked} Nothing was changed.`;
-    return `Completed ${done} of ${(0,sentences/* count */.U9)(plan.steps.length, 'step')}. The others are blocked.`;
+    return `The run stopped after ${(0,sentences/* count */.U9)(done, 'step')}.`;
 }
 function summarizeRefused(report, plan, { firstFinding }) {
-    const remainingSteps = (0,steps_despite_refusals/* describeStepsDespiteRefusals */._)(report, plan);
-    return { body: remainingSteps === '' ? firstFinding : [...firstFinding, remainingSteps] };
+    const course = (0,steps_despite_refusals/* describeCourseOfRefusedRun */.RQ)(report, plan);
+    return { body: course === '' ? firstFinding : [...firstFinding, course] };
 }
 function summarizeNoSteps(report, plan, { firstFinding }) {
     if (plan.drift?.headline)
@@ -42050,7 +40342,7 @@ function describeRefused(report, { request }, plan) {
     const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .countDoneSteps */ .dV)(plan.steps);
     if (done > 0)
         return `The ${request.mode} stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(done, 'step')}.`;
-    return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_2__/* .describeStepsDespiteRefusals */ ._)(report, plan)}`.trimEnd();
+    return `No node was changed. ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_2__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
 }
 function describeNothingToDo({ request }, { cluster }) {
     if (request.abandons)
@@ -42444,11 +40736,14 @@ var no_steps = __webpack_require__(19604);
 var node_states = __webpack_require__(3672);
 // EXTERNAL MODULE: ./lib/report/summary/purpose.js
 var purpose = __webpack_require__(77503);
+// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
+var steps_despite_refusals = __webpack_require__(34173);
 // EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
 var summary_summary = __webpack_require__(71517);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(91268);
 ;// CONCATENATED MODULE: ./lib/report/document.js
+
 
 
 
@@ -42485,7 +40780,7 @@ function formatTitle(report) {
     const nodeStates = (0,node_states/* nameNodesOutOfService */.z0)(plan.clusters);
     if ((0,unfinished_run/* isInterrupted */.fT)(report))
         return describeInterruption(report, nodeStates);
-    return [...nodeStates, describeMainCluster(report)].join(' ');
+    return [...nodeStates, ...(0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report), describeMainCluster(report)].join(' ');
 }
 function describeInterruption(report, nodeStates) {
     const [failure] = (0,select_findings/* listReportedFailures */.h0)(report);
@@ -42532,7 +40827,14 @@ function buildContent(report) {
         return explanationBlocks(report.explanation);
     const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
     const notices = (0,merge_notices/* listMergeNotices */.Q)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
-    return [...notices, ...sections, ...remainingFailureBlocks(report, sections), buildFooter(report, unchanged)];
+    const changes = (0,block/* textBlocks */.IH)(report.plan.clusters.length > 1 ? (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report) : []);
+    return [
+        ...changes,
+        ...notices,
+        ...sections,
+        ...remainingFailureBlocks(report, sections),
+        buildFooter(report, unchanged),
+    ];
 }
 function buildSection(report, plan) {
     const summary = (0,summary_summary/* listSummaryLines */.KF)(report, plan);
@@ -43333,7 +41635,9 @@ function describeUnmanaged(cluster) {
 /* harmony export */   h0: () => (/* binding */ listReportedFailures)
 /* harmony export */ });
 /* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35454);
-/* harmony import */ var _group_findings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69120);
+/* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76250);
+/* harmony import */ var _group_findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69120);
+
 
 
 const HOST_NOTES = ['unreachable', 'not-ready', 'not-provisioned', 'pending-change', 'taken-out'];
@@ -43369,17 +41673,19 @@ function selectFindings(plan) {
             return 'symptoms';
         return classifyNote(note);
     });
-    const itemsOf = (group) => (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .groupFindings */ .k)(notes[group] ?? [], cluster);
+    const itemsOf = (group) => (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(notes[group] ?? [], cluster);
     const urgentWarnings = cluster.warnings.filter(({ code }) => URGENT_WARNINGS.includes(code));
     const otherWarnings = cluster.warnings.filter(({ code }) => !URGENT_WARNINGS.includes(code));
+    const isWholeCluster = (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'adopt') || (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'stop-managing');
+    const leftOut = notes.warnings?.filter(({ code }) => isWholeCluster && code === 'unreachable') ?? [];
     const symptoms = [...symptomRefusals, ...(notes.symptoms ?? [])].map(withoutFix);
     return {
         situation: itemsOf('situation'),
-        symptoms: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .groupFindings */ .k)(symptoms, cluster),
-        errors: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .groupFindings */ .k)(cluster.problems, cluster),
-        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .groupFindings */ .k)(refusals, cluster),
+        symptoms: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(symptoms, cluster),
+        errors: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(cluster.problems, cluster),
+        refusals: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)(refusals, cluster),
         refusalLabel: chooseRefusalLabel(plan, refusals),
-        warnings: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .groupFindings */ .k)([...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings], cluster),
+        warnings: (0,_group_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupFindings */ .k)([...new Set([...leftOut, ...urgentWarnings, ...(notes.warnings ?? []), ...otherWarnings])], cluster),
         risks: itemsOf('risks'),
         remedies: itemsOf('remedies'),
         remarks: itemsOf('remarks'),
@@ -43963,9 +42269,9 @@ function nameNodesOutOfService(clusters) {
 /* harmony export */   D: () => (/* binding */ NOTHING_CHANGED)
 /* harmony export */ });
 const NOTHING_CHANGED = 'This run has changed nothing.';
-function joinSummary({ previewNotice, body, closing = [] }) {
+function joinSummary({ previewNotice, despiteRefusals = [], body, closing = [] }) {
     if (previewNotice === undefined)
-        return [...body, ...closing];
+        return [...despiteRefusals, ...body, ...closing];
     return [previewNotice, ...body, ...closing];
 }
 
@@ -44115,16 +42421,21 @@ function describeHostGoals(plan) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _: () => (/* binding */ describeStepsDespiteRefusals)
+/* harmony export */   RQ: () => (/* binding */ describeCourseOfRefusedRun),
+/* harmony export */   cj: () => (/* binding */ nameChangesDespiteRefusals),
+/* harmony export */   m1: () => (/* binding */ listChangedHosts),
+/* harmony export */   yV: () => (/* binding */ describeChangesDespiteRefusals)
 /* harmony export */ });
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
 /* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35454);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33378);
 /* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76250);
 /* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43719);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69549);
 /* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60975);
 /* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55975);
+/* harmony import */ var _unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91268);
 
 
 
@@ -44133,25 +42444,67 @@ function describeHostGoals(plan) {
 
 
 
-function describeStepsDespiteRefusals(report, plan) {
+
+
+const HOLDS_ALL_STEPS = ['plan-differs', 'earlier-cluster', 'unconfirmed'];
+function listTakenSteps(report, plan) {
+    const { steps, preflight, refusals, parts } = plan;
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report))
+        return steps.filter(({ state }) => state === 'done');
+    const isOnlyShown = plan.preview || report.isDraft || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[report.plan.mode].report === 'drift';
+    if (isOnlyShown)
+        return [];
+    if (parts !== undefined)
+        return [parts.apply, parts.upgrade].flatMap((part) => listTakenSteps(report, part));
+    if (refusals.some(({ code }) => HOLDS_ALL_STEPS.includes(code)))
+        return [];
+    if (!(0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(preflight))
+        return steps;
+    const isRepair = ({ host }) => preflight.waivedFor?.includes(host) === true;
+    return steps.slice(0, steps.findLastIndex(isRepair) + 1).filter((step) => isRepair(step) || (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .isPrerequisite */ .Tk)(step));
+}
+function listChangedHosts(report, plan) {
+    const changes = listTakenSteps(report, plan).filter(({ action }) => !VERIFICATIONS.includes(action));
+    return [...new Set([...changes.filter((step) => !(0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .isPrerequisite */ .Tk)(step)), ...changes].map(({ host }) => host))];
+}
+function nameChangesDespiteRefusals(report) {
+    const { clusters } = report.plan;
+    const isRefused = clusters.some((plan) => !plan.cluster.valid || isStoppedByRefusal(plan));
+    const hosts = isRefused && report.isFinished ? clusters.flatMap((plan) => listChangedHosts(report, plan)) : [];
+    if (hosts.length === 0)
+        return [];
+    return [`${(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) ? 'Partly done: changed' : 'Would still change'} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}.`];
+}
+function isStoppedByRefusal({ refusals, parts }) {
+    return refusals.some(({ defers }) => !defers || parts !== undefined);
+}
+function describeChangesDespiteRefusals(report, plan) {
+    if (!isStoppedByRefusal(plan) || (0,_unfinished_run_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnfinished */ .ui)(report) || listChangedHosts(report, plan).length === 0)
+        return [];
+    const steps = listTakenSteps(report, plan);
+    if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report))
+        return [`Partly done: this run ${describeEffects(steps, 'past')}.`];
+    const still = `${nameRun(report)} still ${describeEffects(steps, 'present')}.`;
+    if (!report.plan.observed)
+        return [`If its preflight checks pass, ${still}`];
+    const isRepair = (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(plan.preflight) && plan.parts === undefined;
+    return [isRepair ? `A failed check does not block a repair, so ${still}` : (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(still)];
+}
+function nameRun({ plan: { mode } }) {
+    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].run === 'recovery')
+        return 'the recovery';
+    return _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].run === 'apply' ? 'an apply' : `the ${mode}`;
+}
+function describeCourseOfRefusedRun(report, plan) {
     const { preflight, refusals } = plan;
     const { mode, observed } = report.plan;
     if ((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) || !observed || refusals.length === 0 || _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].report === 'drift')
         return '';
-    const run = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].run === 'apply' ? 'An apply' : `The ${mode}`;
     const blocked = (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_4__/* .isBlocked */ .lT)(preflight);
-    const steps = blocked ? plan.steps.filter(({ host }) => preflight.waivedFor?.includes(host)) : plan.steps;
-    const sentences = [];
-    const effects = describeEffects(steps);
-    if (effects !== '') {
-        const subject = blocked ? `A failed check does not block a repair, so ${run.toLowerCase()}` : run;
-        sentences.push(`${subject} still ${effects}.`);
-    }
-    if (!blocked)
-        sentences.push(...(0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan));
+    const sentences = blocked ? [] : [...(0,_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan)];
     const retryableCodes = listRetryableCodes(refusals);
     if (retryableCodes.length > 0) {
-        sentences.push(describeWait(effects === '' ? run : 'It', retryableCodes));
+        sentences.push(describeWait((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .capitalize */ .ZH)(nameRun(report)), retryableCodes));
     }
     else if (!blocked && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_3__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
         sentences.push('Once the API responds, it plans again and makes every change that is not refused.');
@@ -44163,48 +42516,63 @@ function listRetryableCodes(refusals) {
     return [...new Set(retryable.map((refusal) => ((0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .findCausingRefusal */ .cK)(refusal, refusals) ?? refusal).code))];
 }
 function describeWait(subject, codes) {
-    const list = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(codes.map((code) => `[${code}]`));
+    const list = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(codes.map((code) => `[${code}]`));
     if (codes.length === 1)
         return `${subject} waits for the refusal ${list} to clear, and continues if it does.`;
     return `${subject} waits for the refusals ${list} to clear, and continues if they do.`;
 }
+function word(present, past, object = '') {
+    return { present: `${present} ${object}`.trimEnd(), past: `${past} ${object}`.trimEnd() };
+}
 const MAJOR_EFFECTS = [
-    ['drain', 'drains'],
-    ['remove-member', 'removes the etcd member of'],
-    ['stop-service', 'stops k3s on'],
-    ['set-datastore-aside', 'sets aside the datastore on'],
-    ['delete-node', 'deletes the Node of'],
-    ['start-service', 'starts k3s on'],
-    [_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM, 'restarts k3s on'],
-    [(step) => (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM)(step) && 'version' in step, 'installs the declared k3s version on'],
+    ['drain', word('drains', 'drained')],
+    ['remove-member', word('removes', 'removed', 'the etcd member of')],
+    ['stop-service', word('stops', 'stopped', 'k3s on')],
+    ['reset-cluster', word('resets', 'reset', 'etcd on')],
+    ['set-datastore-aside', word('sets', 'set', 'aside the datastore on')],
+    ['delete-node', word('deletes', 'deleted', 'the Node of')],
+    ['start-service', word('starts', 'started', 'k3s on')],
+    [_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM, word('restarts', 'restarted', 'k3s on')],
+    [(step) => (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .restartsService */ .qM)(step) && 'version' in step, word('installs', 'installed', 'the declared k3s version on')],
+    ['await-voter', word('verifies', 'verified', 'the etcd membership of')],
+    ['uncordon', word('uncordons', 'uncordoned')],
+    ['remove-guards', word('removes', 'removed', 'the guards from')],
+    ['purge-keys', word('deletes', 'deleted', "the former server's keys on")],
 ];
-const VERIFICATIONS = ['await-voter', 'await-ready', 'await-workloads', 'settle', 'confirm-removed'];
+const VERIFICATIONS = [
+    'await-voter',
+    'await-ready',
+    'await-workloads',
+    'await-deadline',
+    'settle',
+    'confirm-removed',
+];
 function describeMinorEffect(steps) {
     if (steps.some(_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .isHostStep */ .Fm))
-        return 'updates the configuration of';
+        return word('updates', 'updated', 'the configuration of');
     if (steps.some(({ action }) => action === 'snapshot'))
-        return 'saves an etcd snapshot on';
-    if (steps.some(({ action }) => VERIFICATIONS.includes(action)))
-        return 'verifies';
-    return "updates the cluster's records of";
+        return word('saves', 'saved', 'an etcd snapshot on');
+    if (steps.every(({ action }) => VERIFICATIONS.includes(action)))
+        return word('verifies', 'verified');
+    return word('updates', 'updated', "the cluster's records of");
 }
-function describeEffects(steps) {
+function describeEffects(steps, tense) {
     const hostsByEffect = new Map();
     for (const [selector, words] of MAJOR_EFFECTS) {
         const hosts = (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .listHostsOfSelectedSteps */ .dv)(steps, [selector]);
         if (hosts.length > 0)
-            hostsByEffect.set(words, [...hosts]);
+            hostsByEffect.set(words[tense], [...hosts]);
     }
     const withMajorEffect = new Set([...hostsByEffect.values()].flat());
     for (const [host, ownSteps] of Map.groupBy(steps, (step) => step.host)) {
         if (withMajorEffect.has(host))
             continue;
-        const words = describeMinorEffect(ownSteps);
+        const words = describeMinorEffect(ownSteps)[tense];
         const hosts = hostsByEffect.get(words) ?? [];
         hosts.push(host);
         hostsByEffect.set(words, hosts);
     }
-    const phrases = [...hostsByEffect].map(([words, hosts]) => `${words} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(hosts)}`);
+    const phrases = [...hostsByEffect].map(([words, hosts]) => `${words} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(hosts)}`);
     if (phrases.length < 2)
         return phrases.join('');
     return `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1)}`;
@@ -44279,7 +42647,9 @@ function describeRefused(upgrade) {
     const done = (0,unfinished_run/* countDoneSteps */.dV)(upgrade.steps);
     if (done > 0)
         return `The upgrade stopped after ${(0,sentences/* count */.U9)(done, 'step')}.`;
-    return upgrade.steps.length === 0 ? 'The apply upgrades no node.' : `Blocked: ${(0,purpose/* describePurpose */.S)(upgrade)}`;
+    return upgrade.steps.length === 0
+        ? 'The apply upgrades no node.'
+        : `The upgrade cannot finish: ${(0,purpose/* describePurpose */.S)(upgrade)}`;
 }
 function describeOtherChanges(report, apply) {
     if (apply.steps.length === 0)
@@ -44328,7 +42698,10 @@ var no_steps = __webpack_require__(19604);
 var node_states = __webpack_require__(3672);
 // EXTERNAL MODULE: ./lib/report/summary/parts.js
 var parts = __webpack_require__(11951);
+// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
+var steps_despite_refusals = __webpack_require__(34173);
 ;// CONCATENATED MODULE: ./lib/report/summary/summary.js
+
 
 
 
@@ -44386,7 +42759,7 @@ function summarize(report, plan, findings) {
     const situationLines = (0,select_findings/* selectFindings */.RN)(plan).situation;
     if (situationLines.length > 0)
         return summarizeSituation(report, plan, situationLines);
-    return summarizeByGoal(report, plan, findings);
+    return { ...summarizeByGoal(report, plan, findings), despiteRefusals: (0,steps_despite_refusals/* describeChangesDespiteRefusals */.yV)(report, plan) };
 }
 function summarizeSituation(report, plan, situationLines) {
     if (isStaleWithoutDrift(plan))
@@ -44622,17 +42995,35 @@ function executesSteps({ plan, dryRun }) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Co: () => (/* binding */ joinsAfterAdoption),
+/* harmony export */   Fh: () => (/* binding */ isBeingTurnedOff),
 /* harmony export */   Wq: () => (/* binding */ refillsCluster),
 /* harmony export */   Xc: () => (/* binding */ mustBeAdoptedAsItRuns),
+/* harmony export */   xP: () => (/* binding */ isAboutToAdopt),
 /* harmony export */   zb: () => (/* binding */ isSurplusVoter)
 /* harmony export */ });
-function refillsCluster(facts) {
-    if (mustBeAdoptedAsItRuns(facts))
+/* harmony import */ var _host_facts_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80921);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35855);
+
+
+function isAboutToAdopt(facts) {
+    const { state, members } = facts;
+    if (!facts.isKnownUnadopted || (0,_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)(state).kind !== 'apply' || members.recoveries.lastReset !== null)
         return false;
+    const changed = new Set(state.observed.done.map(({ host }) => host));
+    const hasBegun = (host) => changed.has(host.name) || host.isCordonedByUs;
+    return !facts.hosts.some((host) => hasBegun(host) && !(0,_host_facts_js__WEBPACK_IMPORTED_MODULE_0__/* .isUnprovisionedServer */ .B)(host));
+}
+function isBeingTurnedOff({ isAdopted, state }) {
+    const { cluster } = state.desired;
+    return cluster.isEnabled === false || (isAdopted && state.observed.isLive && cluster.isPreview === true);
+}
+function refillsCluster(facts) {
     const { members, hosts, state } = facts;
+    const hasLostServer = hosts.some((host) => host.isDeclaredLost && host.current === null && host.node?.hasServerMetadata);
     const working = members.healthyVoters.length;
     const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
-    return working > 0 && working % 2 === 0 && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+    const lacksOne = (working % 2 === 0 && !mustBeAdoptedAsItRuns(facts)) || hasLostServer;
+    return working > 0 && lacksOne && !demotesWorking && state.desired.cluster.servers.length === working + 1;
 }
 function isSurplusVoter({ members, hosts }, host) {
     const { length } = members.voters;
@@ -46340,32 +44731,6 @@ async function waitFor(check, wait) {
 }
 function realSleep(signal) {
     return (milliseconds) => (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(milliseconds, undefined, { signal }).catch(() => { });
-}
-
-
-/***/ }),
-
-/***/ 76938:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Z: () => (/* binding */ ENDS_LIKE_CREDENTIAL),
-/* harmony export */   eh: () => (/* binding */ isSecretName),
-/* harmony export */   hN: () => (/* binding */ isCredentialName),
-/* harmony export */   sW: () => (/* binding */ CREDENTIAL_ENDING),
-/* harmony export */   vb: () => (/* binding */ MIN_SECRET_LENGTH)
-/* harmony export */ });
-const MIN_SECRET_LENGTH = 6;
-const CREDENTIAL_ENDING = '(?:token|pass(?:word|wd|phrase)?|secret|(?:auth|api|secret|access|join)[_-]?key)';
-const ENDS_LIKE_CREDENTIAL = new RegExp(`(?<!by|com)${CREDENTIAL_ENDING}$`, 'i');
-const CREDENTIAL_WITH_SUFFIX = /(?:^|_)(?:token|password|passwd)_(?!file|path|dir|location|host|address|url|port|user|auth)/i;
-const ENDS_IN_ABBREVIATION = /_pwd?$/i;
-const ENDS_IN_KEY_OR_AUTH = /.(?:key|auth)$/i;
-function isCredentialName(name) {
-    return ENDS_LIKE_CREDENTIAL.test(name) || CREDENTIAL_WITH_SUFFIX.test(name) || ENDS_IN_ABBREVIATION.test(name);
-}
-function isSecretName(name) {
-    return isCredentialName(name) || ENDS_IN_KEY_OR_AUTH.test(name);
 }
 
 

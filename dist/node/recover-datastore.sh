@@ -87,6 +87,12 @@ sample_database() {
   echo "database-bytes $(wc -c <"$1")"
 }
 
+# list_members FILE KEY prints the name and the peer URL of each member, which etcd stores as JSON.
+list_members() {
+  content "$1" | tr -cs ' -~' '\n' | grep -F '"peerURLs":' | tr '{' '\n' |
+    sed -n 's/^"id":[0-9]*,"peerURLs":\["\([^"]*\)"[^}]*"name":"\([^"]*\)".*/'"$2"' \2 \1/p'
+}
+
 inspect() {
   source=$server/db/etcd/member/snap/db
   [ ! -f "$source" ] || sample_database "$source"
@@ -103,9 +109,8 @@ inspect() {
   echo "snapshot-bytes $size"
   echo "token $(check_token "$source")"
   [ -z "$2" ] || contains "$source" "$2" || echo 'foreign yes'
-  # etcd stores each member as JSON.
-  tr -cs ' -~' '\n' <"$server/db/etcd/member/snap/db" | grep -F '"peerURLs":' | tr '{' '\n' |
-    sed -n 's/^"id":[0-9]*,"peerURLs":[^}]*"name":"\([^"]*\)".*/listed \1/p'
+  list_members "$server/db/etcd/member/snap/db" listed
+  [ -z "$1" ] || list_members "$source" in-snapshot
   # The last segment of the write-ahead log has the latest write.
   [ -n "$1" ] || for segment in "$server"/db/etcd/member/wal/*.wal; do source=$segment; done
   echo "modified $(date -r "$source" +%s)"

@@ -4,9 +4,9 @@
 # idempotent and never restores an old identity.
 # `mtime` reads the eleven octal digits at byte 136 of the tar header from `docker cp`. A file with extended attributes
 # has a two-block PAX header first.
-# `make SERVICE` creates or recreates the container of a service without starting it, and prints its ID.
+# `make SERVICE [OPTION]` creates or updates the container of a service without starting it, and prints its ID.
 make() {
-  compose up --no-start --no-deps "$1" >&2 || return 1
+  compose up --no-start --no-deps ${2:+"$2"} "$1" >&2 || return 1
   set -- "project=${project:?}" "service=$1" oneoff=False
   docker ps --all --quiet --filter "label=com.docker.compose.$1" --filter "label=com.docker.compose.$2" --filter "label=com.docker.compose.$3"
 }

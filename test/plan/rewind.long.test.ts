@@ -76,12 +76,19 @@ test('a sleeping agent needs no force, because the member list has ruled it out'
     ]);
 });
 
-test('the plan warns of a server that keeps exiting, and of a node that is taken out', async () => {
+test('a server that keeps exiting is left out once it is powered off, as its refusal advises', async () => {
   const state = crashLoop(WORKING, 'n3', 'server');
+  expect((await rewind(state)).plan.refusals[0]?.message).toMatch(/keeps exiting on n3.* Power off/);
+  const run = await rewind(withMachines(state, { n3: DEAD }), { intent: { forceUnreachable: true } });
+  expect(run.log).toContain('reset-cluster n2');
+  expect(['n1', 'n2'].map((name) => servedBy(run.state, name))).toEqual([0, 0]);
+});
+
+test('the plan warns of a node that is taken out', async () => {
   const takenOut = { since: '2026-03-01T09:00:00.000Z', keepsCordon: false };
-  const nodes = { ...state.nodes, n4: { ...state.nodes.n4, cordoned: true, takenOut } };
-  const { notes } = planOf(await rewind({ ...state, nodes }, killedAt(0)));
-  expect(notes[0]?.message).toMatch(/n4 may return to service\. k3s keeps exiting on n3/);
+  const nodes = { ...WORKING.nodes, n4: { ...WORKING.nodes.n4, cordoned: true, takenOut } };
+  const { notes } = planOf(await rewind({ ...WORKING, nodes }, killedAt(0)));
+  expect(notes[0]?.message).toMatch(/n4 may return to service/);
 });
 
 test('abandoned before the restored server has started, it gives the old cluster back', async () => {

@@ -246,7 +246,7 @@ stage('while one Mac does not answer, the edit that turns fleet-role off changes
   await fleet.machine(THIRD_SERVER).disconnect();
   const refused = await merge(await propose({ [VARIABLES]: variables.replace(': true', ': false') }));
   await fleet.machine(THIRD_SERVER).connect();
-  expectResult(refused, 'refused');
+  expect([refused.exitCode, refused.outputs.result], describeRun(refused)).toEqual([1, 'refused']);
   expect(unwrapped(refused.log), describeRun(refused)).toContain(`${THIRD_SERVER} does not answer SSH`);
   expect(await fileTimes(fleet)).toEqual(before);
 });

@@ -110,7 +110,7 @@ const TRUST: readonly Mutation[] = [
     file: 'src/reconcile/executor/execute.ts',
     from: 'run.observer.isOutdated ?',
     to: 'false ?',
-    test: { file: 'test/reconcile/executor/run-observer.long.test.ts', name: 'no server restarts' },
+    test: { file: 'test/reconcile/executor/run-observer.long.test.ts', name: 'no file is sent' },
   },
   {
     name: 'observation: a server with other members keeps its identity',
@@ -401,6 +401,13 @@ const REWINDS_AND_AGE: readonly Mutation[] = [
     from: 'clock: Date.now, timeAsleep,',
     to: 'clock: Date.now,',
     test: observerTest('a command notices the sleep'),
+  },
+  {
+    name: 'observation age: a wait for the lock is ignored',
+    file: 'src/reconcile/executor/execute-batch.ts',
+    from: '&& run.observer.isOutdated',
+    to: '&& false',
+    test: observerTest('confirm the lock.*no server restarts'),
   },
   {
     name: 'observation age: a partial observation resets it',

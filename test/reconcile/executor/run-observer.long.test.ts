@@ -167,6 +167,17 @@ describe('after slow preflight checks', () => {
     expect(simulation.log).not.toContain('restart-service n2');
   });
 
+  test('no file is sent to an agent that has fallen asleep meanwhile', async () => {
+    const { simulation, apply } = prepare(['SA', 'SS', 'SS', 'AS', 'AA']);
+    const preflight = async () => {
+      simulation.state = powerOff(simulation.state, 'n5');
+      simulation.now += 5 * MINUTE;
+      return NOT_RUN;
+    };
+    expect((await apply({ preflight })).failures).toEqual([]);
+    expect(voters(simulation.state)).toEqual(['n2', 'n3', 'n4']);
+  });
+
   test('a restart still leaves the etcd leader for last', async () => {
     const session = await adopted();
     session.state = withVersions(session.state, 'v1.33.6+k3s1');

@@ -350,7 +350,9 @@ export function checkChangesReported(
   dryRun: ClusterPlan | null,
   { plan, failures, effects }: Outcome,
 ): void {
-  const viewOf = (state: State, name: string) => JSON.stringify([state.machines[name], state.nodes[name]]);
+  // A wait for workloads deletes fleet-role's note of the Node's earlier state, which changes nothing for the operator.
+  const viewOf = (state: State, name: string) =>
+    JSON.stringify([state.machines[name], { ...state.nodes[name], beforeRestart: undefined }]);
   const change = effects.find(({ machine, before, after }) => viewOf(before, machine) !== viewOf(after, machine));
   const isRefused = ({ refusals }: ClusterPlan) => refusals.some(({ defers }) => !defers);
   if (change === undefined || failures.length > 0 || !isRefused(plan)) return;

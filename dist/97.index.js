@@ -16278,7 +16278,6 @@ var absence = __webpack_require__(3401);
 
 
 
-const FORCED_APPLY = { ...remedy/* APPLY */.pJ, forceUnreachable: true };
 const lossUnconfirmed = (facts, host) => {
     if (!host.isDeclaredLost || !host.isMember || (0,absence/* isGivenUp */.hF)(facts, host))
         return null;
@@ -16308,8 +16307,8 @@ function explainStillPoweredOn(host, fault) {
     const isInspected = host.observation?.kind === 'unreachable' && host.observation.inspected !== undefined;
     if (isInspected)
         return { cause, fix: (0,advice/* advise */.TH)(text, (0,manual_actions/* powerOff */.DI)(host), remedy/* APPLY */.pJ) };
-    const fix = (0,advice/* advise */.TH)(`If another machine has its address, run ${(0,remedy/* quoteCommands */.PH)(FORCED_APPLY)}. ${text}`, (0,manual_actions/* powerOff */.DI)(host), remedy/* APPLY */.pJ);
-    return { cause, fix: (0,advice/* withFallback */.hv)(fix, FORCED_APPLY) };
+    const fix = (0,advice/* advise */.TH)(`If another machine has its address, run ${(0,remedy/* quoteCommands */.PH)(remedy/* FORCED_APPLY */.ns)}. ${text}`, (0,manual_actions/* powerOff */.DI)(host), remedy/* APPLY */.pJ);
+    return { cause, fix: (0,advice/* withFallback */.hv)(fix, remedy/* FORCED_APPLY */.ns) };
 }
 function explainActiveMember(host, fault) {
     const text = `If ${host.name} is beyond repair, power it off and run this again. ${fault.fix.text}`;
@@ -16322,9 +16321,9 @@ function explainUnknownActivity(host) {
     const { name } = host;
     const doubt = "the etcd leader's metrics could not be read, so its member may still be up";
     const cause = `${name} is in ${variables/* LOST_HOSTS */.jA}, but ${doubt}.`;
-    const force = `make sure that ${name} is powered off, and run ${(0,remedy/* quoteCommands */.PH)(FORCED_APPLY)}`;
+    const force = `make sure that ${name} is powered off, and run ${(0,remedy/* quoteCommands */.PH)(remedy/* FORCED_APPLY */.ns)}`;
     const text = `Run this again. If that does not help, ${force}.`;
-    return { cause, fix: (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, (0,manual_actions/* reconnect */.M6)(host)), (0,manual_actions/* powerOff */.DI)(host), FORCED_APPLY) };
+    return { cause, fix: (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text, (0,manual_actions/* reconnect */.M6)(host)), (0,manual_actions/* powerOff */.DI)(host), remedy/* FORCED_APPLY */.ns) };
 }
 
 // EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
@@ -17012,7 +17011,6 @@ const datastoreLost = (facts, host) => {
 
 
 
-const FORCED_APPLY = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ, forceUnreachable: true };
 function adviseIfLost(facts, host) {
     const actions = [(0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_9__/* .reconnect */ .M6)(host)];
     if (!facts.members.isApiUp && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_5__/* .isBeingTurnedOff */ .Fh)(facts))
@@ -17041,8 +17039,8 @@ function chooseHowToGiveUp(facts, host) {
     }
 }
 function adviseTurningOffWithout(facts, host) {
-    const text = `Only if ${describeLoss(facts, host)}, turn fleet-role off without it: run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(FORCED_APPLY)}.`;
-    return { text, actions: [FORCED_APPLY] };
+    const text = `Only if ${describeLoss(facts, host)}, turn fleet-role off without it: run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .FORCED_APPLY */ .ns)}.`;
+    return { text, actions: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .FORCED_APPLY */ .ns] };
 }
 function adviseOnUnidentifiedServer(facts, host) {
     const { members } = facts;
@@ -17165,7 +17163,7 @@ function describeDeclaringLost({ state }, { name }) {
 function chooseApplyCommand(host) {
     if (host.isDeclaredLost && host.isMember)
         return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ), action: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ };
-    return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(FORCED_APPLY), action: FORCED_APPLY };
+    return { text: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .FORCED_APPLY */ .ns), action: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .FORCED_APPLY */ .ns };
 }
 function describeLoss({ nodeMapping }, { name, answersSsh }) {
     if (nodeMapping.conflicts.has(name))
@@ -17732,8 +17730,8 @@ function adviseUnlistedMajority(names = []) {
     if (names.length === 0)
         return null;
     const text = `The etcd members ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .LOST_HOSTS */ .jA}. Otherwise, declare them as servers again, and run:`;
-    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...names.map((host) => ({ kind: 'declare', host, role: 'server' })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)(advice, ...names.map((host) => ({ kind: 'power-off', host })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)({ name }, 'server')), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)(advice, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)({ name })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
 }
 
 
@@ -27723,9 +27721,8 @@ function checkPendingRemovals(facts) {
     const names = (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .storedWork */ .RD)(facts).removed.map(({ host }) => host);
     if (names.length === 0 || facts.state.intent.forceUnreachable)
         return [];
-    const forced = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, forceUnreachable: true };
-    const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(forced)}.`;
-    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)({ kind: 'enable' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), fallback: [forced] };
+    const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .FORCED_APPLY */ .ns)}.`;
+    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)({ kind: 'enable' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), fallback: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .FORCED_APPLY */ .ns] };
     return [{ code: 'pending-change', message, hosts: names, remedy }];
 }
 function planFileRemoval(facts, host) {
@@ -28849,7 +28846,7 @@ function unreachedRemovalNote({ state }, host) {
         return null;
     if (!host.cannotBeMember)
         return null;
-    const forget = (0,remedy/* quoteCommands */.PH)({ ...remedy/* APPLY */.pJ, forceUnreachable: true });
+    const forget = (0,remedy/* quoteCommands */.PH)(remedy/* FORCED_APPLY */.ns);
     const message = `The first apply that reaches ${host.name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`;
     return { code: 'pending-change', message, hosts: [host.name] };
 }
@@ -35200,8 +35197,7 @@ function refuseBeforeAdoption(facts, host, replacesLostServer) {
         const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
         if (dead !== undefined)
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
-        const forced = { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ, forceUnreachable: true };
-        return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
+        return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .FORCED_APPLY */ .ns);
     }
     const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)

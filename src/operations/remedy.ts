@@ -137,6 +137,7 @@ export interface FixCommand {
 }
 
 export const APPLY = { kind: 'apply' } as const;
+export const FORCED_APPLY = { ...APPLY, forceUnreachable: true };
 export const STATUS = { kind: 'status' } as const;
 /** The remedy of a problem whose fix only its message describes. */
 export const MANUAL: Remedy = { actions: [{ kind: 'manual' }] };

@@ -8,9 +8,9 @@ import { adopted, flat, INVENTORY, MOVE } from './five-hosts.js';
 
 const guarded = ({ state }: Session) => Object.keys(state.machines).filter((name) => !state.machines[name].lacksGuards);
 
-async function macsOnGitHub(cluster = {}): Promise<Operator> {
+async function macsOnGitHub(): Promise<Operator> {
   const operator = new Operator('on Macs from GitHub');
-  await operator.adopt(cluster);
+  await operator.adopt();
   return operator;
 }
 

@@ -88,7 +88,7 @@ test('the plan warns of a node that is taken out', async () => {
   const takenOut = { since: '2026-03-01T09:00:00.000Z', keepsCordon: false };
   const nodes = { ...WORKING.nodes, n4: { ...WORKING.nodes.n4, cordoned: true, takenOut } };
   const { notes } = planOf(await rewind({ ...WORKING, nodes }, killedAt(0)));
-  expect(notes[0]?.message).toMatch(/n4 may return to service/);
+  expect(notes[0]?.message).toMatch(/n4 may return to service\./);
 });
 
 test('abandoned before the restored server has started, it gives the old cluster back', async () => {

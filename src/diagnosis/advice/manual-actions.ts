@@ -9,7 +9,7 @@ export function reconnect({ name }: HostFacts): ManualAction {
   return { kind: 'reconnect', host: name };
 }
 
-export function powerOff({ name }: HostFacts): ManualAction {
+export function powerOff({ name }: Pick<HostFacts, 'name'>): ManualAction {
   return { kind: 'power-off', host: name };
 }
 
@@ -19,6 +19,6 @@ export function installK3s({ name }: HostFacts): ManualAction {
 }
 
 /** Commit this role for the host. The role `nobody` removes the host from the inventory. */
-export function declareRole({ name }: HostFacts, role: Role | 'nobody'): ManualAction {
+export function declareRole({ name }: Pick<HostFacts, 'name'>, role: Role | 'nobody'): ManualAction {
   return { kind: 'declare', host: name, role };
 }

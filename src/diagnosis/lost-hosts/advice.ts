@@ -2,7 +2,7 @@ import { adviseAgainstPlaybook } from '../../fleet/tools/advice.js';
 import { LOST_HOSTS, NODE_NAME, PREFIX } from '../../fleet/variables.js';
 import { manualLink } from '../../messages/manual.js';
 import { type Advice, introduceMove } from '../../operations/advice.js';
-import { APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isBeingTurnedOff } from '../../state/adoption.js';
 import { isOrWasServer } from '../../state/desired.js';
 import type { Facts } from '../../state/facts.js';
@@ -30,8 +30,6 @@ import { powerOff, reconnect } from '../advice/manual-actions.js';
 //   A voter of a cluster with other servers           Replace it with an agent, using `move`.
 //   A server that a recovery has left out of etcd     The same, if an agent was found for it.
 //   Any other server                                  Replace it in the inventory by hand.
-
-const FORCED_APPLY = { ...APPLY, forceUnreachable: true };
 
 /** How to give up one host, in words and as the actions of a remedy's fallback. */
 export interface GiveUpAdvice {

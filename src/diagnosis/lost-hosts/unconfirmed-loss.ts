@@ -1,6 +1,6 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
 import { advise, withFallback } from '../../operations/advice.js';
-import { APPLY, quoteCommands } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isGivenUp } from '../../state/lost-hosts/absence.js';
@@ -11,8 +11,6 @@ import { connectionFixOf, datastoreUnknown, describeUnreachable, engineDown, obs
 // The edit declares an etcd member lost, but fleet-role gives a host up only once the cluster confirms that it is down.
 // Otherwise the removed server could start again, and rejoin or bootstrap a second cluster. For example, n3 is declared
 // lost because its SSH key no longer works, while its member still talks to the leader.
-
-const FORCED_APPLY = { ...APPLY, forceUnreachable: true };
 
 /** The run can neither give the host up, nor work with it for an ordinary role change. */
 export const lossUnconfirmed: HostDetector = (facts, host) => {

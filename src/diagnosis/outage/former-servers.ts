@@ -7,7 +7,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { formatList, listOf } from '../../text/lists.js';
 import { readLog, startServers, stopService } from '../advice/host-commands.js';
-import { declareRole } from '../advice/manual-actions.js';
+import { declareRole, powerOff } from '../advice/manual-actions.js';
 
 // An outage in which the only datastores are on hosts that no longer count as servers. That happens if the inventory is
 // edited before adoption, and a playbook then makes the old servers agents.
@@ -82,6 +82,6 @@ export function adviseListingServers(facts: Facts): Advice | null {
 export function adviseUnlistedMajority(names: readonly string[] = []): Advice | null {
   if (names.length === 0) return null;
   const text = `The etcd members ${formatList(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${LOST_HOSTS}. Otherwise, declare them as servers again, and run:`;
-  const advice = advise(text, ...names.map((host) => ({ kind: 'declare', host, role: 'server' }) as const), STATUS);
-  return withFallback(advice, ...names.map((host) => ({ kind: 'power-off', host }) as const), STATUS);
+  const advice = advise(text, ...names.map((name) => declareRole({ name }, 'server')), STATUS);
+  return withFallback(advice, ...names.map((name) => powerOff({ name })), STATUS);
 }

@@ -1,7 +1,7 @@
 import { withArticle } from '../../fleet/fleet.js';
 import { manualLink } from '../../messages/manual.js';
 import type { Note, Refusal } from '../../operations/refusal.js';
-import { APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, quoteCommands, remedyOf } from '../../operations/remedy.js';
 import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -61,9 +61,8 @@ export function keptFileNotes(facts: Facts, hosts: readonly HostFacts[]): readon
 function checkPendingRemovals(facts: Facts): readonly Refusal[] {
   const names = storedWork(facts).removed.map(({ host }) => host);
   if (names.length === 0 || facts.state.intent.forceUnreachable) return [];
-  const forced = { ...APPLY, forceUnreachable: true };
-  const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${quoteCommands(forced)}.`;
-  const remedy = { ...remedyOf({ kind: 'enable' }, APPLY), fallback: [forced] };
+  const message = `k3s has not been stopped yet on ${names.join(', ')}, which left the inventory while unreachable. Keep fleet_role_enabled: true until an apply has reached every removed host. To forget the removed hosts instead, run ${quoteCommands(FORCED_APPLY)}.`;
+  const remedy = { ...remedyOf({ kind: 'enable' }, APPLY), fallback: [FORCED_APPLY] };
   return [{ code: 'pending-change', message, hosts: names, remedy }];
 }
 

@@ -4,7 +4,7 @@ import { manualLink } from '../../messages/manual.js';
 import { commandFor } from '../../messages/option-names.js';
 import { changesHosts } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
-import { APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, quoteCommands, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { findAbsence, isGivenUp } from '../../state/lost-hosts/absence.js';
@@ -93,7 +93,7 @@ function unreachedRemovalNote({ state }: Facts, host: HostFacts): Note | null {
   if (host.observation?.kind !== 'unreachable' || isForgotten) return null;
   // The note advises a forced apply, which would be refused while a member that matches no host may be this one's.
   if (!host.cannotBeMember) return null;
-  const forget = quoteCommands({ ...APPLY, forceUnreachable: true });
+  const forget = quoteCommands(FORCED_APPLY);
   const message = `The first apply that reaches ${host.name} stops k3s there. If the machine is permanently lost, run ${forget} to forget it.`;
   return { code: 'pending-change', message, hosts: [host.name] };
 }

@@ -10,7 +10,7 @@ import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
-import { APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
+import { APPLY, FORCED_APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
 import { isForeign } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
@@ -87,8 +87,7 @@ function refuseBeforeAdoption(facts: Facts, host: HostFacts, replacesLostServer:
     // The refusal of the dead server says how to declare it lost.
     const dead = listDeadVoters(facts).find(({ desiredRole }) => desiredRole === 'agent');
     if (dead !== undefined) return { ...refuse('adoption', host, cause), causedBy: dead.name };
-    const forced = { ...APPLY, forceUnreachable: true };
-    return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, forced);
+    return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, FORCED_APPLY);
   }
 
   const fix = adviseSurplusVoter(facts, host) ?? adviseUnjoinedServer(facts, host);

@@ -52,6 +52,7 @@ export async function observeEndpoints(
   sleep: Sleep,
 ): Promise<Observation['endpoints']> {
   if (hosts.reach === undefined) return undefined;
+  // A probe's result can change which host a URL is taken to name, so earlier results must not decide what is probed.
   const facts = new Facts({ desired, observed: { ...observed, endpoints: undefined }, intent: ANY_INTENT });
   // A run's own steps can make a virtual address fail over, so after its first step it keeps the earlier results.
   const hasBegun = observed.done.length > 0;

@@ -20,7 +20,7 @@ testTask('fleet-role is turned off although a server is dead', async (operator) 
   operator.happen(powerOff, 'mini3');
   const before = operator.session.state;
   operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
-  expect(await operator.commitAndApply({ fails: true })).toContain('force');
+  expect(await operator.commitAndApply({ fails: true })).toMatch(/force[-_]unreachable/);
   expect(await operator.run('status', { fails: true })).not.toContain('--lost');
   expect(operator.session.state).toEqual(before);
   expect(await operator.run('apply --force-unreachable')).toMatch(/Warning(: |s\n- \[unreachable] )mini3 is left out/);

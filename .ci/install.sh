@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the tests need and a new Debian machine lacks: packages, Docker Compose v2, etcd, a running Docker Engine,
-# and Kubernetes, act, actionlint and sops from conda-forge (with micromamba).
+# and Kubernetes, act, actionlint, gh and sops from conda-forge (with micromamba).
 # Safe to run again: it does only what is missing. Needs root, or sudo without a password.
 set -euo pipefail
 
@@ -8,7 +8,7 @@ PACKAGES=(docker.io iptables openssh-server openssh-client busybox-static ansibl
   git sudo systemd procps ca-certificates mmdebstrap openssl containernetworking-plugins time age
   zsh libarchive-tools libreadline8 strace kmod)
 CONDA_PACKAGES=(kubernetes-server=1.34.3 kubernetes-node=1.34.3 kubernetes-client=1.34.3 act=0.2.87 actionlint=1.7.12
-  go-sops=3.13.1)
+  go-sops=3.13.1 gh=2.102.0)
 # test/test-fleet/programs.ts reads the Kubernetes binaries from here.
 TOOLS=/opt/fleet-role-tools
 # The sh of the macOS-like hosts. It has its own prefix so that it is never on the PATH.
@@ -58,7 +58,7 @@ install_conda_packages() {
   local name
   conda_prefix "$TOOLS" "${CONDA_PACKAGES[@]}"
   conda_prefix "$MAC_TOOLS" bash=4.4.18
-  for name in act actionlint sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
+  for name in act actionlint gh sops; do as_root ln -sf "$TOOLS/bin/$name" "/usr/local/bin/$name"; done
 }
 
 compose_is_v2() { docker compose version --short 2>/dev/null | grep -Eq '^v?([2-9]|[1-9][0-9])\.'; }

@@ -15,6 +15,8 @@ __webpack_require__.d(__webpack_exports__, {
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/commands/shared/io.js
 var shared_io = __webpack_require__(37436);
+// EXTERNAL MODULE: ./lib/commands/shared/progress.js + 1 modules
+var shared_progress = __webpack_require__(26716);
 // EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
 var secrets_confidential = __webpack_require__(86608);
 // EXTERNAL MODULE: ./lib/messages/errors.js
@@ -32,57 +34,26 @@ var group_all = __webpack_require__(31012);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/project.js + 1 modules
 var inventory_editor_project = __webpack_require__(26006);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/workspace.js
-var workspace = __webpack_require__(44636);
+var inventory_editor_workspace = __webpack_require__(44636);
+// EXTERNAL MODULE: ./lib/cli/live-progress.js
+var live_progress = __webpack_require__(28256);
 // EXTERNAL MODULE: ./lib/cli/print.js
 var print = __webpack_require__(17721);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var fleet_variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/git/refs.js
 var refs = __webpack_require__(78816);
-// EXTERNAL MODULE: ./lib/cli/init/network.js
-var init_network = __webpack_require__(2895);
-// EXTERNAL MODULE: external "node:fs"
-var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: ./lib/github/own-release.js
-var own_release = __webpack_require__(69051);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/checkout.js
-var inventory_editor_checkout = __webpack_require__(77957);
-;// CONCATENATED MODULE: ./lib/cli/init/own-action.js
-
-
-
-
-const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';
-function isActionReference(text) {
-    return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
-}
-function ownAction() {
-    const clone = ownClone();
-    const commit = clone?.checkout.git('rev-parse', 'HEAD');
-    if (clone && commit)
-        return `${clone.origin}@${commit}`;
-    const release = (0,own_release/* ownRelease */.I)();
-    return release && `${release.repository}@${release.ref}`;
-}
-function isUnpushed(repository, commit) {
-    const clone = ownClone();
-    if (clone?.origin !== repository || !/^[0-9a-f]{40}$/.test(commit))
-        return false;
-    return clone.checkout.git('for-each-ref', '--contains', commit, 'refs/remotes/origin') === '';
-}
-function ownClone() {
-    const checkout = new inventory_editor_checkout/* Checkout */.R((0,external_node_path_.dirname)((0,external_node_path_.dirname)((0,external_node_fs_.realpathSync)(process.argv[1] ?? '.'))));
-    if (!checkout.stat('.git') || !checkout.stat('action.yml'))
-        return null;
-    const origin = (0,own_release/* gitHubName */.Z)(checkout.git('remote', 'get-url', 'origin'));
-    return origin === null ? null : { checkout, origin };
-}
-
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
+var dist = __webpack_require__(38815);
+// EXTERNAL MODULE: ./lib/inventory/paths.js
+var inventory_paths = __webpack_require__(15360);
 ;// CONCATENATED MODULE: ./lib/cli/init/runners.js
 
 const HOSTED = ['ubuntu-latest'];
 function defaultLabels(network) {
-    return network === 'self-hosted' ? ['self-hosted'] : HOSTED;
+    return network === 'self-hosted' ? ['self-hosted', 'fleet-role'] : HOSTED;
 }
 function isHosted(labels) {
     return labels.every((label) => /^(?:ubuntu|macos)-(?:latest|slim|\d)/i.test(label));
@@ -94,8 +65,6 @@ function parseLabels(option, text) {
     throw new errors/* UserError */.yo(`The option --${option} is ${JSON.stringify(text)}. Give the runner's labels with commas between them, such as self-hosted,fleet.`);
 }
 
-// EXTERNAL MODULE: ./lib/inventory/paths.js
-var inventory_paths = __webpack_require__(15360);
 // EXTERNAL MODULE: ./lib/inventory/search-rounds.js
 var search_rounds = __webpack_require__(71170);
 ;// CONCATENATED MODULE: ./lib/cli/init/workflow-names.js
@@ -103,7 +72,13 @@ function namesFor(inventory) {
     const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
     const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
     const name = `fleet-role${tail}`;
-    return { name, path: `.github/workflows/${name}.yml`, suffix: tail.replaceAll('-', '_').toUpperCase() };
+    const file = `.github/workflows/${name}`;
+    return {
+        name,
+        path: `${file}.yml`,
+        nightlyPath: `${file}.nightly.yml`,
+        suffix: tail.replaceAll('-', '_').toUpperCase(),
+    };
 }
 const DEFAULT_NAMES = namesFor(null);
 
@@ -144,115 +119,6 @@ function escapePattern(text) {
     return text.replace(/[*?+[\\]|^!/g, '\\$&');
 }
 
-;// CONCATENATED MODULE: ./lib/cli/init/choices.js
-
-
-
-
-
-
-
-function readChoices(options, { branch, sshUser }) {
-    const { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
-    if (action !== undefined && !isActionReference(action))
-        throw new errors/* UserError */.yo(`The option --action is ${JSON.stringify(action)}. Use the form OWNER/REPOSITORY@REF.`);
-    if (network !== undefined && !(0,init_network/* isNetwork */.tY)(network))
-        throw new errors/* UserError */.yo(`The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(init_network/* NETWORKS */.Of).join(', ')}.`);
-    const choices = {};
-    if (runner !== undefined) {
-        choices.runsOn = parseLabels('runs-on', runner);
-        if (!isHosted(choices.runsOn))
-            choices.network = 'self-hosted';
-    }
-    if (planRunner !== undefined)
-        choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
-    if (action !== undefined)
-        Object.assign(choices, { action, requiresReview: true });
-    if (network !== undefined)
-        choices.network = network;
-    if (comment !== undefined)
-        choices.comment = comment === 'true';
-    if (branch !== null)
-        choices.branch = (0,refs/* branchName */.at)(branch);
-    if (sshUser !== null)
-        choices.sshUser = sshUser;
-    return choices;
-}
-function withEarlierChoices(given, earlier) {
-    const { network, runsOn, ...others } = earlier;
-    const kept = others;
-    const replacesOwnRunner = network === 'self-hosted' && given.runsOn !== undefined;
-    if (network !== undefined && !replacesOwnRunner)
-        kept.network = network;
-    if (given.network === undefined || given.network === network)
-        kept.runsOn = runsOn;
-    return { ...kept, ...given };
-}
-async function completeChoices(chosen, project, access, settings, questions, workflowPath) {
-    const { checkout, inputs } = project;
-    const branch = chosen.branch ?? checkout.defaultBranch();
-    if (branch === null)
-        throw new errors/* UserError */.yo('The default branch is unknown. Name the fleet branch with --branch.');
-    const mesh = (0,init_network/* readMesh */.oH)(project);
-    const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
-    const suggested = (0,init_network/* suggestNetwork */.N8)(directAddresses, mesh);
-    const passwords = choosePasswords(chosen, project, settings);
-    const network = chosen.network ?? (await questions?.network(suggested)) ?? suggested;
-    if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
-        throw new errors/* UserError */.yo(`${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`);
-    const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
-    return {
-        network,
-        runsOn: chosen.runsOn,
-        planRunsOn: chosen.planRunsOn,
-        sopsJobs: chooseSopsJobs(chosen, project),
-        action: chosen.action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
-        loginServer: mesh.loginServer,
-        branch,
-        paths: triggerPaths(project, workflowPath),
-        inputs: {
-            inventory: inputs.inventory ?? '',
-            'playbook-dir': inputs.playbookDir ?? '',
-            'cluster-groups': inputs.clusterGroups.join(','),
-        },
-        sshUser: access.sshUser,
-        comment: chosen.comment ?? false,
-        requiresReview: chosen.requiresReview !== false || chosen.action === ownAction(),
-        passwords,
-        plansWithVault,
-    };
-}
-function choosePasswords(chosen, project, settings) {
-    const passwords = new Set(chosen.passwords);
-    if (settings.vaultPassword !== null || logsInWithVault(project))
-        passwords.add('vault-password');
-    if (settings.becomePassword !== null)
-        passwords.add('become-password');
-    return [...passwords].sort();
-}
-function chooseSopsJobs(chosen, { sops }) {
-    const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
-    if (sops.plans || keptJobs.includes('plan'))
-        return ['plan', 'hosts'];
-    if (sops.connects || keptJobs.includes('hosts'))
-        return ['hosts'];
-    return [];
-}
-function logsInWithVault({ fleet, inventory }) {
-    const isVaulted = (host, name) => {
-        const found = inventory.resolve(host, name);
-        if (found?.kind !== 'unresolved' || !found.isLocked)
-            return false;
-        return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
-    };
-    const names = [...fleet_variables/* CONNECTION_VARIABLES */.TO, ...fleet_variables/* PASSWORD_VARIABLES */._J];
-    return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
-}
-
-// EXTERNAL MODULE: external "node:crypto"
-var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
-var dist = __webpack_require__(38815);
 // EXTERNAL MODULE: ./lib/assets.js
 var assets = __webpack_require__(90122);
 ;// CONCATENATED MODULE: ./lib/cli/init/workflow.js
@@ -268,6 +134,7 @@ const PASSWORD_SECRETS = {
     'become-password': 'FLEET_BECOME_PASSWORD',
 };
 const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
+const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
 function renderWorkflow(spec, names = DEFAULT_NAMES) {
     const { network, branch, sshUser, comment } = spec;
     const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
@@ -295,7 +162,16 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
         inputs: { branch, 'ssh-user': sshUser },
         passwords: spec.passwords,
     });
+    if (network === 'terminal') {
+        for (const event of ['push', 'workflow_call', 'workflow_dispatch'])
+            document.deleteIn(['on', event]);
+        document.deleteIn(['jobs', 'hosts']);
+        document.commentBefore = ` ${PLANS_ONLY}`;
+    }
     return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+function renderNightly({ name }) {
+    return (0,assets/* asset */.L)('cli/init/nightly.yml').replaceAll('fleet-role', name);
 }
 function loadTemplate({ name, suffix }) {
     const header = /^(?:#.*\s+)+/;
@@ -376,7 +252,10 @@ function isGenerated(text, spec, names) {
     const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
     const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
     const withTag = (each) => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
-    const candidates = [generated, withoutDriftIssue].flatMap((each) => [each, withTag(each)]);
+    const withSchedule = (each) => each.replace(/^ {2}#.*\n {2}workflow_call:$/m, '  schedule:\n    - cron: "17 4 * * *"');
+    const candidates = [generated, withoutDriftIssue]
+        .flatMap((each) => [each, withTag(each)])
+        .flatMap((each) => [each, withSchedule(each)]);
     if (!RELEASED_FORMS.includes(formDigest(text, names)))
         return candidates.includes(text);
     const withoutForm = (each) => each.replace(FORM_LINES, '');
@@ -395,27 +274,34 @@ function choicesIn(text) {
     const jobs = { plan: readJob(text, 'plan'), hosts: readJob(text, 'hosts') };
     const { plan, hosts } = jobs;
     const hostsInput = (name) => hosts.ownStep('with', name);
-    if (hostsInput('branch') === '')
-        return {};
-    const loginServer = /^--login-server=(.*)$/.exec(hosts.tailscaleStep('with', 'args'))?.[1];
-    const network = inferNetwork(hosts, loginServer);
     const hasSopsKey = (job) => jobs[job].ownStep('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET);
-    const choices = {
+    const forPlan = {
         action: plan.ownStep('uses'),
-        network,
-        runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
         planRunsOn: unlessDefault(plan.labels, HOSTED),
-        branch: hostsInput('branch'),
-        sshUser: hostsInput('ssh-user') || null,
         comment: plan.ownStep('with', 'comment') === 'true',
-        requiresReview: hostsInput('require-reviewed-plan') === 'merges',
-        passwords: Object.keys(PASSWORD_SECRETS).filter((name) => hostsInput(name) !== '').sort(),
         plansWithVault: plan.ownStep('with', 'vault-password') !== '',
         sopsJobs: ['plan', 'hosts'].filter(hasSopsKey),
+    };
+    if (hostsInput('branch') === '')
+        return text.includes(PLANS_ONLY) ? { ...forPlan, network: 'terminal' } : {};
+    const loginServer = /^--login-server=(.*)$/.exec(hosts.tailscaleStep('with', 'args'))?.[1];
+    const network = inferNetwork(hosts, loginServer);
+    const choices = {
+        ...forPlan,
+        network,
+        runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
+        branch: hostsInput('branch'),
+        sshUser: hostsInput('ssh-user') || null,
+        requiresReview: hostsInput('require-reviewed-plan') === 'merges',
+        passwords: Object.keys(PASSWORD_SECRETS).filter((name) => hostsInput(name) !== '').sort(),
     };
     if (loginServer === undefined || loginServer.includes('${{'))
         return choices;
     return { ...choices, loginServer };
+}
+function findOwnRunner(text) {
+    const { labels } = readJob(text, 'hosts');
+    return labels?.includes('self-hosted') ? labels : undefined;
 }
 function inferNetwork({ labels, tailscaleStep }, loginServer) {
     const joinsMesh = tailscaleStep('uses') !== '';
@@ -450,142 +336,170 @@ function readLabels(runsOn) {
     return (0,dist/* isSeq */.oP)(runsOn) ? runsOn.items.map(String) : undefined;
 }
 
-// EXTERNAL MODULE: external "node:child_process"
-var external_node_child_process_ = __webpack_require__(31421);
-// EXTERNAL MODULE: external "node:os"
-var external_node_os_ = __webpack_require__(48161);
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __webpack_require__(57975);
-// EXTERNAL MODULE: ./node_modules/p-limit/index.js + 1 modules
-var p_limit = __webpack_require__(70370);
-// EXTERNAL MODULE: ./lib/fleet/topology/connection-warnings.js
-var connection_warnings = __webpack_require__(37706);
-// EXTERNAL MODULE: ./lib/hosts/ssh/client.js + 1 modules
-var client = __webpack_require__(9873);
-// EXTERNAL MODULE: ./lib/messages/problem.js
-var problem = __webpack_require__(14215);
-// EXTERNAL MODULE: ./lib/cli/ansible-config.js
-var ansible_config = __webpack_require__(52337);
-// EXTERNAL MODULE: ./lib/cli/ssh-settings.js
-var ssh_settings = __webpack_require__(57200);
-;// CONCATENATED MODULE: ./lib/cli/init/logins.js
+// EXTERNAL MODULE: ./lib/cli/init/network.js
+var init_network = __webpack_require__(2895);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: ./lib/github/own-release.js
+var own_release = __webpack_require__(69051);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/checkout.js
+var inventory_editor_checkout = __webpack_require__(77957);
+;// CONCATENATED MODULE: ./lib/cli/init/own-action.js
 
 
 
 
-
-
-
-
-
-
-
-
-
-function withInventoryConfig(io, inventory, sshUser) {
-    if (io.workstation === undefined)
-        return io;
-    const config = (0,ansible_config/* readAnsibleConfig */.F)([process.cwd(), inventory], io.logger);
-    const readInput = (name) => (name === 'ssh-user' ? (sshUser ?? '') : '');
-    const workstation = (0,ssh_settings/* readSshSettings */.u)(readInput, config).workstation ?? io.workstation;
-    const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
-    return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
+const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';
+function isActionReference(text) {
+    return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
 }
-async function planAccess(hosts, io, chosenUser) {
-    const sshHosts = hosts.filter(({ connection, connectionProblem }) => connection.type === 'ssh' && connectionProblem === null);
-    const effective = await effectiveSettings(sshHosts, io);
-    const localSetting = (host, keyword) => effective.get(host)?.get(keyword) ?? null;
-    const hostWithoutUser = sshHosts.find(({ connection }) => connection.user === null);
-    const localUser = hostWithoutUser === undefined ? null : localSetting(hostWithoutUser, 'user');
-    const sshUser = chosenUser ?? localUser;
-    const logins = sshHosts.flatMap((host) => listLogins(host, sshUser, io));
-    const warnings = [
-        ...warnOfLocalSettings(sshHosts, localSetting),
-        ...warnOfLocalConnections(hosts),
-        ...connectionProblems(hosts),
-        ...warnOfMissingUsers(logins),
-    ];
-    return { logins, sshUser, warnings };
+function ownAction() {
+    const clone = ownClone();
+    const commit = clone?.checkout.git('rev-parse', 'HEAD');
+    if (clone && commit)
+        return `${clone.origin}@${commit}`;
+    const release = (0,own_release/* ownRelease */.I)();
+    return release && `${release.repository}@${release.ref}`;
 }
-function listLogins(host, sshUser, { workstation }) {
-    const { connection } = host;
-    const keyFile = workstation?.keyFile ?? connection.keyFile ?? workstation?.defaultKeyFile ?? null;
-    const jumps = jumpsOf(host);
-    const hops = jumps.map((hop, index) => jumpLogin(hop, jumps.slice(0, index), sshUser));
-    return [...hops, { host: connection.host, port: connection.port, user: connection.user ?? sshUser, jumps, keyFile }];
+function isUnpushed(repository, commit) {
+    const clone = ownClone();
+    if (clone?.origin !== repository || !/^[0-9a-f]{40}$/.test(commit))
+        return false;
+    return clone.checkout.git('for-each-ref', '--contains', commit, 'refs/remotes/origin') === '';
 }
-function warnOfLocalSettings(hosts, localSetting) {
-    const withoutUser = hosts.filter(({ connection }) => connection.user === null);
-    const localUsers = new Set(withoutUser.map((host) => localSetting(host, 'user')));
-    const hasLocalProxy = (host) => localSetting(host, 'proxyjump') !== null || localSetting(host, 'proxycommand') !== null;
-    const affectedHosts = {
-        ansible_user: localUsers.size > 1 ? withoutUser : [],
-        ansible_host: hosts.filter((host) => localSetting(host, 'hostname')?.toLowerCase() !== host.connection.host.toLowerCase()),
-        ansible_port: hosts.filter((host) => localSetting(host, 'port') !== String(host.connection.port)),
-        'ProxyJump in ansible_ssh_common_args': hosts.filter((host) => jumpsOf(host).length === 0 && hasLocalProxy(host)),
-    };
-    return Object.entries(affectedHosts)
-        .filter(([, affected]) => affected.length > 0)
-        .map(([variable, affected]) => `The workflow does not read the local settings that reach ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(affected))}. Set ${variable} in the inventory.`);
+function ownClone() {
+    const checkout = new inventory_editor_checkout/* Checkout */.R((0,external_node_path_.dirname)((0,external_node_path_.dirname)((0,external_node_fs_.realpathSync)(process.argv[1] ?? '.'))));
+    if (!checkout.stat('.git') || !checkout.stat('action.yml'))
+        return null;
+    const origin = (0,own_release/* gitHubName */.Z)(checkout.git('remote', 'get-url', 'origin'));
+    return origin === null ? null : { checkout, origin };
 }
-function warnOfLocalConnections(hosts) {
-    const names = (0,lists/* namesOf */.eZ)(hosts.filter(({ connection }) => connection.type === 'local'));
-    if (names.length === 0)
-        return [];
-    return [`In a workflow, ansible_connection: local means the runner itself. Use SSH for ${(0,lists/* formatList */.ki)(names)}.`];
-}
-function warnOfMissingUsers(logins) {
-    const hosts = new Set(logins.filter(({ user }) => user === null).map(({ host }) => host));
-    return [...hosts].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`);
-}
-function connectionProblems(hosts) {
-    return (0,connection_warnings/* mergeByVariable */.E)(hosts.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map(problem/* withLocation */.w4);
-}
-function jumpsOf({ connection }) {
-    const value = connection.options.find(({ keyword }) => keyword === 'ProxyJump')?.value ?? 'none';
-    return value === 'none' ? [] : value.split(',');
-}
-function jumpLogin(hop, jumps, defaultUser) {
-    const [, user = defaultUser, address = hop] = /^(.*)@(.*)$/.exec(hop) ?? [];
-    const [, host = address, port = '22'] = /^\[(.*)\](?::(\d+))?$/.exec(address) ?? /^([^:]*):(\d+)$/.exec(address) ?? [];
-    return { host, port: Number(port), user, jumps, keyFile: null };
-}
-async function effectiveSettings(hosts, { temp, logger, workstation }) {
-    const options = {
-        temp,
-        logger,
-        workstation,
-        privateKeys: [],
-        knownHosts: null,
-        sshUser: null,
-        useInventoryKeyFiles: false,
-    };
-    const directory = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)(temp, 'fleet-role-'));
-    const cwd = (0,external_node_path_.join)(directory, 'ssh');
-    const read = async ({ name, connection }) => {
-        const args = ['-G', ...(0,client/* sshArguments */.dP)(name, connection, options)];
-        const { stdout } = await (0,external_node_util_.promisify)(external_node_child_process_.execFile)('ssh', args, { cwd }).catch((error) => {
-            throw new errors/* UserError */.yo(`Cannot read the SSH settings for ${name}: ${error.stderr?.trim() || error.message}. Check the OpenSSH client and its configuration.`);
-        });
-        return new Map([...stdout.matchAll(/^(\w+) (.*)$/gm)].map(([, key = '', value = '']) => [key, value]));
-    };
-    const limit = (0,p_limit/* default */.A)(2 * (0,external_node_os_.availableParallelism)());
-    try {
-        (0,client/* writeSshFiles */.RO)(cwd, options);
-        return new Map(await limit.map(hosts, async (host) => [host, await read(host)]));
+
+;// CONCATENATED MODULE: ./lib/cli/init/choices.js
+
+
+
+
+
+
+
+
+function readChoices(options, { branch, sshUser }) {
+    const { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
+    if (action !== undefined && !isActionReference(action))
+        throw new errors/* UserError */.yo(`The option --action is ${JSON.stringify(action)}. Use the form OWNER/REPOSITORY@REF.`);
+    if (network !== undefined && !(0,init_network/* isNetwork */.tY)(network))
+        throw new errors/* UserError */.yo(`The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(init_network/* NETWORKS */.Of).join(', ')}.`);
+    if (network === 'terminal' && runner !== undefined)
+        throw new errors/* UserError */.yo('With --network terminal, no job logs in. Remove --runs-on, or use --plan-runs-on.');
+    const choices = {};
+    if (runner !== undefined) {
+        choices.runsOn = parseLabels('runs-on', runner);
+        if (!isHosted(choices.runsOn))
+            choices.network = 'self-hosted';
     }
-    finally {
-        limit.clearQueue();
-        (0,external_node_fs_.rmSync)(directory, { recursive: true, force: true });
-    }
+    if (planRunner !== undefined)
+        choices.planRunsOn = parseLabels('plan-runs-on', planRunner);
+    if (action !== undefined)
+        Object.assign(choices, { action, requiresReview: true });
+    if (network !== undefined)
+        choices.network = network;
+    if (comment !== undefined)
+        choices.comment = comment === 'true';
+    if (branch !== null)
+        choices.branch = (0,refs/* branchName */.at)(branch);
+    if (sshUser !== null)
+        choices.sshUser = sshUser;
+    return choices;
+}
+function withEarlierChoices(given, earlier) {
+    const { network, runsOn, ...others } = earlier;
+    const kept = others;
+    const replacesOwnRunner = network === 'self-hosted' && given.runsOn !== undefined;
+    if (network !== undefined && !replacesOwnRunner)
+        kept.network = network;
+    if (given.network === undefined || given.network === network)
+        kept.runsOn = runsOn;
+    return { ...kept, ...given };
+}
+async function completeChoices(chosen, project, access, { settings, questions }, github, workflowPath) {
+    const { checkout, inputs } = project;
+    const branch = chosen.branch ?? checkout.defaultBranch();
+    if (branch === null)
+        throw new errors/* UserError */.yo('The default branch is unknown. Name the fleet branch with --branch.');
+    const mesh = (0,init_network/* readMesh */.oH)(project);
+    const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
+    const suggested = (0,init_network/* suggestNetwork */.N8)(directAddresses, mesh);
+    const passwords = choosePasswords(chosen, project, settings);
+    const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');
+    const suggestOnTerminal = async () => {
+        if (suggested !== 'self-hosted' || ownRunner !== undefined)
+            return suggested;
+        return github?.isPrivate && (await github.hasRunner(defaultLabels(suggested))) ? suggested : 'terminal';
+    };
+    const network = chosen.network ?? (await questions?.network(await suggestOnTerminal())) ?? suggested;
+    const action = questions !== null && chosen.action === PLACEHOLDER_ACTION ? undefined : chosen.action;
+    if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
+        throw new errors/* UserError */.yo(`${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`);
+    const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
+    return {
+        network,
+        runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
+        planRunsOn: chosen.planRunsOn,
+        sopsJobs: chooseSopsJobs(chosen, project),
+        action: action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
+        loginServer: mesh.loginServer,
+        branch,
+        paths: triggerPaths(project, workflowPath),
+        inputs: {
+            inventory: inputs.inventory ?? '',
+            'playbook-dir': inputs.playbookDir ?? '',
+            'cluster-groups': inputs.clusterGroups.join(','),
+        },
+        sshUser: access.sshUser,
+        comment: chosen.comment ?? false,
+        requiresReview: chosen.requiresReview !== false || chosen.action === ownAction(),
+        passwords,
+        plansWithVault,
+    };
+}
+function choosePasswords(chosen, project, settings) {
+    const passwords = new Set(chosen.passwords);
+    if (settings.vaultPassword !== null || logsInWithVault(project))
+        passwords.add('vault-password');
+    if (settings.becomePassword !== null)
+        passwords.add('become-password');
+    return [...passwords].sort();
+}
+function chooseSopsJobs(chosen, { sops }) {
+    const keptJobs = sops.isLocked ? (chosen.sopsJobs ?? []) : [];
+    if (sops.plans || keptJobs.includes('plan'))
+        return ['plan', 'hosts'];
+    if (sops.connects || keptJobs.includes('hosts'))
+        return ['hosts'];
+    return [];
+}
+function logsInWithVault({ fleet, inventory }) {
+    const isVaulted = (host, name) => {
+        const found = inventory.resolve(host, name);
+        if (found?.kind !== 'unresolved' || !found.isLocked)
+            return false;
+        return found.code === 'unresolved-template' || inventory.inlineVaultOf(host, name) !== null;
+    };
+    const names = [...fleet_variables/* CONNECTION_VARIABLES */.TO, ...fleet_variables/* PASSWORD_VARIABLES */._J];
+    return fleet.clusters.some(({ hosts }) => hosts.some((host) => names.some((name) => isVaulted(host.name, name))));
 }
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
+// EXTERNAL MODULE: ./lib/fleet/fleet.js
+var fleet_fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(83115);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
+// EXTERNAL MODULE: ./lib/messages/problem.js
+var problem = __webpack_require__(14215);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
 var plain_tokens = __webpack_require__(52544);
 // EXTERNAL MODULE: ./lib/fleet/deprecated.js
@@ -682,8 +596,6 @@ function hasMembers({ members, problems }, expected) {
     return problems.length === 0 && rolesOf(members) === rolesOf(expected);
 }
 
-// EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet_fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/inventory-search/export-warnings.js
 var export_warnings = __webpack_require__(64630);
 // EXTERNAL MODULE: ./lib/fleet/read-fleet.js
@@ -876,14 +788,13 @@ async function keepsTopology(project, { files }, withJoinUrls) {
 
 
 
-function numbered(steps) {
-    const blocks = [{ kind: 'heading', text: 'Next steps' }];
-    for (const [index, [text, ...commands]] of steps.entries()) {
-        blocks.push({ kind: 'text', lines: [`${index + 1}. ${text}`] });
-        if (commands.length > 0)
-            blocks.push({ kind: 'preformatted', lines: commands });
-    }
-    return blocks;
+
+const COMMIT_SUBJECT = 'Set up fleet-role';
+function stepBlocks(steps) {
+    return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
+}
+function intentBlocks(title, intents) {
+    return [{ kind: 'list', title, items: intents.map((text) => ({ code: null, text })) }];
 }
 function directorySteps({ checkout: { root } }) {
     return root === process.cwd() ? [] : [['Go to the repository:', `cd ${(0,shlex/* quote */.hD)(root)}`]];
@@ -900,7 +811,8 @@ function composeFileSteps(project) {
 function planCommit(project, paths, reader) {
     const { checkout, source, files, inputs, inventory } = project;
     const changed = checkout.uncommitted();
-    const changedAlready = [...paths, ...source.files].filter((path) => changed.has(path));
+    const composeLists = (0,fleet_fleet/* allHosts */.FD)(project.fleet).flatMap(({ name }) => inventory.valuesOf(name, collection_override/* COMPOSE_FILES */.Zz)[0]?.file ?? []);
+    const changedAlready = [...paths, ...source.files, ...composeLists].filter((path) => changed.has(path));
     const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
     const toCommit = [...new Set([...changedAlready, ...changedByUserNext])];
     const playbookDir = inputs.playbookDir == null ? null : (0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir);
@@ -914,12 +826,12 @@ function planCommit(project, paths, reader) {
     for (const warning of (0,plain_tokens/* plainTokenWarnings */.L)(checkout, [...toCommit, ...otherFiles]))
         checks.push([warning]);
     if (toCommit.length === 0)
-        return { checks, commands: [] };
+        return { files: toCommit, checks, commands: [] };
     const commands = [
         (0,shlex/* join */.fj)(['git', 'add', '--', ...toCommit]),
-        (0,shlex/* join */.fj)(['git', 'commit', '-m', 'Set up fleet-role', '--', ...toCommit]),
+        (0,shlex/* join */.fj)(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
     ];
-    return { checks, commands };
+    return { files: toCommit, checks, commands };
 }
 function describeSwitches(project) {
     const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${(0,problem/* locationOf */.hD)(each)})`));
@@ -947,6 +859,495 @@ function outageIn(clusters) {
     return clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
 }
 
+// EXTERNAL MODULE: ./lib/commands/shared/confidential-output.js
+var confidential_output = __webpack_require__(47142);
+// EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
+var shared_context = __webpack_require__(20354);
+// EXTERNAL MODULE: ./lib/commands/status.js
+var commands_status = __webpack_require__(16558);
+// EXTERNAL MODULE: ./lib/github/events.js
+var events = __webpack_require__(76322);
+// EXTERNAL MODULE: ./lib/github/logger.js
+var logger = __webpack_require__(16067);
+// EXTERNAL MODULE: ./lib/report/document.js + 2 modules
+var report_document = __webpack_require__(4173);
+// EXTERNAL MODULE: ./lib/report/formats/terminal.js + 1 modules
+var terminal = __webpack_require__(40254);
+// EXTERNAL MODULE: ./lib/report/sections/topology.js
+var topology = __webpack_require__(5690);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
+var ignored_files = __webpack_require__(48781);
+;// CONCATENATED MODULE: ./lib/cli/init/interrupt.js
+
+
+const CANCELLED = 'Cancelled. To continue, run this again.';
+async function cancelOnInterrupt(work) {
+    const cancel = new AbortController();
+    const abort = () => cancel.abort(new errors/* UserError */.yo(CANCELLED));
+    for (const signal of shared_io/* INTERRUPTS */.P)
+        process.on(signal, abort);
+    try {
+        return await work(cancel.signal);
+    }
+    finally {
+        for (const signal of shared_io/* INTERRUPTS */.P)
+            process.off(signal, abort);
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/compare-with-cluster.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+async function offerComparison(session, project, pendingEdit, offeredAddress) {
+    if (!(await wantsComparison(session))) {
+        (0,print/* say */.cv)('The hosts were not contacted. To check them, add --observe.');
+        await warnAboutEditedRoles(session, project);
+        return null;
+    }
+    const settings = { ...session.settings, inventory: project.inputs.inventory };
+    let { repository } = session;
+    if (pendingEdit !== null)
+        repository = (0,inventory_editor_workspace/* withWorkTree */.yU)(repository, (0,ignored_files/* withFile */.D4)(project.files, pendingEdit.path, pendingEdit.after));
+    return cancelOnInterrupt(async (signal) => {
+        const context = await (0,shared_context/* createContext */.q6)(settings, (0,events/* localRun */.p)(settings), { ...session.io, signal }, repository);
+        return compareWithCluster(context, session.progress, offeredAddress);
+    });
+}
+async function warnAboutEditedRoles({ repository }, project) {
+    if (project.inventory.defines(fleet_variables/* PINS */.$x))
+        return;
+    const { fleet } = await (0,read_fleet/* readFleet */.p)(await repository.files(project.files.commit), project.inputs, null);
+    const committed = new Map((0,fleet_fleet/* allHosts */.FD)(fleet).map(({ name, role }) => [name, role]));
+    const edited = (0,fleet_fleet/* allHosts */.FD)(project.fleet).filter(({ name, role }) => (committed.get(name) ?? role) !== role);
+    if (edited.length === 0)
+        return;
+    (0,print/* say */.cv)(`Warning: an uncommitted edit changes the role of ${(0,lists/* listOf */.c3)(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`);
+}
+async function wantsComparison({ options, settings, questions }) {
+    if ('observe' in options)
+        return settings.observe;
+    if (questions === null)
+        return false;
+    return questions.confirm('Log in to the hosts to check this? Nothing is changed.', true);
+}
+async function compareWithCluster(context, progress, offeredAddress) {
+    const io = { ...context.io, during: (...args) => progress.during(...args) };
+    const assessments = [];
+    const report = await (0,confidential_output/* withConfidentialOutput */.G)({ ...context, io }, (hiding) => (0,commands_status/* status */.h)(hiding, (each) => assessments.push(each)));
+    if (report.status?.healthy !== true) {
+        (0,print/* print */.yy)((0,terminal/* toTerminal */.y)((0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report)), (0,logger/* terminalOptions */.Z8)()));
+        throw new errors/* UserError */.yo('The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.');
+    }
+    const lines = ['SSH and any required sudo work, and every host has its declared role.'];
+    const joinUrls = [];
+    for (const { input, observed } of assessments) {
+        const { cluster } = input.desired;
+        const datastore = report.status.clusters.find(({ name }) => name === cluster.name)?.datastore;
+        if (datastore && datastore !== cluster.datastore) {
+            lines.push(`Warning: ${cluster.name} runs on ${datastore}, not ${cluster.datastore}. Set github_runner_cluster_datastore: ${datastore}.`);
+        }
+        const urlsInUse = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
+        joinUrls.push(...urlsInUse);
+        const undeclared = findUndeclaredUrls(cluster, urlsInUse, offeredAddress);
+        if (undeclared.length > 0) {
+            lines.push(`Warning: nodes of ${cluster.name} join through ${(0,lists/* formatList */.ki)(undeclared)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`);
+        }
+    }
+    if (context.io.signal.aborted)
+        throw new errors/* UserError */.yo('Cancelled. Nothing was written.');
+    (0,print/* show */.WU)([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
+    return joinUrls;
+}
+function findUndeclaredUrls(cluster, urls, offeredAddress) {
+    const declared = ['', ...(0,topology/* listJoinUrls */.pX)(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
+    return [...new Set(urls)].filter((url) => !declared.includes(url) && (0,join_urls/* parseJoinUrl */.lg)(url)?.host !== offeredAddress);
+}
+
+// EXTERNAL MODULE: ./lib/fleet/diff/version-edits.js
+var version_edits = __webpack_require__(66318);
+// EXTERNAL MODULE: ./lib/fleet/topology/assumptions.js
+var assumptions = __webpack_require__(79072);
+// EXTERNAL MODULE: ./lib/report/group-findings.js
+var group_findings = __webpack_require__(69120);
+;// CONCATENATED MODULE: ./lib/cli/init/discovery-report.js
+
+
+
+
+function discoveryBlocks(project, offersEndpoint = false, others = []) {
+    const paragraphs = [
+        describeInventory(project, others),
+        ...project.fleet.clusters.map((cluster) => describeCluster(cluster, offersEndpoint)),
+    ];
+    return paragraphs.map((lines) => ({ kind: 'text', lines }));
+}
+function describeInventory({ fleet, inventory, source, inputs, ignored }, others) {
+    const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
+    const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
+    const lines = [`Inventory: ${listAll(source.files)}`, `Ignored hosts: ${listAll(otherHosts)}`];
+    if (others.length > 0)
+        lines.push(`Other inventories with a k3s cluster (select one with -i): ${listAll(others)}`);
+    const unused = inputs.agentGroups.filter((group) => inventory.groups.namesOf(group).some((host) => !nodes.has(host)));
+    if (unused.length > 0)
+        lines.push(`Warning: --agent-groups has hosts outside the cluster's parent group, which are ignored. To include them, add ${listAll(unused)} to that group's children, and run this init again.`);
+    if (ignored.length > 0) {
+        lines.push(`Warning: git ignores ${listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`);
+    }
+    return lines;
+}
+function describeCluster(cluster, offersEndpoint) {
+    const lines = [
+        `Cluster: ${cluster.name}`,
+        `Servers: ${listAll(cluster.servers)}`,
+        `Agents: ${listAll((0,topology/* listAgentNames */.IO)(cluster))}`,
+        `Join address: ${listAll((0,topology/* describeJoinUrls */._z)(cluster))}`,
+        `Datastore: ${(0,topology/* describeDatastore */.$T)(cluster)}`,
+    ];
+    if ((0,assumptions/* isSqliteAssumed */.B8)(cluster))
+        lines.push(`If the server runs etcd, as with --cluster-init, set ${assumptions/* DATASTORE */.SL}: etcd.`);
+    const versions = new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []));
+    for (const version of versions)
+        lines.push(`k3s version: ${version}`);
+    lines.push(cluster.discoverySummary);
+    const unhandled = cluster.warnings.filter((warning) => !isHandledByInit(warning, offersEndpoint));
+    const warnings = (0,group_findings/* groupFindings */.k)([...(0,version_edits/* oldVersionWarnings */.zE)(cluster.hosts), ...unhandled], cluster);
+    return [...lines, ...warnings.map((item) => ({ ...item, text: `Warning: ${item.text}` }))];
+}
+function isHandledByInit({ code }, offersEndpoint) {
+    if (code === 'playbook-drops-guards')
+        return true;
+    if (code === 'assumed-agent')
+        return true;
+    return offersEndpoint && code === 'undeclared-endpoint';
+}
+function listAll(names) {
+    return names.join(', ') || 'none';
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/doubted-hosts.js
+
+
+
+
+async function hostsToLeaveOut(project, questions) {
+    const { inventory, inputs, fleet } = project;
+    const doubted = doubtedHosts(inventory, inputs);
+    if (doubted.length === 0)
+        return [];
+    const names = (0,lists/* formatList */.ki)(doubted, doubted.length);
+    const does = doubted.length === 1 ? 'Does' : 'Do';
+    const it = doubted.length === 1 ? 'it' : 'them';
+    const runK3s = await questions?.confirm(`${does} ${names} run k3s? The inventory has no agent group for ${it}.`, false);
+    if (runK3s)
+        return [];
+    const isManaged = fleet.clusters.some(({ isEnabled, hosts }) => isEnabled && hosts.some(({ name }) => doubted.includes(name)));
+    if (isManaged && questions === null)
+        throw new errors/* UserError */.yo(`It is unclear whether ${names} should stay in the cluster, because no agent group lists ${it}. List each k3s node in an agent group and move other machines out of the cluster's group. To be asked instead, run init on a terminal without --yes. Nothing was written.`);
+    (0,print/* say */.cv)(`fleet_role_clusters leaves out ${names}, because no agent group lists ${it}. To manage a host that runs k3s, list it in an agent group.`);
+    return doubted;
+}
+
+// EXTERNAL MODULE: ./lib/github/merge-effect.js
+var merge_effect = __webpack_require__(18961);
+// EXTERNAL MODULE: external "node:child_process"
+var external_node_child_process_ = __webpack_require__(31421);
+// EXTERNAL MODULE: external "node:os"
+var external_node_os_ = __webpack_require__(48161);
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
+// EXTERNAL MODULE: ./node_modules/p-limit/index.js + 1 modules
+var p_limit = __webpack_require__(70370);
+// EXTERNAL MODULE: ./lib/fleet/topology/connection-warnings.js
+var connection_warnings = __webpack_require__(37706);
+// EXTERNAL MODULE: ./lib/hosts/ssh/client.js + 1 modules
+var client = __webpack_require__(9873);
+// EXTERNAL MODULE: ./lib/cli/ansible-config.js
+var ansible_config = __webpack_require__(52337);
+// EXTERNAL MODULE: ./lib/cli/ssh-settings.js
+var ssh_settings = __webpack_require__(57200);
+;// CONCATENATED MODULE: ./lib/cli/init/logins.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+function withInventoryConfig(io, inventory, sshUser) {
+    if (io.workstation === undefined)
+        return io;
+    const config = (0,ansible_config/* readAnsibleConfig */.F)([process.cwd(), inventory], io.logger);
+    const readInput = (name) => (name === 'ssh-user' ? (sshUser ?? '') : '');
+    const workstation = (0,ssh_settings/* readSshSettings */.u)(readInput, config).workstation ?? io.workstation;
+    const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
+    return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
+}
+async function planAccess(hosts, io, chosenUser) {
+    const sshHosts = hosts.filter(({ connection, connectionProblem }) => connection.type === 'ssh' && connectionProblem === null);
+    const effective = await effectiveSettings(sshHosts, io);
+    const localSetting = (host, keyword) => effective.get(host)?.get(keyword) ?? null;
+    const hostWithoutUser = sshHosts.find(({ connection }) => connection.user === null);
+    const localUser = hostWithoutUser === undefined ? null : localSetting(hostWithoutUser, 'user');
+    const sshUser = chosenUser ?? localUser;
+    const all = [
+        ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
+        ...sshHosts.map((host) => loginOf(host, sshUser)),
+    ];
+    const logins = [
+        ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
+    ];
+    const warnings = [
+        ...warnOfLocalSettings(sshHosts, localSetting),
+        ...warnOfLocalConnections(hosts),
+        ...connectionProblems(hosts),
+        ...warnOfMissingUsers(logins),
+    ];
+    return { logins, sshUser, warnings };
+}
+function loginOf(target, sshUser) {
+    const connection = { ...target.connection, user: target.connection.user ?? sshUser };
+    const { host, port, user } = connection;
+    return { name: target.name, host, port, user, jumps: jumpsOf(target), connection };
+}
+function listJumpLogins(host, sshUser) {
+    return jumpsOf(host).map((hop, index, hops) => loginOf(parseHop(hop, hops.slice(0, index)), sshUser));
+}
+function warnOfLocalSettings(hosts, localSetting) {
+    const withoutUser = hosts.filter(({ connection }) => connection.user === null);
+    const localUsers = new Set(withoutUser.map((host) => localSetting(host, 'user')));
+    const hasLocalProxy = (host) => localSetting(host, 'proxyjump') !== null || localSetting(host, 'proxycommand') !== null;
+    const affectedHosts = {
+        ansible_user: localUsers.size > 1 ? withoutUser : [],
+        ansible_host: hosts.filter((host) => localSetting(host, 'hostname')?.toLowerCase() !== host.connection.host.toLowerCase()),
+        ansible_port: hosts.filter((host) => localSetting(host, 'port') !== String(host.connection.port)),
+        'ProxyJump in ansible_ssh_common_args': hosts.filter((host) => jumpsOf(host).length === 0 && hasLocalProxy(host)),
+    };
+    return Object.entries(affectedHosts)
+        .filter(([, affected]) => affected.length > 0)
+        .map(([variable, affected]) => `The workflow does not read the local settings that reach ${(0,lists/* formatList */.ki)((0,lists/* namesOf */.eZ)(affected))}. Set ${variable} in the inventory.`);
+}
+function warnOfLocalConnections(hosts) {
+    const names = (0,lists/* namesOf */.eZ)(hosts.filter(({ connection }) => connection.type === 'local'));
+    if (names.length === 0)
+        return [];
+    return [`In a workflow, ansible_connection: local means the runner itself. Use SSH for ${(0,lists/* formatList */.ki)(names)}.`];
+}
+function warnOfMissingUsers(logins) {
+    const hosts = new Set(logins.filter(({ user }) => user === null).map(({ host }) => host));
+    return [...hosts].map((host) => `The jump host ${host} has no user. Write it as USER@${host} in the inventory.`);
+}
+function connectionProblems(hosts) {
+    return (0,connection_warnings/* mergeByVariable */.E)(hosts.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map(problem/* withLocation */.w4);
+}
+function jumpsOf({ connection }) {
+    const value = connection.options.find(({ keyword }) => keyword === 'ProxyJump')?.value ?? 'none';
+    return value === 'none' ? [] : value.split(',');
+}
+function parseHop(hop, jumps) {
+    const [, user = null, address = hop] = /^(.*)@(.*)$/.exec(hop) ?? [];
+    const [, host = address, port] = /^\[(.*)\](?::(\d+))?$/.exec(address) ?? /^([^:]*):(\d+)$/.exec(address) ?? [];
+    const options = jumps.length === 0 ? [] : [{ keyword: 'ProxyJump', value: jumps.join() }];
+    const account = { host, port: Number(port ?? 22), hasExplicitPort: port !== undefined, user };
+    return { name: host, connection: { ...account, type: 'ssh', become: false, keyFile: null, options } };
+}
+async function effectiveSettings(hosts, { temp, logger, workstation }) {
+    const options = {
+        temp,
+        logger,
+        workstation,
+        privateKeys: [],
+        knownHosts: null,
+        sshUser: null,
+        useInventoryKeyFiles: false,
+    };
+    const directory = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)(temp, 'fleet-role-'));
+    const cwd = (0,external_node_path_.join)(directory, 'ssh');
+    const read = async ({ name, connection }) => {
+        const args = ['-G', ...(0,client/* sshArguments */.dP)(name, connection, options)];
+        const { stdout } = await (0,external_node_util_.promisify)(external_node_child_process_.execFile)('ssh', args, { cwd }).catch((error) => {
+            throw new errors/* UserError */.yo(`Cannot read the SSH settings for ${name}: ${error.stderr?.trim() || error.message}. Check the OpenSSH client and its configuration.`);
+        });
+        return new Map([...stdout.matchAll(/^(\w+) (.*)$/gm)].map(([, key = '', value = '']) => [key, value]));
+    };
+    const limit = (0,p_limit/* default */.A)(2 * (0,external_node_os_.availableParallelism)());
+    try {
+        (0,client/* writeSshFiles */.RO)(cwd, options);
+        return new Map(await limit.map(hosts, async (host) => [host, await read(host)]));
+    }
+    finally {
+        limit.clearQueue();
+        (0,external_node_fs_.rmSync)(directory, { recursive: true, force: true });
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/draft-workflow.js
+
+
+
+
+
+
+
+
+
+
+async function draftWorkflow(session, github, project, names, given) {
+    const { io, checkout, options, questions } = session;
+    const unwritable = [names.path, names.nightlyPath].find((path) => !checkout.isEditable(path));
+    if (unwritable !== undefined)
+        throw new errors/* UserError */.yo(`${unwritable} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`);
+    const before = checkout.read(names.path);
+    const earlier = choicesIn(before ?? '');
+    const chosen = withEarlierChoices(given, earlier);
+    const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
+    const access = await planAccess(hosts, io, chosen.sshUser ?? null);
+    const spec = await completeChoices(chosen, project, access, session, github, names.path);
+    if (!spec.requiresReview)
+        (0,print/* say */.cv)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
+            `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`);
+    const edit = { path: names.path, before, after: renderWorkflow(spec, names) };
+    const isEdited = before !== null &&
+        before !== edit.after &&
+        !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
+    if (isEdited && !options.overwrite) {
+        (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit));
+        if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
+            (0,print/* say */.cv)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
+            const kept = { ...spec, ...earlier };
+            if ((await (0,merge_effect/* findMergeEffect */.p)(project.files, project.inputs.inventory)) === 'none')
+                kept.network = 'terminal';
+            else if (kept.network === 'terminal')
+                kept.network = 'public';
+            return { project, names, access, spec: kept, text: before, isGenerated: false, edits: [] };
+        }
+    }
+    const edits = [...(before === edit.after ? [] : [edit]), ...draftNightly(project, spec, names)];
+    return { project, names, access, spec, text: edit.after, isGenerated: true, edits };
+}
+function draftNightly({ checkout }, { network }, names) {
+    const path = names.nightlyPath;
+    const exists = checkout.read(path) !== null;
+    if (network === 'terminal' && exists)
+        throw new errors/* UserError */.yo(`A workflow that only plans needs no key, and cannot check for drift. Run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init --remove')}", delete ${path}, and run this again.`);
+    return exists || network === 'terminal' ? [] : [{ path, before: null, after: renderNightly(names) }];
+}
+
+// EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
+var failures = __webpack_require__(80599);
+// EXTERNAL MODULE: ./lib/hosts/ssh/process.js
+var ssh_process = __webpack_require__(70823);
+;// CONCATENATED MODULE: ./lib/cli/init/github-cli.js
+
+
+
+const TIMEOUT_SECONDS = 60;
+const NOT_LOGGED_IN = 4;
+class GitHubRepository {
+    server;
+    name;
+    isPrivate;
+    isInOrganization;
+    constructor(server, details) {
+        this.server = server;
+        this.name = details.full_name;
+        this.isPrivate = details.private;
+        this.isInOrganization = details.owner?.type === 'Organization';
+    }
+    static async open(checkout) {
+        const origin = locateOrigin(checkout);
+        const path = `repos/${origin.name}`;
+        const [details] = await api(origin.server, path).catch(ignoreStatus([404], []));
+        if (details?.permissions?.push)
+            return new GitHubRepository(origin.server, details);
+        throw new errors/* UserError */.yo(`Your gh login cannot write to ${origin.name}. Ask for write access, or change the account with "gh auth login".`);
+    }
+    list(path, key = '') {
+        return api(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
+    }
+    async send(method, path, body) {
+        const flags = ['--method', method, ...(body === undefined ? [] : ['--input', '-'])];
+        const [response] = await api(this.server, `repos/${this.name}/${path}`, flags, '.', JSON.stringify(body));
+        return response;
+    }
+    async setSecret(name, value, environment) {
+        const scope = environment === null ? [] : [`--env=${environment}`];
+        await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
+    }
+    async lacksAction(action) {
+        if (this.server !== 'github.com')
+            return false;
+        const [path = '', ref] = action.split('@');
+        const commit = `repos/${path.split('/', 2).join('/')}/commits/${ref}`;
+        return api(this.server, commit, [], '.sha').then(() => false, ignoreStatus([404, 409, 422], true));
+    }
+    async hasRunner(wanted) {
+        const runners = await this.list('actions/runners', 'runners').catch(ignoreStatus([403, 404], []));
+        const hasLabels = ({ labels }) => wanted.every((label) => labels.some(({ name }) => name.toLowerCase() === label.toLowerCase()));
+        return runners.some((runner) => runner.status === 'online' && hasLabels(runner));
+    }
+}
+function locateOrigin(checkout) {
+    const parts = checkout.originName()?.split('/');
+    if (parts === undefined)
+        throw new errors/* UserError */.yo('This clone has no remote origin on GitHub. Add one, and push to it.');
+    return { server: parts.at(-3) ?? 'github.com', name: parts.slice(-2).join('/') };
+}
+function ignoreStatus(statuses, fallback) {
+    return (error) => {
+        if (statuses.some((status) => error.message.includes(`HTTP ${status}`)))
+            return fallback;
+        throw error;
+    };
+}
+async function api(server, path, flags = [], select = '.', body = '') {
+    const output = await gh(server, ['api', path, '--hostname', server, ...flags, '--jq', `${select} | @json`], body);
+    return output.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+}
+async function gh(server, args, input) {
+    const { code, stdout, stderr, timedOut } = await (0,ssh_process/* execute */.g)(['gh', ...args], {
+        input: Buffer.from(input),
+        seconds: TIMEOUT_SECONDS,
+        signal: new AbortController().signal,
+        cwd: undefined,
+        inheritsEnvironment: true,
+    });
+    if (code === 0)
+        return stdout;
+    const logIn = server === 'github.com' ? '"gh auth login"' : `"gh auth login --hostname ${server}"`;
+    if (code === null && !timedOut)
+        throw new errors/* UserError */.yo(`The GitHub CLI gh could not be run. Install it from https://cli.github.com, and run ${logIn}.`);
+    if (code === NOT_LOGGED_IN || stderr.includes('HTTP 401'))
+        throw new errors/* UserError */.yo(`gh is not logged in. Run ${logIn}.`);
+    const fix = stderr.includes('HTTP 403') ? "Check the permissions of gh's token, and run" : 'Run';
+    const cause = timedOut ? 'GitHub did not answer' : (0,failures/* oneLine */.TN)(stderr).replace(/^gh: |\.$/g, '');
+    throw new errors/* UserError */.yo(`"gh ${args.slice(0, 2).join(' ')}" failed: ${cause}. ${fix} this again.`);
+}
+
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
 ;// CONCATENATED MODULE: ./lib/cli/init/ssh-grant.js
@@ -1018,13 +1419,10 @@ function headscalePolicySteps(project, logins, base) {
         ? "Add this to the group_vars of the cluster's group"
         : `Merge these entries into ${POLICY} (${(0,problem/* locationOf */.hD)(policy)})`;
     const step = [
-        `Let the runner reach the hosts. ${edit}, commit and push it, and run your playbook.${narrowingAdvice}`,
+        `Let the runner reach the hosts. ${edit}, push that to ${base} as a separate commit, and run your playbook. Leave init's variables out of that run: until they are applied, it could recreate containers without a drain.${narrowingAdvice}`,
         ...(policy === undefined ? wholePolicy(grant) : entries),
     ];
-    if (base === null)
-        return [step];
-    const switchToBase = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;
-    return [[switchToBase, `git switch ${(0,shlex/* quote */.hD)(base)}`], step];
+    return [step];
 }
 function wholePolicy(grant) {
     const tag = `${fleet_variables/* PREFIX */.H3}mesh_tag`;
@@ -1042,58 +1440,58 @@ function wholePolicy(grant) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/cli/paths.js
-var paths = __webpack_require__(79866);
-;// CONCATENATED MODULE: ./lib/cli/init/key-commands.js
+;// CONCATENATED MODULE: ./lib/cli/init/sops-steps.js
 
 
-function keyCommands(repository, { name, suffix }, logins, options) {
-    const key = `~/.ssh/${name}-${repository.replace(/[^\w.-]/g, '_')}`;
-    const knownHosts = `${key}.known_hosts`;
-    const configOptions = sshConfigOptions(options['ssh-config']);
-    const copies = logins.map((login) => copyKeyCommand(key, login, configOptions));
-    const routes = [...Map.groupBy(logins, ({ port, jumps }) => `${port} ${jumps}`).values()];
-    const scans = routes.map((route, index) => `${scanCommand(route, configOptions)} ${index === 0 ? '>' : '>>'} ${knownHosts}`);
-    return {
-        authorise: [
-            'mkdir -p -m 700 ~/.ssh',
-            `test -f ${key} || ssh-keygen -q -t ed25519 -N '' -C fleet-role -f ${key}`,
-            ...new Set(copies),
-        ],
-        scan: [...scans, `ssh-keygen -l -f ${knownHosts}`],
-        store: [
-            `gh secret set FLEET_SSH_KEY${suffix} < ${key}`,
-            `gh variable set FLEET_KNOWN_HOSTS${suffix} < ${knownHosts}`,
-        ],
-    };
-}
-function copyKeyCommand(key, login, configOptions) {
-    const { host, port, user, jumps, keyFile } = login;
-    const words = [...configOptions, ...jumpOptions(jumps)];
-    if (keyFile !== null && /^[\w~./-]+$/.test(keyFile))
-        words.push('-o', `IdentityFile=${keyFile}`);
-    words.push(...portOptions(port), user === null ? host : `${user}@${host}`);
-    return `ssh-copy-id -f -i ${key}.pub ${(0,shlex/* join */.fj)(words)}`;
-}
-function scanCommand(logins, configOptions) {
-    const { port, jumps } = logins[0];
-    const hosts = new Set(logins.map(({ host }) => host));
-    const scan = (0,shlex/* join */.fj)(['ssh-keyscan', ...portOptions(port), ...hosts]);
-    const lastJump = jumps.at(-1);
-    if (lastJump === undefined)
-        return scan;
-    return (0,shlex/* join */.fj)(['ssh', '-n', ...configOptions, ...jumpOptions(jumps.slice(0, -1)), `ssh://${lastJump}`, scan]);
-}
-function sshConfigOptions(config) {
-    if (config === undefined)
+
+function sopsSteps({ project, spec, names, text }) {
+    const { sops } = project;
+    if (!text.includes(SOPS_SECRET + names.suffix)) {
+        const needsKey = spec.network === 'terminal' ? sops.plans : sops.connects;
+        const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
+        return needsKey && !/sops/i.test(text) ? [[advice]] : [];
+    }
+    if (sops.files.length === 0 || sharedRecipients(project).length > 0)
         return [];
-    return ['-F', config === 'none' ? config : (0,paths/* absolutePath */.Hi)(config)];
+    const paths = sops.files.map(({ file }) => file);
+    return [
+        [
+            `No single age key opens ${(0,lists/* formatList */.ki)(paths)}. Create one with age-keygen, add its public key to .sops.yaml, and run the following. Merge the result into ${spec.branch} first, as a separate commit, because a plan also reads its base:`,
+            ...paths.map((path) => (0,shlex/* join */.fj)(['sops', 'updatekeys', '--yes', `./${path}`])),
+        ],
+    ];
 }
-function jumpOptions(jumps) {
-    return jumps.length === 0 ? [] : ['-o', `ProxyJump=${jumps.join(',')}`];
+function ageKeyStep(project) {
+    return [
+        `The workflow needs the age key for ${sharedRecipients(project).join(' or ') || 'your SOPS files'}: the line that starts with AGE-SECRET-KEY-. It can then read every file that this key decrypts.`,
+    ];
 }
-function portOptions(port) {
-    return port === 22 ? [] : ['-p', String(port)];
+function sharedRecipients({ sops }) {
+    const [first = [], ...others] = sops.files.map(ageRecipients);
+    return first.filter((recipient) => others.every((each) => each.includes(recipient)));
+}
+function ageRecipients({ text }) {
+    return [...new Set(text.match(/(?<=recipient"?: *"?)age1[a-z\d]{58}\b/g))];
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/credentials.js
+
+
+
+
+function listCredentials(project, { suffix }, settings) {
+    const oauthClient = [
+        `In Tailscale, create an OAuth client with ${RUNNER_TAG} and the writable auth_keys scope.`,
+    ];
+    return [
+        { name: PASSWORD_SECRETS['vault-password'] + suffix, prompt: 'Vault password', value: settings.vaultPassword },
+        { name: PASSWORD_SECRETS['become-password'] + suffix, prompt: 'sudo password', value: settings.becomePassword },
+        { name: SOPS_SECRET + suffix, prompt: 'Age key', source: ageKeyStep(project) },
+        { name: 'TS_OAUTH_CLIENT_ID', prompt: 'OAuth client ID', source: oauthClient },
+        { name: 'TS_OAUTH_SECRET', prompt: 'OAuth client secret' },
+        { name: `HEADSCALE_URL${suffix}`, prompt: "Headscale's URL", isVariable: true },
+        { name: `HEADSCALE_AUTHKEY${suffix}`, prompt: 'Headscale key', source: headscaleKeyStep(project) },
+    ];
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/network-steps.js
@@ -1101,40 +1499,40 @@ function portOptions(port) {
 
 
 
-function networkSteps(project, { network, loginServer, runsOn }, { suffix }, logins) {
-    switch (network) {
-        case 'tailscale':
-            return [
-                ...ownRunnerSteps(runsOn),
-                grantStep(logins),
-                [
-                    `Create an OAuth client with ${RUNNER_TAG} and the writable auth_keys scope. Enter its ID:`,
-                    'gh secret set TS_OAUTH_CLIENT_ID',
-                ],
-                ['Enter the client secret:', 'gh secret set TS_OAUTH_SECRET'],
-            ];
-        case 'headscale':
-            return [
-                ...ownRunnerSteps(runsOn),
-                ...(loginServer ? [] : [["Enter Headscale's URL:", `gh variable set HEADSCALE_URL${suffix}`]]),
-                headscaleKeyStep(project),
-                ['Back on this machine, enter that key:', `gh secret set HEADSCALE_AUTHKEY${suffix}`],
-            ];
-        case 'self-hosted':
-            return [registrationStep(runsOn)];
-        case 'public':
-            return [];
-    }
+function routeDoubts({ project, spec, access, text }, isPrivate) {
+    const { network, runsOn = HOSTED, branch } = spec;
+    if (network === 'self-hosted' && !isPrivate)
+        return [
+            [
+                "This repository is public, so anyone's pull request can target the runner that gets the key. Choose another route with --network.",
+            ],
+        ];
+    if (!joinsMesh(text))
+        return [];
+    const steps = [];
+    if (!isHosted(runsOn))
+        steps.push([
+            `Each job logs the runner's machine in to the mesh and out again. If ${runsOn} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`,
+        ]);
+    if (network === 'headscale' && findHeadscaleBootstrap(project))
+        steps.push(...headscalePolicySteps(project, access.logins, branch));
+    return steps;
+}
+function policySteps({ project, spec, access, text }) {
+    if (!joinsMesh(text))
+        return [];
+    if (spec.network === 'tailscale')
+        return [grantStep(access.logins)];
+    const isExternal = spec.network === 'headscale' && !findHeadscaleBootstrap(project);
+    return isExternal ? headscalePolicySteps(project, access.logins, spec.branch) : [];
+}
+function joinsMesh(workflow) {
+    return workflow.includes('tailscale/github-action');
 }
 function registrationStep(labels) {
-    const runner = labels === undefined ? 'a self-hosted runner' : `a runner labelled ${(0,lists/* formatList */.ki)(labels)}`;
     return [
-        `Register ${runner} under Settings > Actions > Runners, for this repository only. It must reach the hosts, and may be on one of them, but not in a pod of this cluster. In a public repository, run init with --network tailscale or headscale instead.`,
+        `The workflow needs a runner labelled ${(0,lists/* formatList */.ki)(labels)}. If it has none, an administrator registers one under the repository's Settings > Actions > Runners, and adds "--labels ${labels}" to config.sh. It must reach the hosts, and may be on one of them, but not in a pod of this cluster.`,
     ];
-}
-function ownRunnerSteps(labels = HOSTED) {
-    const text = `Each job logs the runner's machine in to the mesh and out again. If ${labels} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`;
-    return isHosted(labels) ? [] : [[text]];
 }
 function grantStep(logins) {
     const { grant, names } = sshGrant(logins, 'tag:HOSTS');
@@ -1146,10 +1544,78 @@ function grantStep(logins) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
-;// CONCATENATED MODULE: ./lib/cli/init/security-steps.js
+;// CONCATENATED MODULE: ./lib/cli/init/secret-store.js
 
+function keyNames({ suffix }) {
+    return {
+        privateKey: `FLEET_SSH_KEY${suffix}`,
+        publicKey: `FLEET_SSH_PUBLIC_KEY${suffix}`,
+        knownHosts: `FLEET_KNOWN_HOSTS${suffix}`,
+    };
+}
+function reads(workflow, name) {
+    return new RegExp(`\\b(?:secrets|vars)\\.${name}\\b`, 'i').test(workflow);
+}
+const SECRETS = 'actions/secrets';
+const VARIABLES = 'actions/variables';
+const ORGANIZATION_SECRETS = 'actions/organization-secrets';
+class SecretStore {
+    environment;
+    #github;
+    #otherJobs;
+    #lists = new Map();
+    constructor(github, workflow, names) {
+        const jobs = Object.values((0,dist/* parseDocument */.Tp)(workflow).toJS()?.jobs ?? {});
+        const environment = jobs.find((job) => reads(JSON.stringify(job), keyNames(names).privateKey))?.environment;
+        this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
+        this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
+        this.#github = github;
+    }
+    async load() {
+        const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
+        if (this.#github.isInOrganization)
+            paths.add(ORGANIZATION_SECRETS);
+        for (const path of paths)
+            this.#lists.set(path, await this.#github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
+        return this;
+    }
+    get updatedAt() {
+        return Math.max(0, ...[...this.#lists.values()].flat().map((entry) => Date.parse(entry.updated_at)));
+    }
+    variable(name) {
+        return this.#find(VARIABLES, name)?.value?.trim();
+    }
+    hasSecret(name) {
+        return [secretsPath(this.#environmentFor(name)), ORGANIZATION_SECRETS].some((path) => this.#find(path, name));
+    }
+    pathsOf(name) {
+        const lists = [...this.#lists.keys()].filter((path) => path !== ORGANIZATION_SECRETS && this.#find(path, name));
+        return lists.map((path) => `${path}/${name}`);
+    }
+    setSecret(name, value) {
+        return this.#github.setSecret(name, value, this.#environmentFor(name));
+    }
+    setVariable(name, value) {
+        if (this.variable(name) === undefined)
+            return this.#github.send('POST', VARIABLES, { name, value });
+        return this.#github.send('PATCH', `${VARIABLES}/${name}`, { value });
+    }
+    async delete(name) {
+        for (const path of this.pathsOf(name))
+            await this.#github.send('DELETE', path);
+    }
+    #environmentFor(name) {
+        return reads(this.#otherJobs, name) ? null : this.environment;
+    }
+    #find(path, name) {
+        return this.#lists.get(path)?.find((entry) => entry.name === name);
+    }
+}
+function secretsPath(environment) {
+    return environment === null ? SECRETS : `environments/${encodeURIComponent(environment)}/secrets`;
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/security-steps.js
 
 
 
@@ -1166,60 +1632,9 @@ function pinSteps(workflow, path) {
         return [];
     return [
         [
-            `In ${path}, pin ${listAll(movable)} to a full commit SHA. Anyone who can move a tag or a branch can read the job's secrets.`,
+            `In ${path}, pin ${(0,lists/* formatList */.ki)([...movable], movable.size)} to a full commit SHA. Anyone who can move a tag or a branch can read the job's secrets.`,
         ],
     ];
-}
-function protectionSteps(workflow, branch) {
-    const document = (0,dist/* parseDocument */.Tp)(workflow);
-    const secretsOf = (job) => new Set(String(document.getIn(['jobs', job])).match(/(?<=\bsecrets\.)(?!GITHUB_TOKEN\b)\w+/g));
-    const hostsSecrets = secretsOf('hosts');
-    const planSecrets = secretsOf('plan');
-    if (hostsSecrets.size === 0 || document.hasIn(['jobs', 'hosts', 'environment']))
-        return [];
-    const exception = planSecrets.size === 0
-        ? ''
-        : ` The plan job needs ${listAll(planSecrets)} on other branches too. First store roles and addresses unencrypted, and remove ${listAll(planSecrets)} from that job.`;
-    return [
-        [
-            `Anyone with write access can read ${listAll(hostsSecrets)}. If your GitHub plan has environments, move every such secret into one that only ${branch} may use.${exception} See ${(0,manual/* manualLink */.RV)('docs/github.md#protect-the-ssh-key')}.`,
-        ],
-    ];
-}
-function listAll(names) {
-    return (0,lists/* formatList */.ki)([...names], names.size);
-}
-
-;// CONCATENATED MODULE: ./lib/cli/init/sops-steps.js
-
-
-
-function sopsSteps({ sops, checkout }, { sopsJobs, branch }, names) {
-    const secret = SOPS_SECRET + names.suffix;
-    const workflow = checkout.read(names.path) ?? '';
-    if (sopsJobs.length === 0 || !workflow.includes(secret)) {
-        const text = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
-        return sops.connects && !/sops/i.test(workflow) ? [[text]] : [];
-    }
-    const store = (key) => [
-        `Enter ${key}: the line that starts with AGE-SECRET-KEY-. The workflow can then read every file that this key decrypts:`,
-        `gh secret set ${secret}`,
-    ];
-    const [first = [], ...others] = sops.files.map(ageRecipients);
-    const shared = first.filter((recipient) => others.every((each) => each.includes(recipient)));
-    if (shared.length > 0)
-        return [store(`the age key for ${shared.join(' or ')}`)];
-    const paths = sops.files.map(({ file }) => file);
-    return [
-        [
-            `No single age key opens ${(0,lists/* formatList */.ki)(paths)}. Create one with age-keygen, add its public key to .sops.yaml, and run the following. Merge the result into ${branch} first, as a separate commit, because a plan also reads its base:`,
-            ...paths.map((path) => (0,shlex/* join */.fj)(['sops', 'updatekeys', '--yes', `./${path}`])),
-        ],
-        store('that age key'),
-    ];
-}
-function ageRecipients({ text }) {
-    return [...new Set(text.match(/(?<=recipient"?: *"?)age1[a-z\d]{58}\b/g))];
 }
 
 // EXTERNAL MODULE: ./lib/cli/given-options.js
@@ -1250,7 +1665,7 @@ function terminalSteps(project, paths, options) {
     const apply = applyCommand(project, options);
     steps.push([`${purpose}. This asks first${effect}`, apply]);
     steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
-    return numbered(steps);
+    return stepBlocks(steps);
 }
 function applyCommand({ inputs, checkout }, options) {
     const words = ['fleet-role', 'apply'];
@@ -1286,46 +1701,86 @@ function applyCommand({ inputs, checkout }, options) {
 
 
 
-function nextSteps(project, spec, names, access, paths, options) {
-    const { checkout } = project;
-    const repository = checkout.originName();
-    const workflow = checkout.read(names.path) ?? '';
-    const steps = access.warnings.map((warning) => [`${warning} Then run init again.`]);
+
+function listDoubts(workflow, options, isPrivate = true) {
+    const { project, spec, access } = workflow;
+    const steps = [...otherRemoteSteps(project, spec), ...sopsSteps(workflow)];
+    if (spec.network === 'terminal')
+        return steps;
+    for (const warning of access.warnings)
+        steps.push([`${warning} Then run init again.`]);
     if (!('ssh-user' in options))
         steps.push(...assumedUserSteps(project, spec));
-    steps.push(...otherRemoteSteps(project, spec, repository), ...directorySteps(project), actionStep(spec, names), ...pinSteps(workflow, names.path), ...sopsSteps(project, spec, names), ...composeFileSteps(project));
-    const connecting = accessSteps(project, spec, names, access, options);
-    if (connecting.length > 0 && checkout.git('ls-tree', spec.branch, '--', names.path)) {
-        const thisStep = steps.length + 1;
-        const stepAfterConnecting = thisStep + connecting.length + 1;
-        steps.push([
-            `The workflow is on ${spec.branch} already. If it reaches the hosts, go on to step ${stepAfterConnecting}.`,
-        ]);
-    }
-    const rollOut = rolloutCommand(project, spec, names, applyCommand(project, options));
-    steps.push(...connecting, ...mergeSteps(project, spec, names, access, paths), ...rolloutSteps(project, "After the merge's apply and before", rollOut), ...protectionSteps(workflow, spec.branch));
-    return numbered(steps.map(([text, ...lines]) => [text, ...lines.map((line) => forRepository(line, repository))]));
+    return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
-function otherRemoteSteps({ checkout }, { branch }, repository) {
+function stepsAfterFiles({ options, settings }, workflow, paths) {
+    const { project, spec, names, text, isGenerated } = workflow;
+    const commit = planCommit(project, paths, 'The workflow');
+    const steps = [
+        ...listDoubts(workflow, options),
+        ...actionSteps(workflow),
+        ...pinSteps(text, names.path),
+        ...composeFileSteps(project),
+        ...commit.checks,
+        ...policySteps(workflow),
+    ];
+    if (isGenerated && spec.network === 'self-hosted')
+        steps.push(registrationStep(spec.runsOn ?? defaultLabels(spec.network)));
+    const known = [...Object.values(keyNames(names)), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names, settings))];
+    const needed = known.filter((name) => reads(text, name));
+    if (needed.length > 0) {
+        const finish = [
+            `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
+            (0,option_names/* withGivenOptions */.Gw)('fleet-role init'),
+        ];
+        return [...steps, ...switchSteps(project), finish];
+    }
+    if (commit.commands.length > 0)
+        steps.push(...directorySteps(project), ['Commit the files, and open a pull request:', ...commit.commands]);
+    return [...steps, ...mergeSteps(workflow, options, 'the pull request')];
+}
+function mergeSteps({ project, spec }, options, pullRequest, isAdoption = false) {
+    const pull = `git switch ${(0,shlex/* quote */.hD)(spec.branch)} && git pull`;
+    const apply = applyCommand(project, options);
+    const rollout = rolloutSteps(project, 'After that apply and before', `${pull} && ${apply} --rollout all`);
+    const adopts = isAdoption && describeSwitches(project) === null;
+    const effect = `${adopts ? 'adopts the cluster with its current roles' : 'brings these settings to the hosts'}.${adoptionRestarts(project)}`;
+    const merge = spec.network === 'terminal'
+        ? [...directorySteps(project), [`Merge ${pullRequest}, and then pull and apply. That ${effect}`, pull, apply]]
+        : [[`Merge ${pullRequest} when you are ready. Its apply ${effect}`]];
+    return [...switchSteps(project), ...merge, ...rollout];
+}
+function switchSteps(project) {
+    const switches = describeSwitches(project);
+    const leftOff = clustersLeftOff(project);
+    const steps = [];
+    if (switches !== null)
+        steps.push([`To adopt the cluster, set ${switches} to true.`]);
+    if (leftOff.length > 0)
+        steps.push([`To adopt ${(0,lists/* formatList */.ki)(leftOff)} too, set ${fleet_variables/* ENABLED */.ez} to true for those hosts.`]);
+    return steps;
+}
+function otherRemoteSteps({ checkout }, { branch }) {
     const remote = checkout.git('config', '--get', `branch.${branch}.remote`) ?? 'origin';
     if (remote === 'origin')
         return [];
-    const text = `The commands below use the remote origin (${repository ?? 'not on GitHub'}), but ${branch} tracks ${remote}. If origin is not your own repository, rename your remotes so that it is, and run init again.`;
+    const text = `init uses the remote origin (${checkout.originName() ?? 'not on GitHub'}), but ${branch} tracks ${remote}. If origin is not your own repository, rename your remotes so that it is, and run init again.`;
     return [[text]];
 }
-function actionStep({ action }, { path }) {
-    const allowAccess = (repository) => `If ${repository} is private, allow access under its Settings > Actions > General > Access. Only its owner's private repositories can then use it.`;
-    if (action === PLACEHOLDER_ACTION) {
-        return [
-            `Replace ${PLACEHOLDER_ACTION} in ${path} with fleet-role's repository on GitHub and the full SHA of any commit that has been pushed there, or run init again with --action. ${allowAccess('that repository')}`,
-        ];
-    }
-    const [repository = '', ref = ''] = action.split('@');
-    if (!isUnpushed(repository, ref))
-        return [allowAccess(repository)];
-    return [
-        `Push commit ${ref.slice(0, 12)} to ${repository}, or run init again with --action and any pushed commit. The workflow uses that commit, but your clone of fleet-role shows it on no branch of origin. ${allowAccess(repository)}`,
-    ];
+function actionAccessAdvice({ action }) {
+    const repository = action === PLACEHOLDER_ACTION ? 'that repository' : action.split('@')[0];
+    return `If ${repository} is private, allow access under its Settings > Actions > General > Access. Only its owner's private repositories can then use it.`;
+}
+function actionSteps({ spec, names, text }) {
+    if (!text.includes(spec.action))
+        return [];
+    const [repository = '', ref = ''] = spec.action.split('@');
+    let fix = '';
+    if (spec.action === PLACEHOLDER_ACTION)
+        fix = `Replace ${PLACEHOLDER_ACTION} in ${names.path} with fleet-role's repository on GitHub and the full SHA of any commit that has been pushed there, or run init again with --action. `;
+    else if (isUnpushed(repository, ref))
+        fix = `Push commit ${ref.slice(0, 12)} to ${repository}, or run init again with --action and any pushed commit. The workflow uses that commit, but your clone of fleet-role shows it on no branch of origin. `;
+    return [[fix + actionAccessAdvice(spec)]];
 }
 function assumedUserSteps({ inventory }, { sshUser }) {
     const fixes = [];
@@ -1336,323 +1791,6 @@ function assumedUserSteps({ inventory }, { sshUser }) {
     if (sshUser === null || fixes.length === 0)
         return [];
     return [[`The SSH user ${sshUser} is assumed. ${fixes.join(' ')}`]];
-}
-function forRepository(command, repository) {
-    return repository === null ? command : command.replace(/^gh .*?(?= <|$)/, (words) => `${words} --repo ${repository}`);
-}
-function accessSteps(project, spec, names, { logins }, options) {
-    const steps = [];
-    if (logins.length > 0) {
-        const keys = keyCommands((0,external_node_path_.basename)(project.checkout.root), names, logins, options);
-        steps.push(['Create a key for the workflow and authorise it on the hosts:', ...keys.authorise], ['Collect the host keys. Check that every host is listed, with its true fingerprint:', ...keys.scan], [
-            'Store the private key and the host keys on GitHub. Anyone with write access to the repository can then use the private key:',
-            ...keys.store,
-        ]);
-    }
-    for (const name of spec.passwords)
-        steps.push([`Enter the ${name.replace('-', ' ')}:`, `gh secret set ${PASSWORD_SECRETS[name]}${names.suffix}`]);
-    return [...steps, ...networkSteps(project, spec, names, logins)];
-}
-function mergeSteps(project, { branch, network }, names, { logins }, paths) {
-    const { checks, commands } = planCommit(project, paths, 'The workflow');
-    const currentBranch = project.checkout.currentBranch() ?? branch;
-    const needsNewBranch = currentBranch === branch && commands.length > 0;
-    const head = needsNewBranch ? unusedBranch(project) : currentBranch;
-    const hasPullRequest = head !== branch;
-    const steps = [...checks];
-    if (hasPullRequest) {
-        const lines = [...commands, 'git push -u origin HEAD', `gh pr create --fill --base ${(0,shlex/* quote */.hD)(branch)}`];
-        if (needsNewBranch)
-            lines.unshift(`git switch -c ${head}`);
-        steps.push(['Open a pull request:', ...lines]);
-    }
-    if (network === 'headscale')
-        steps.push(...headscalePolicySteps(project, logins, hasPullRequest ? branch : null));
-    steps.push([
-        `${hasPullRequest ? "Once the pull request's plan has run, test" : 'Test'} the runner's access. The result is in the Actions tab:`,
-        `gh workflow run ${(0,external_node_path_.basename)(names.path)} --ref ${(0,shlex/* quote */.hD)(head)} -f mode=status`,
-    ]);
-    return [...steps, ...adoptionSteps(project, hasPullRequest)];
-}
-function adoptionSteps(project, hasPullRequest) {
-    const switches = describeSwitches(project);
-    const leftOff = clustersLeftOff(project);
-    const steps = [];
-    if (switches !== null)
-        steps.push([`To adopt the cluster, set ${switches} to true, and merge.`]);
-    if (leftOff.length > 0)
-        steps.push([`Merge. To adopt ${(0,lists/* formatList */.ki)(leftOff)} too, set ${fleet_variables/* ENABLED */.ez} to true for those hosts.`]);
-    if (steps.length === 0 && hasPullRequest)
-        steps.push([
-            `Merge the pull request. Its apply adopts the cluster with its current roles.${adoptionRestarts(project)}`,
-        ]);
-    return steps;
-}
-function rolloutCommand({ checkout }, { branch }, names, apply) {
-    const coversAgents = checkout.read(names.path)?.includes("inputs.rollout && 'all'") === true;
-    return coversAgents
-        ? `gh workflow run ${(0,external_node_path_.basename)(names.path)} --ref ${(0,shlex/* quote */.hD)(branch)} -f mode=apply -f rollout=true`
-        : `git switch ${(0,shlex/* quote */.hD)(branch)} && git pull && ${apply} --rollout all`;
-}
-function unusedBranch({ checkout }) {
-    for (let attempt = 1;; attempt++) {
-        const name = `fleet-role-init${attempt === 1 ? '' : `-${attempt}`}`;
-        if (!checkout.git('branch', '--all', '--list', name, `origin/${name}`))
-            return name;
-    }
-}
-
-;// CONCATENATED MODULE: ./lib/cli/init/apply-method.js
-
-
-
-
-
-
-
-
-
-
-function applyFromTerminal({ options }, project) {
-    return { workflowEdit: null, nextSteps: (paths) => terminalSteps(project, paths, options) };
-}
-async function applyThroughWorkflow(session, project, names, given) {
-    const { options, settings, io, questions, checkout } = session;
-    const readChoicesOnDisk = () => choicesIn(checkout.read(names.path) ?? '');
-    const chosen = withEarlierChoices(given, readChoicesOnDisk());
-    const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
-    const access = await planAccess(hosts, io, chosen.sshUser ?? null);
-    const spec = await completeChoices(chosen, project, access, settings, questions, names.path);
-    if (!spec.requiresReview)
-        (0,print/* say */.cv)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
-            `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`);
-    return {
-        workflowEdit: await planWorkflowEdit(session, project, spec, names),
-        nextSteps(paths) {
-            const actual = { ...spec, ...readChoicesOnDisk() };
-            return nextSteps(project, actual, names, access, [names.path, ...paths], options);
-        },
-    };
-}
-async function planWorkflowEdit({ checkout, options, questions }, project, spec, names) {
-    if (!checkout.isEditable(names.path))
-        throw new errors/* UserError */.yo(`${names.path} is ignored by git, or its path is not a regular one. Correct .gitignore or remove the link.`);
-    const edit = { path: names.path, before: checkout.read(names.path), after: renderWorkflow(spec, names) };
-    if (edit.before === edit.after)
-        return null;
-    (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit));
-    const isOurs = edit.before === null || isGenerated(edit.before, withEarlierSelection(spec, edit.before, project, names), names);
-    if (isOurs || options.overwrite || (await questions?.confirm(`Replace your ${names.path}?`, false)))
-        return edit;
-    (0,print/* say */.cv)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
-    return null;
-}
-
-// EXTERNAL MODULE: ./lib/commands/shared/confidential-output.js
-var confidential_output = __webpack_require__(47142);
-// EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
-var shared_context = __webpack_require__(20354);
-// EXTERNAL MODULE: ./lib/commands/shared/progress.js + 1 modules
-var shared_progress = __webpack_require__(26716);
-// EXTERNAL MODULE: ./lib/commands/status.js
-var commands_status = __webpack_require__(16558);
-// EXTERNAL MODULE: ./lib/github/events.js
-var events = __webpack_require__(76322);
-// EXTERNAL MODULE: ./lib/github/logger.js
-var logger = __webpack_require__(16067);
-// EXTERNAL MODULE: ./lib/report/document.js + 2 modules
-var report_document = __webpack_require__(4173);
-// EXTERNAL MODULE: ./lib/report/formats/terminal.js + 1 modules
-var terminal = __webpack_require__(40254);
-// EXTERNAL MODULE: ./lib/report/sections/topology.js
-var topology = __webpack_require__(5690);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/ignored-files.js
-var ignored_files = __webpack_require__(48781);
-// EXTERNAL MODULE: ./lib/cli/live-progress.js
-var live_progress = __webpack_require__(28256);
-;// CONCATENATED MODULE: ./lib/cli/init/compare-with-cluster.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-async function offerComparison(session, project, pendingEdit, offeredAddress) {
-    if (!(await wantsComparison(session))) {
-        (0,print/* say */.cv)('The hosts were not contacted. To check them, add --observe.');
-        await warnAboutEditedRoles(session, project);
-        return null;
-    }
-    const settings = { ...session.settings, inventory: project.inputs.inventory };
-    let { repository } = session;
-    if (pendingEdit !== null)
-        repository = (0,workspace/* withWorkTree */.yU)(repository, (0,ignored_files/* withFile */.D4)(project.files, pendingEdit.path, pendingEdit.after));
-    return cancelOnInterrupt(async (signal) => {
-        const context = await (0,shared_context/* createContext */.q6)(settings, (0,events/* localRun */.p)(settings), { ...session.io, signal }, repository);
-        return compareWithCluster(context, offeredAddress);
-    });
-}
-async function warnAboutEditedRoles({ repository }, project) {
-    if (project.inventory.defines(fleet_variables/* PINS */.$x))
-        return;
-    const { fleet } = await (0,read_fleet/* readFleet */.p)(await repository.files(project.files.commit), project.inputs, null);
-    const committed = new Map((0,fleet_fleet/* allHosts */.FD)(fleet).map(({ name, role }) => [name, role]));
-    const edited = (0,fleet_fleet/* allHosts */.FD)(project.fleet).filter(({ name, role }) => (committed.get(name) ?? role) !== role);
-    if (edited.length === 0)
-        return;
-    (0,print/* say */.cv)(`Warning: an uncommitted edit changes the role of ${(0,lists/* listOf */.c3)(edited)}. An adoption needs the roles that run now, so undo a planned move before you commit.`);
-}
-async function wantsComparison({ options, settings, questions }) {
-    if ('observe' in options)
-        return settings.observe;
-    if (questions === null)
-        return false;
-    return questions.confirm('Log in to the hosts to check this? Nothing is changed.', true);
-}
-async function cancelOnInterrupt(work) {
-    const cancel = new AbortController();
-    const abort = () => cancel.abort();
-    for (const signal of shared_io/* INTERRUPTS */.P)
-        process.on(signal, abort);
-    try {
-        return await work(cancel.signal);
-    }
-    finally {
-        for (const signal of shared_io/* INTERRUPTS */.P)
-            process.off(signal, abort);
-    }
-}
-async function compareWithCluster(context, offeredAddress) {
-    const progress = new shared_progress/* Progress */.k((0,live_progress/* phaseView */.T)(context.io.logger), context.settings);
-    const io = { ...context.io, during: (...args) => progress.during(...args) };
-    const assessments = [];
-    const report = await (0,confidential_output/* withConfidentialOutput */.G)({ ...context, io }, (hiding) => (0,commands_status/* status */.h)(hiding, (each) => assessments.push(each)));
-    (0,print/* print */.yy)((0,terminal/* toTerminal */.y)((0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report)), (0,logger/* terminalOptions */.Z8)()));
-    if (report.status?.healthy !== true) {
-        throw new errors/* UserError */.yo('The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.');
-    }
-    const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
-    const joinUrls = [];
-    for (const { input, observed } of assessments) {
-        const { cluster } = input.desired;
-        const datastore = report.status.clusters.find(({ name }) => name === cluster.name)?.datastore;
-        if (datastore && datastore !== cluster.datastore) {
-            lines.push(`Warning: ${cluster.name} runs on ${datastore}, not ${cluster.datastore}. Set github_runner_cluster_datastore: ${datastore}.`);
-        }
-        const urlsInUse = [...observed.hosts.values()].flatMap((host) => (host.kind === 'reached' ? host.joinUrl : []));
-        joinUrls.push(...urlsInUse);
-        const undeclared = findUndeclaredUrls(cluster, urlsInUse, offeredAddress);
-        if (undeclared.length > 0) {
-            lines.push(`Warning: nodes of ${cluster.name} join through ${(0,lists/* formatList */.ki)(undeclared)}, which the inventory does not declare. "fleet-role plan --observe" shows whether adoption changes that.`);
-        }
-    }
-    if (context.io.signal.aborted)
-        throw new errors/* UserError */.yo('Cancelled. Nothing was written.');
-    (0,print/* show */.WU)([{ kind: 'text', lines: context.fleets.confidential.hide(lines) }]);
-    return joinUrls;
-}
-function findUndeclaredUrls(cluster, urls, offeredAddress) {
-    const declared = ['', ...(0,topology/* listJoinUrls */.pX)(cluster), ...cluster.hosts.map(({ joinUrlFile }) => joinUrlFile)];
-    return [...new Set(urls)].filter((url) => !declared.includes(url) && (0,join_urls/* parseJoinUrl */.lg)(url)?.host !== offeredAddress);
-}
-
-// EXTERNAL MODULE: ./lib/fleet/diff/version-edits.js
-var version_edits = __webpack_require__(66318);
-// EXTERNAL MODULE: ./lib/fleet/topology/assumptions.js
-var assumptions = __webpack_require__(79072);
-// EXTERNAL MODULE: ./lib/report/group-findings.js
-var group_findings = __webpack_require__(69120);
-;// CONCATENATED MODULE: ./lib/cli/init/discovery-report.js
-
-
-
-
-function discoveryBlocks(project, offersEndpoint = false, others = []) {
-    const paragraphs = [
-        describeInventory(project, others),
-        ...project.fleet.clusters.map((cluster) => describeCluster(cluster, offersEndpoint)),
-    ];
-    return paragraphs.map((lines) => ({ kind: 'text', lines }));
-}
-function describeInventory({ fleet, inventory, source, inputs, ignored }, others) {
-    const nodes = new Set(fleet.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
-    const otherHosts = inventory.groups.namesOf('all').filter((name) => !nodes.has(name));
-    const lines = [`Inventory: ${discovery_report_listAll(source.files)}`, `Ignored hosts: ${discovery_report_listAll(otherHosts)}`];
-    if (others.length > 0)
-        lines.push(`Other inventories with a k3s cluster (select one with -i): ${discovery_report_listAll(others)}`);
-    const unused = inputs.agentGroups.filter((group) => inventory.groups.namesOf(group).some((host) => !nodes.has(host)));
-    if (unused.length > 0)
-        lines.push(`Warning: --agent-groups has hosts outside the cluster's parent group, which are ignored. To include them, add ${discovery_report_listAll(unused)} to that group's children, and run this init again.`);
-    if (ignored.length > 0) {
-        lines.push(`Warning: git ignores ${discovery_report_listAll(ignored)}. Ansible reads such files, but fleet-role does not. Commit any roles, addresses, SSH users and versions that they set, without the secrets, and run init again.`);
-    }
-    return lines;
-}
-function describeCluster(cluster, offersEndpoint) {
-    const lines = [
-        `Cluster: ${cluster.name}`,
-        `Servers: ${discovery_report_listAll(cluster.servers)}`,
-        `Agents: ${discovery_report_listAll((0,topology/* listAgentNames */.IO)(cluster))}`,
-        `Join address: ${discovery_report_listAll((0,topology/* describeJoinUrls */._z)(cluster))}`,
-        `Datastore: ${(0,topology/* describeDatastore */.$T)(cluster)}`,
-    ];
-    if ((0,assumptions/* isSqliteAssumed */.B8)(cluster))
-        lines.push(`If the server runs etcd, as with --cluster-init, set ${assumptions/* DATASTORE */.SL}: etcd.`);
-    const versions = new Set(cluster.hosts.flatMap(({ k3sVersion }) => k3sVersion?.text ?? []));
-    for (const version of versions)
-        lines.push(`k3s version: ${version}`);
-    lines.push(cluster.discoverySummary);
-    const unhandled = cluster.warnings.filter((warning) => !isHandledByInit(warning, offersEndpoint));
-    const warnings = (0,group_findings/* groupFindings */.k)([...(0,version_edits/* oldVersionWarnings */.zE)(cluster.hosts), ...unhandled], cluster);
-    return [...lines, ...warnings.map((item) => ({ ...item, text: `Warning: ${item.text}` }))];
-}
-function isHandledByInit({ code }, offersEndpoint) {
-    if (code === 'playbook-drops-guards')
-        return true;
-    if (code === 'assumed-agent')
-        return true;
-    return offersEndpoint && code === 'undeclared-endpoint';
-}
-function discovery_report_listAll(names) {
-    return names.join(', ') || 'none';
-}
-
-;// CONCATENATED MODULE: ./lib/cli/init/doubted-hosts.js
-
-
-
-
-async function hostsToLeaveOut(project, questions) {
-    const { inventory, inputs, fleet } = project;
-    const doubted = doubtedHosts(inventory, inputs);
-    if (doubted.length === 0)
-        return [];
-    const names = (0,lists/* formatList */.ki)(doubted, doubted.length);
-    const does = doubted.length === 1 ? 'Does' : 'Do';
-    const it = doubted.length === 1 ? 'it' : 'them';
-    const runK3s = await questions?.confirm(`${does} ${names} run k3s? The inventory has no agent group for ${it}.`, false);
-    if (runK3s)
-        return [];
-    const isManaged = fleet.clusters.some(({ isEnabled, hosts }) => isEnabled && hosts.some(({ name }) => doubted.includes(name)));
-    if (isManaged && questions === null)
-        throw new errors/* UserError */.yo(`It is unclear whether ${names} should stay in the cluster, because no agent group lists ${it}. List each k3s node in an agent group and move other machines out of the cluster's group. To be asked instead, run init on a terminal without --yes. Nothing was written.`);
-    (0,print/* say */.cv)(`fleet_role_clusters leaves out ${names}, because no agent group lists ${it}. To manage a host that runs k3s, list it in an agent group.`);
-    return doubted;
 }
 
 // EXTERNAL MODULE: ./lib/fleet/inventory-search/not-found.js
@@ -1725,7 +1863,8 @@ async function selectionBlocks(project, others, edits) {
 
 
 async function createQuestions() {
-    const { confirm, select, text } = await __webpack_require__.e(/* import() */ 170).then(__webpack_require__.bind(__webpack_require__, 26170));
+    const { confirm, select, text, updateSettings } = await __webpack_require__.e(/* import() */ 170).then(__webpack_require__.bind(__webpack_require__, 26170));
+    updateSettings({ withGuide: false });
     const output = process.stderr;
     const options = Object.keys(init_network/* NETWORKS */.Of).map((value) => ({ value, label: init_network/* NETWORKS */.Of[value] }));
     return {
@@ -1733,18 +1872,452 @@ async function createQuestions() {
         network: (initialValue) => answerOf(select({ message: 'Which runner reaches the hosts?', options, initialValue, output })),
         action: () => answerOf(text({
             message: 'Which copy of the Action should the workflow use?',
-            placeholder: 'OWNER/fleet-role@SHA, or Enter to decide later',
-            defaultValue: '',
-            validate: (value) => (!value || isActionReference(value) ? undefined : 'Use the form OWNER/REPOSITORY@REF.'),
+            placeholder: PLACEHOLDER_ACTION,
+            validate: (value = '') => isActionReference(value) && value !== PLACEHOLDER_ACTION ? undefined : 'Use the form OWNER/REPOSITORY@REF.',
             output,
         })),
     };
+}
+async function requireConfirmation({ options, questions }, question, suggested, verb) {
+    if (options.yes || (await questions?.confirm(question, suggested)))
+        return;
+    throw new errors/* UserError */.yo(`Nothing was ${verb}.${questions === null ? ' To confirm without a terminal, add --yes.' : ''}`);
 }
 async function answerOf(prompt) {
     const answer = await prompt;
     if (typeof answer === 'symbol')
         throw new errors/* UserError */.yo('Cancelled. Nothing was written.');
     return answer;
+}
+
+// EXTERNAL MODULE: ./lib/text/sentences.js
+var sentences = __webpack_require__(69549);
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __webpack_require__(78474);
+// EXTERNAL MODULE: ./lib/hosts/remote/output.js
+var output = __webpack_require__(29181);
+// EXTERNAL MODULE: ./lib/hosts/remote/script.js
+var remote_script = __webpack_require__(75071);
+// EXTERNAL MODULE: ./lib/hosts/ssh/connection.js + 3 modules
+var connection = __webpack_require__(25726);
+// EXTERNAL MODULE: ./lib/hosts/ssh/private-key.js
+var private_key = __webpack_require__(59271);
+;// CONCATENATED MODULE: ./lib/cli/init/authorized-keys.js
+
+
+
+
+
+
+
+const SCRIPT_SECONDS = 30;
+function keyTag({ name }, repository) {
+    return `${name}:${repository.toLowerCase()}`;
+}
+function keyLine(publicKey, tag, logins) {
+    return `restrict${logins.some(({ jumps }) => jumps.length > 0) ? ',port-forwarding' : ''} ${publicKey} ${tag}`;
+}
+function editAuthorizedKeys({ settings, io }, logins, edit) {
+    const connector = (0,connection/* createConnector */.U)({
+        ...io,
+        privateKeys: (0,private_key/* readPrivateKeys */.C)(settings.sshPrivateKey ?? ''),
+        knownHosts: settings.sshKnownHosts,
+        sshUser: settings.sshUser,
+        becomePassword: settings.becomePassword,
+        useInventoryKeyFiles: true,
+    });
+    const run = ({ name, connection }, become) => {
+        const constants = edit && { TAG: edit.tag, KEY: edit.publicKey, LINE: edit.line, MAY_CREATE: String(!become) };
+        const script = constants === null ? 'true' : (0,remote_script/* remoteScript */.m)('cli/init/authorized-keys.sh', constants);
+        return connector.connect(name, { ...connection, become }).run(script, '', SCRIPT_SECONDS);
+    };
+    const visit = async (login) => {
+        const asUser = await run(login, false);
+        const asRoot = asUser.kind === 'exited' && login.connection.become ? await run(login, true) : null;
+        return toOutcome(login, asRoot?.kind === 'done' ? asRoot : asUser);
+    };
+    return cancelOnInterrupt((signal) => {
+        const cancelled = (0,external_node_events_.once)(signal, 'abort').then(() => Promise.reject(signal.reason));
+        return Promise.race([(0,p_limit/* default */.A)(settings.parallelism).map(logins, visit), cancelled]).finally(connector.close);
+    });
+}
+function toOutcome(login, result) {
+    const outcome = { login, isVerified: true, isChanged: false };
+    switch (result.kind) {
+        case 'done':
+            return { ...outcome, isChanged: result.stdout.includes('changed'), problem: null };
+        case 'exited':
+            return {
+                ...outcome,
+                problem: `${login.name}: ${(0,output/* firstLine */.T)(result.stderr)}. Edit authorized_keys there yourself.`,
+            };
+        case 'timed-out':
+            return { ...outcome, isVerified: false, problem: `${login.name} did not respond in ${result.seconds}s.` };
+        case 'unreachable':
+            return { ...outcome, isVerified: result.answersSsh === true && !result.login, problem: result.message };
+    }
+}
+
+// EXTERNAL MODULE: ./lib/cli/prompt.js
+var cli_prompt = __webpack_require__(63550);
+// EXTERNAL MODULE: ./lib/cli/paths.js
+var cli_paths = __webpack_require__(79866);
+;// CONCATENATED MODULE: ./lib/cli/init/known-hosts.js
+
+
+
+
+
+function knownHostName(host, port) {
+    return (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
+}
+async function updateKnownHosts({ io, settings }, logins, stored) {
+    const effective = await effectiveSettings(logins, io);
+    const lines = new Set(stored.split('\n').map((line) => line.trim()));
+    const missing = [];
+    const directory = (0,external_node_fs_.mkdtempSync)((0,external_node_path_.join)(io.temp, 'fleet-role-'));
+    try {
+        const [storedFile, givenFile] = [(0,external_node_path_.join)(directory, 'stored'), (0,external_node_path_.join)(directory, 'given')];
+        (0,external_node_fs_.writeFileSync)(storedFile, stored);
+        (0,external_node_fs_.writeFileSync)(givenFile, settings.sshKnownHosts ?? '');
+        for (const [login, local] of effective) {
+            const name = knownHostName(login.host, login.port);
+            const trusted = findTrusted(local, settings.sshKnownHosts === null ? null : givenFile).map((line) => line.replace(/^(@\S+\s+)?\S+\s+(\S+)\s+(\S+).*/, (_, marker = '', type, key) => `${marker}${name} ${type} ${key}`));
+            const earlier = findEntries(name, [storedFile]);
+            if (trusted.length === 0 && earlier.length === 0)
+                missing.push(login);
+            if (trusted.length === 0)
+                continue;
+            for (const line of earlier)
+                if (/^[^@,*?\s]+\s/.test(line) && !trusted.includes(line))
+                    lines.delete(line);
+            for (const line of trusted)
+                lines.add(line);
+        }
+    }
+    finally {
+        (0,external_node_fs_.rmSync)(directory, { recursive: true, force: true });
+    }
+    return { text: [...lines].join('\n').trim(), missing };
+}
+function findTrusted(local, givenFile) {
+    const paths = `${givenFile ?? local.get('userknownhostsfile')} ${local.get('globalknownhostsfile')}`;
+    const files = paths.split(/ (?=[/~]|none$)/).map((path) => (0,cli_paths/* absolutePath */.Hi)(path));
+    const alias = local.get('hostkeyalias');
+    const host = local.get('hostname') ?? '';
+    const entries = findEntries(alias ?? knownHostName(host, Number(local.get('port'))), files);
+    return entries.length > 0 || alias !== undefined ? entries : findEntries(host, files);
+}
+function findEntries(name, files) {
+    const outputs = files.map((file) => (0,external_node_child_process_.spawnSync)('ssh-keygen', ['-F', name, '-f', file], { encoding: 'utf8' }).stdout);
+    return outputs.join('\n').match(/(?<=^[ \t]*)[^#\s].*\S/gm) ?? [];
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/workflow-key.js
+
+const TYPE = 'ssh-ed25519';
+function isBarePublicKey(text) {
+    return /^ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI[A-Za-z\d+/]{43}$/.test(text);
+}
+function generateKey() {
+    const { x = '', d = '' } = (0,external_node_crypto_.generateKeyPairSync)('ed25519').privateKey.export({ format: 'jwk' });
+    const point = Buffer.from(x, 'base64url');
+    const publicPart = strings(TYPE, point);
+    const check = (0,external_node_crypto_.randomBytes)(4);
+    const secret = Buffer.concat([Buffer.from(d, 'base64url'), point]);
+    const privatePart = Buffer.concat([check, check, publicPart, strings(secret, ''), Buffer.from([1, 2, 3, 4, 5])]);
+    const header = [Buffer.from('openssh-key-v1\0'), strings('none', 'none', ''), uint32(1)];
+    const body = Buffer.concat([...header, strings(publicPart, privatePart)]).toString('base64');
+    const marker = (word) => `-----${word} OPENSSH PRIVATE KEY-----\n`;
+    return {
+        publicKey: `${TYPE} ${publicPart.toString('base64')}`,
+        privateKey: marker('BEGIN') + body.replace(/.{1,70}/g, '$&\n') + marker('END'),
+    };
+}
+function strings(...values) {
+    return Buffer.concat(values.flatMap((value) => [uint32(value.length), Buffer.from(value)]));
+}
+function uint32(value) {
+    const bytes = Buffer.alloc(4);
+    bytes.writeUInt32BE(value);
+    return bytes;
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/grant-access.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+async function planGrant(session, workflow, store) {
+    const { project, names, text } = workflow;
+    const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
+    const key = await planKey(session, workflow, store);
+    return { key, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
+}
+async function planKey({ questions }, { names, text }, store) {
+    const { privateKey, publicKey } = keyNames(names);
+    if (!reads(text, privateKey))
+        return 'unused';
+    if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0))
+        return 'new';
+    const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
+    if (isOurs && store.hasSecret(privateKey))
+        return 'stored';
+    const question = isOurs
+        ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
+        : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
+    if (await questions?.confirm(question, false))
+        return 'new';
+    return isOurs ? 'stored' : 'foreign';
+}
+function describeGrant(grant, { access }, place) {
+    const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
+    const users = (0,lists/* formatList */.ki)([...new Set(access.logins.flatMap(({ user }) => user ?? []))]) || 'the SSH user';
+    const hosts = (0,sentences/* count */.U9)(access.logins.length, 'host');
+    const lines = [];
+    if (secrets.length > 0)
+        lines.push(`store ${(0,lists/* formatList */.ki)(secrets, secrets.length)} in ${place}`);
+    if (grant.key === 'new')
+        lines.push(`add the key to authorized_keys of ${users} on ${hosts}`);
+    if (grant.key === 'stored')
+        lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
+    if (grant.storesHostKeys)
+        lines.push('give the workflow the host keys that you already trust');
+    return lines;
+}
+async function storeNewKey({ names }, store) {
+    const { privateKey, publicKey } = keyNames(names);
+    const key = generateKey();
+    await store.delete(privateKey);
+    await store.setVariable(publicKey, key.publicKey);
+    await store.setSecret(privateKey, key.privateKey);
+    return key.publicKey;
+}
+async function connectHosts(session, { access: { logins }, names }, store, { publicKey, tag, storesHostKeys }) {
+    const { progress } = session;
+    const edit = publicKey === undefined ? null : { publicKey, tag, line: keyLine(publicKey, tag, logins) };
+    if (edit === null && !storesHostKeys)
+        return [];
+    let outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, edit), (all) => describeChanged('Authorised', all));
+    if (storesHostKeys) {
+        const { knownHosts } = keyNames(names);
+        const stored = store.variable(knownHosts) ?? '';
+        const verified = outcomes.flatMap(({ login, isVerified }) => (isVerified ? login : []));
+        const { text, missing } = await updateKnownHosts(session, verified, stored);
+        if (text !== stored)
+            await progress.during('Storing the host keys', () => store.setVariable(knownHosts, text), 'Stored the host keys');
+        outcomes = outcomes.map((outcome) => {
+            const problem = `No known_hosts file has the key of ${outcome.login.name}. Add it to ${knownHosts} yourself.`;
+            return missing.includes(outcome.login) ? { ...outcome, problem } : outcome;
+        });
+    }
+    if (edit !== null)
+        (0,print/* show */.WU)(stepBlocks([['If your playbook manages authorized_keys, give it this line:', edit.line]]));
+    return outcomes;
+}
+function describeChanged(verb, outcomes) {
+    const changed = outcomes.flatMap(({ login, isChanged }) => (isChanged ? login.name : []));
+    return changed.length === 0 ? undefined : `${verb} the key on ${(0,lists/* formatList */.ki)(changed)}`;
+}
+async function storeCredentials({ progress }, workflow, store, { key, credentials }) {
+    if (key === 'new' || credentials.length > 0)
+        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
+    for (const credential of credentials) {
+        const { name, isVariable } = credential;
+        const value = credential.value ?? (await askFor(credential));
+        const write = () => (isVariable ? store.setVariable(name, value) : store.setSecret(name, value));
+        await progress.during(`Storing ${name}`, write, `Stored ${name}`);
+    }
+}
+async function askFor({ prompt, source, isVariable }) {
+    if (source !== undefined)
+        (0,print/* show */.WU)(stepBlocks([source]));
+    for (;;) {
+        const answer = await (0,cli_prompt/* ask */.k)(`${prompt}${isVariable ? '' : ' (hidden)'}: `, { isSecret: !isVariable });
+        if (answer === null)
+            throw new errors/* UserError */.yo(CANCELLED);
+        if (answer.trim() !== '')
+            return answer.trim();
+    }
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/pull-request.js
+
+
+
+
+
+async function listPullRequests(github) {
+    const all = await github.list('pulls?state=open');
+    return all.filter(({ head }) => head.repo?.full_name === github.name);
+}
+function isInitBranch(branch, { name }) {
+    return branch.replace(/-\d+$/, '') === `${name}-init`;
+}
+async function planProposal(checkout, github, { base, names, paths, edits }) {
+    const remote = `refs/remotes/origin/${base}`;
+    git(checkout, 'fetch', '--quiet', 'origin', `+refs/heads/${base}:${remote}`);
+    const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
+    const textAt = (commit, path) => checkout.git('show', `${commit}:${path}`) ?? '';
+    const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
+    if (outdated !== undefined) {
+        const update = `${checkout.gitCommand('switch', base)} && ${checkout.gitCommand('pull', 'origin', base)}`;
+        throw new errors/* UserError */.yo(`${outdated.path} has changed on GitHub. Run "${update}", and then this again.`);
+    }
+    const isNew = (path, partOf = (text) => text) => {
+        const text = edits.find((edit) => edit.path === path)?.after ?? checkout.read(path) ?? '';
+        return [forkPoint, remote].every((commit) => partOf(textAt(commit, path)) !== partOf(text.trim()));
+    };
+    const setsNew = (variable) => paths.some((path) => isNew(path, (text) => String(text.match(new RegExp(`${variable}.*`, 'g')))));
+    const current = checkout.currentBranch() ?? base;
+    const open = await listPullRequests(github);
+    const existing = open.find(({ head }) => head.ref === current && current !== base);
+    const isAdoption = setsNew(fleet_variables/* ENABLED */.ez);
+    const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
+    if (edits.length === 0 && !isAdoption && !setsNew(fleet_variables/* PINS */.$x) && !ownFiles.some((path) => isNew(path)))
+        return null;
+    const earlier = open.find(({ head }) => isInitBranch(head.ref, names));
+    if (earlier !== undefined && existing === undefined) {
+        const resume = `${checkout.gitCommand('fetch', 'origin')} && ${checkout.gitCommand('switch', earlier.head.ref)}`;
+        throw new errors/* UserError */.yo(`${earlier.html_url} is open already. Run "${resume}", and then this again.`);
+    }
+    const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
+    return { base, head: current === base ? unusedBranch(checkout, names) : current, existing, unpushed, isAdoption };
+}
+function unusedBranch(checkout, { name }) {
+    const onGitHub = git(checkout, 'ls-remote', '--heads', 'origin', `${name}-init*`);
+    for (let attempt = 1;; attempt++) {
+        const branch = `${name}-init${attempt === 1 ? '' : `-${attempt}`}`;
+        if (!checkout.git('branch', '--list', branch) && !onGitHub.includes(`/${branch}\n`))
+            return branch;
+    }
+}
+function switchToHead(checkout, { head }) {
+    if (checkout.currentBranch() !== head)
+        git(checkout, 'switch', '--quiet', '--create', head);
+}
+async function propose(checkout, github, { base, head, existing }, files) {
+    if (files.length > 0) {
+        git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
+        git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
+    }
+    git(checkout, 'push', '--quiet', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+    const body = 'Written by `fleet-role init`. The check run `fleet-role plan` shows what an apply will change.';
+    return (existing ?? (await github.send('POST', 'pulls', { title: COMMIT_SUBJECT, body, base, head })))
+        .html_url;
+}
+const GIT_FIXES = [
+    [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
+    [/couldn't find remote ref/, 'Push that branch to origin'],
+];
+function git({ root }, ...args) {
+    const { status, stdout, stderr } = (0,external_node_child_process_.spawnSync)('git', args, { cwd: root, encoding: 'utf8' });
+    if (status === 0)
+        return stdout;
+    const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
+    throw new errors/* UserError */.yo(`"git ${args[0]}" failed: ${(0,failures/* oneLine */.TN)(stderr || stdout)}\n${fix}, and run this again.`);
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/remove.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const CREATED_BY_USER = {
+    tailscale: "Tailscale's OAuth client",
+    headscale: "Headscale's key",
+    'self-hosted': 'the runner',
+};
+async function removeSetUp(session, project, github) {
+    const { checkout, settings, io, progress } = session;
+    const names = chooseNames(project, false);
+    const { privateKey, publicKey, knownHosts } = keyNames(names);
+    const workflow = checkout.read(names.path) ?? '';
+    const { sshUser, network = 'terminal' } = choicesIn(workflow);
+    const hosts = (0,fleet_fleet/* allHosts */.FD)(project.fleet);
+    const { logins } = await planAccess(hosts, io, settings.sshUser ?? sshUser ?? null);
+    const repository = github?.name ?? locateOrigin(checkout).name;
+    const tag = keyTag(names, repository);
+    const store = github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
+    const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
+    const isStored = (name) => store !== null && store.pathsOf(name).length > 0;
+    const isForeign = isStored(privateKey) && !isStored(publicKey);
+    const credentials = (0,lists/* namesOf */.eZ)(listCredentials(project, names, settings)).filter(isStored);
+    const kept = credentials.filter((name) => isShared(project, names, name));
+    const own = [privateKey, ...credentials, knownHosts, publicKey].filter((name) => !kept.includes(name));
+    const toDelete = isForeign ? [] : own.filter(isStored);
+    const intents = [`remove the line tagged ${tag} from authorized_keys on ${(0,sentences/* count */.U9)(logins.length, 'host')}`];
+    if (toDelete.length > 0)
+        intents.unshift(`delete ${(0,lists/* formatList */.ki)(toDelete, toDelete.length)} from ${repository}`);
+    (0,print/* show */.WU)(intentBlocks('init --remove will:', [...intents, ...pulls.map((pull) => `close ${pull.html_url}`)]));
+    if (settings.dryRun)
+        return (0,print/* say */.cv)('This was a dry run. Nothing was changed.');
+    await requireConfirmation(session, 'Continue? The workflow can then no longer apply a merge.', false, 'changed');
+    const remove = (name) => progress.during(`Deleting ${name}`, async () => store?.delete(name), `Deleted ${name}`);
+    for (const name of toDelete)
+        if (name !== publicKey && name !== knownHosts)
+            await remove(name);
+    for (const { number, html_url: url } of pulls)
+        await progress.during('Closing', async () => github?.send('PATCH', `pulls/${number}`, { state: 'closed' }), `Closed ${url}`);
+    const key = store?.variable(publicKey) ?? '';
+    const outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, { tag, publicKey: isBarePublicKey(key) ? key : '', line: '' }), (all) => describeChanged('Revoked', all));
+    const problems = outcomes.flatMap(({ problem }) => problem ?? []);
+    for (const { name, connectionProblem } of hosts)
+        if (connectionProblem !== null)
+            problems.push(`${name} was not contacted. ${connectionProblem.message}`);
+    if (github === null)
+        problems.push(`Any secrets of ${repository} remain.`);
+    if (isForeign)
+        problems.push(`init did not create the key in ${privateKey}. Delete its line from authorized_keys on every host, and run "gh secret delete ${privateKey} --repo ${checkout.originName()}".`);
+    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(problems));
+    if (problems.length > 0)
+        throw new errors/* UserError */.yo('The removal is unfinished. Fix that, and run this again.');
+    for (const name of [knownHosts, publicKey])
+        if (toDelete.includes(name))
+            await remove(name);
+    const former = listFormerHosts(store?.variable(knownHosts) ?? '', logins);
+    const files = [names.path, names.nightlyPath].filter((path) => checkout.stat(path));
+    const leftovers = [...files, CREATED_BY_USER[network] ?? []].flat();
+    const lines = [`No host of the inventory has a line tagged ${tag}. If your playbook has it, delete it there too.`];
+    if (former.length > 0)
+        lines.push(`These former hosts may still have that line: ${former.join(', ')}.`);
+    if (kept.length > 0)
+        lines.push(`Kept ${(0,lists/* formatList */.ki)(kept)}, which another workflow may need.`);
+    if (leftovers.length > 0)
+        lines.push(`To set up again, run init. Otherwise, delete ${(0,lists/* formatList */.ki)(leftovers)}.`);
+    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(lines));
+}
+function isShared({ files, checkout }, { path }, name) {
+    const readers = [...files.entries.keys()].filter((each) => (0,merge_effect/* isWorkflowPath */.$)(each) && reads(checkout.read(each) ?? '', name));
+    return readers.length === 0 ? !name.startsWith('FLEET_') : readers.some((each) => each !== path);
+}
+function listFormerHosts(knownHosts, logins) {
+    const current = new Set(logins.map(({ host, port }) => knownHostName(host, port)));
+    return [...new Set(knownHosts.match(/^[^#@|\s]\S*/gm))].filter((name) => !current.has(name));
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/second-init.js
@@ -1770,7 +2343,7 @@ async function withPinnedGroups(session) {
     const namesAgents = settings.agentGroups.length > 0;
     if (namesServers === namesAgents)
         return session;
-    const { fleet, inventory } = await (0,read_fleet/* readFleet */.p)(await repository.workTree(), (0,inventory_editor_project/* withoutGroupOptions */.o9)((0,workspace/* inventoryInputs */.Q_)(session)), null);
+    const { fleet, inventory } = await (0,read_fleet/* readFleet */.p)(await repository.workTree(), (0,inventory_editor_project/* withoutGroupOptions */.o9)((0,inventory_editor_workspace/* inventoryInputs */.Q_)(session)), null);
     const pin = fleet.clusters.length === 1 ? fleet.clusters[0]?.groups : undefined;
     if (!inventory?.defines(fleet_variables/* PINS */.$x) || pin?.servers === undefined)
         return session;
@@ -1817,6 +2390,205 @@ function rejectStaleWorkflow({ checkout }, { inventory }) {
     if (findServedInventory(checkout) !== inventory)
         return;
     throw new errors/* UserError */.yo(`${WORKFLOW_PATH} would still apply ${inventory}. Nothing was written. Move that file away, and run this init again.`);
+}
+
+// EXTERNAL MODULE: ./lib/system/wait.js
+var wait = __webpack_require__(24748);
+;// CONCATENATED MODULE: ./lib/cli/init/workflow-runs.js
+
+
+
+const PAUSE_SECONDS = 3;
+const START_MINUTES = 2;
+const FINISH_MINUTES = 20;
+async function awaitPlan(target, repeatsFailure) {
+    const isCurrent = (run) => run.head_sha === target.commit;
+    const earlier = repeatsFailure ? (await listRuns(target, 'pull_request')).find(isCurrent) : undefined;
+    if (earlier === undefined || !hasFailed(earlier))
+        return awaitRun(target, 'pull_request', isCurrent);
+    await target.github.send('POST', `actions/runs/${earlier.id}/rerun`);
+    return awaitRun(target, 'pull_request', (run) => run.id === earlier.id && run.run_attempt > earlier.run_attempt);
+}
+async function testAccess(target, mode, validSince) {
+    const { github, path, branch, commit } = target;
+    const [last] = await listRuns(target, 'workflow_dispatch');
+    if (last?.head_sha === commit && !hasFailed(last) && Date.parse(last.run_started_at) >= validSince)
+        return awaitRun(target, 'workflow_dispatch', ({ id }) => id === last.id);
+    await github.send('POST', `actions/workflows/${(0,external_node_path_.basename)(path)}/dispatches`, { ref: branch, inputs: { mode } });
+    return awaitRun(target, 'workflow_dispatch', ({ id }) => id > (last?.id ?? 0));
+}
+function hasFailed({ conclusion }) {
+    return conclusion !== null && conclusion !== 'success';
+}
+async function readFailure(github, run) {
+    const checks = await github.list(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => []);
+    const report = checks.findLast(({ name, conclusion, started_at: startedAt }) => name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at);
+    const prose = report?.output.summary?.match(/^[^|<#`\s].*/gm) ?? [];
+    return prose.slice(0, 2).map((line) => line.replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)|\*\*|`|^- /g, '$1$2'));
+}
+async function listRuns({ github, path, branch }, event) {
+    const query = new URLSearchParams({ branch, event, per_page: '100' });
+    const page = await github.send('GET', `actions/runs?${query}`);
+    return page.workflow_runs.filter((run) => run.path.split('@')[0] === path);
+}
+async function awaitRun(target, event, isWanted) {
+    const poll = (minutes, until) => (0,wait/* waitFor */.f)(async () => (await listRuns(target, event)).find(isWanted), {
+        sleep: (0,wait/* realSleep */.u)(),
+        pauseSeconds: (_, attempt) => Math.min(attempt / 2, PAUSE_SECONDS),
+        attempts: (minutes * 60) / PAUSE_SECONDS,
+        until,
+    });
+    const started = await poll(START_MINUTES, (run) => run !== undefined);
+    if (started === undefined)
+        throw new errors/* UserError */.yo(`GitHub has started no run of ${target.path}. Check that it is enabled in the repository's Actions tab, and that ${target.branch} has no conflict. Then run this again.`);
+    const finished = started.conclusion ? started : await poll(FINISH_MINUTES, (run) => Boolean(run?.conclusion));
+    if (finished?.conclusion)
+        return finished;
+    throw new errors/* UserError */.yo(`${started.html_url} has not finished. Check that its runner is online, and run this again.`);
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/set-up.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+async function setUp(session, github, workflow, { edits, paths }) {
+    const { checkout, settings, questions, options, progress } = session;
+    const { project, names, spec, text } = workflow;
+    const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
+    const commit = planCommit(project, paths, 'The workflow');
+    const files = proposal === null ? [] : [...new Set([...edits.map(({ path }) => path), ...commit.files])];
+    const store = new SecretStore(github, text, names);
+    await progress.during(`Reading ${github.name}`, async () => {
+        if (/\b(?:secrets|vars)\./.test(text))
+            await store.load();
+        if (workflow.isGenerated && (await github.lacksAction(spec.action)))
+            throw new errors/* UserError */.yo(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
+    });
+    if (proposal !== null)
+        rejectUnfinishedFiles(workflow, files);
+    const grant = await planGrant(session, workflow, store);
+    const place = store.environment
+        ? `the environment ${store.environment} of ${github.name}`
+        : `${github.name}, for use by anyone with write access`;
+    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, files, github.name)];
+    if (canTest(workflow))
+        intents.push(ACCESS_TEST);
+    if (intents.length === 0)
+        return (0,print/* say */.cv)('Nothing is left to set up.');
+    const doubts = [...listDoubts(workflow, options, github.isPrivate), ...(proposal === null ? [] : commit.checks)];
+    (0,print/* show */.WU)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
+    if (settings.dryRun)
+        return;
+    if (!(await questions?.confirm('Continue? --dry-run shows the files, and --remove undoes this.', doubts.length === 0)))
+        throw new errors/* UserError */.yo('Nothing was changed.');
+    if (proposal !== null)
+        switchToHead(checkout, proposal);
+    checkout.write(edits);
+    const outcomes = await grantAccess(session, github, workflow, store, grant);
+    let url = null;
+    if (proposal !== null) {
+        const work = () => propose(checkout, github, proposal, files);
+        url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
+    }
+    reportHostProblems(workflow, outcomes);
+    if (workflow.isGenerated)
+        await runWorkflow(session, github, workflow, proposal, store, outcomes);
+    else
+        (0,print/* say */.cv)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
+    if (url !== null)
+        (0,print/* show */.WU)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
+}
+const ACCESS_TEST = "test the workflow's access to the hosts";
+async function showSetUp(session, workflow) {
+    const grant = await planGrant(session, workflow, null);
+    const intents = [...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub')];
+    intents.push('commit the files, and open a pull request', ...(canTest(workflow) ? [ACCESS_TEST] : []));
+    (0,print/* show */.WU)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project)]));
+    (0,print/* show */.WU)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
+}
+function canTest({ isGenerated, spec }) {
+    return isGenerated && spec.network !== 'terminal';
+}
+function rejectUnfinishedFiles({ project }, files) {
+    const tokens = (0,plain_tokens/* plainTokenWarnings */.L)(project.checkout, files).map((warning) => [warning]);
+    const steps = [...tokens, ...composeFileSteps(project)];
+    if (steps.length === 0)
+        return;
+    (0,print/* show */.WU)(stepBlocks(steps));
+    throw new errors/* UserError */.yo('Nothing was changed. Make that edit, and run this again.');
+}
+function describeProposal(proposal, files, repository) {
+    if (proposal === null)
+        return [];
+    const { head, existing, unpushed } = proposal;
+    const lines = files.length === 0 ? [] : [`commit ${(0,lists/* formatList */.ki)(files, files.length)} to the branch ${head}`];
+    if (unpushed > 0)
+        lines.push(`push ${(0,sentences/* count */.U9)(unpushed, 'earlier commit')} that only this clone has`);
+    return [...lines, existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`];
+}
+async function grantAccess(session, github, workflow, store, grant) {
+    const { names } = workflow;
+    let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+    if (grant.key === 'new')
+        publicKey = await session.progress.during('Storing a key', () => storeNewKey(workflow, store), 'Stored a new SSH key');
+    const outcomes = await connectHosts(session, workflow, store, {
+        ...grant,
+        publicKey,
+        tag: keyTag(names, github.name),
+    });
+    await storeCredentials(session, workflow, store, grant);
+    return outcomes;
+}
+function reportHostProblems(workflow, outcomes) {
+    const failed = outcomes.filter(({ login, problem }) => problem && !listLostHosts(workflow).includes(login.name));
+    (0,print/* show */.WU)((0,block/* textBlocks */.IH)(failed.flatMap(({ problem }) => problem ?? [])));
+    const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
+    if (unfinished.length > 0)
+        throw new errors/* UserError */.yo(`The set-up is unfinished on ${(0,lists/* formatList */.ki)(unfinished)}. Fix that, and run this again.`);
+}
+function listLostHosts({ project }) {
+    return project.fleet.clusters.flatMap(({ lostHosts }) => lostHosts ?? []);
+}
+async function runWorkflow({ checkout, progress }, github, workflow, proposal, store, outcomes) {
+    const { spec, names } = workflow;
+    const branch = proposal?.head ?? spec.branch;
+    const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
+    const expectSuccess = async (what, start, ifNoReport) => {
+        const passed = (run) => (hasFailed(run) ? undefined : `The ${what} passed on ${branch}`);
+        const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
+        if (!hasFailed(run))
+            return;
+        const reason = await readFailure(github, run);
+        (0,print/* show */.WU)((0,block/* textBlocks */.IH)(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
+        throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
+    };
+    if (proposal !== null)
+        await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
+    if (!canTest(workflow))
+        return;
+    const labels = spec.runsOn ?? defaultLabels(spec.network);
+    if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
+        (0,print/* show */.WU)(stepBlocks([registrationStep(labels)]));
+    const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
+    if (hasNewHost && proposal === null)
+        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
+    const validSince = proposal === null || hasNewHost ? Number.POSITIVE_INFINITY : (await store.load()).updatedAt;
+    const mode = listLostHosts(workflow).length > 0 ? 'dry-run' : 'status';
+    const ifWrong = `To correct a secret, run "gh secret set NAME --repo ${checkout.originName()}".`;
+    await expectSuccess('access test', () => testAccess(target, mode, validSince), ifWrong);
 }
 
 // EXTERNAL MODULE: ./lib/inventory/value.js
@@ -2075,19 +2847,36 @@ function listPlaces(lines) {
 
 
 
+
+
+
+
+
+
+
+
 async function runInit(options, { readInput, operator }, logger) {
     rejectUnsupportedOptions(options);
     const settings = (0,settings_settings/* readSettings */.sb)((name) => (name === 'mode' ? 'status' : readInput(name)));
-    await (0,workspace/* withWorkspace */.A2)('init', settings, operator, logger, async (workspace) => {
+    await (0,inventory_editor_workspace/* withWorkspace */.A2)('init', settings, operator, logger, async (workspace) => {
         const questions = workspace.io.isInteractive && !options.yes ? await createQuestions() : null;
-        await setUpRepository(await withPinnedGroups({ ...workspace, options, questions }));
+        const progress = new shared_progress/* Progress */.k((0,live_progress/* phaseView */.T)(logger), settings);
+        const session = await withPinnedGroups({ ...workspace, options, questions, progress });
+        if (!options.remove)
+            return setUpRepository(session);
+        const project = await (0,inventory_editor_workspace/* readWorkspaceProject */.Xg)(session);
+        await removeSetUp(withSshDefaults(session, project), project, await openGitHub(session, 'revoke the key on the hosts.'));
     });
     return 0;
 }
 async function setUpRepository(initial) {
     const { options, settings, questions } = initial;
     const givenChoices = readChoices(options, settings);
-    const discovered = await (0,workspace/* readWorkspaceProject */.Xg)(initial);
+    const usesGitHub = questions !== null && options.workflow !== 'false';
+    const github = usesGitHub
+        ? await openGitHub(initial, 'write files. To apply from this terminal without GitHub, use --no-workflow.')
+        : null;
+    const discovered = await (0,inventory_editor_workspace/* readWorkspaceProject */.Xg)(initial);
     const others = await findOtherInventories(initial, discovered);
     const correction = await planCorrection(initial, discovered, others);
     const leftOut = await hostsToLeaveOut(discovered, questions);
@@ -2099,31 +2888,54 @@ async function setUpRepository(initial) {
     showDiscovery(session, project, workflowNames, discoveryBlocks(project, sharedAddress !== undefined, otherPaths));
     await protectCommittedPins(project, session.repository);
     let variablesEdit = await planVariables(project, leftOut);
+    const isRepeated = github !== null && variablesEdit === null && !settings.observe;
     const editThatOmitsHosts = leftOut.length === 0 ? null : variablesEdit;
-    const joinUrls = await offerComparison(session, project, editThatOmitsHosts, sharedAddress?.address ?? null);
+    const joinUrls = isRepeated
+        ? null
+        : await offerComparison(session, project, editThatOmitsHosts, sharedAddress?.address ?? null);
     if (sharedAddress !== undefined) {
         const endpoint = await offerEndpoint(sharedAddress, joinUrls, questions);
         if (endpoint !== null)
             variablesEdit = await planVariables(project, leftOut, endpoint);
     }
-    const method = workflowNames === null
-        ? applyFromTerminal(session, project)
-        : await applyThroughWorkflow(session, project, workflowNames, givenChoices);
-    if (correction !== null && method.workflowEdit === null)
+    const workflow = workflowNames && (await draftWorkflow(session, github, project, workflowNames, givenChoices));
+    if (correction !== null && !workflow?.isGenerated)
         rejectStaleWorkflow(project, correction);
     if (correction !== null)
         (0,print/* say */.cv)(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
     const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);
-    for (const edit of inventoryEdits)
-        (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit));
+    const edits = [...(workflow?.edits ?? []), ...inventoryEdits];
+    const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
+    const paths = [...workflowPaths, ...(0,group_all/* filesWithVariables */.nH)(project), ...edits.map(({ path }) => path)];
+    const showsDetails = github === null || settings.dryRun;
+    if (showsDetails)
+        (0,print/* show */.WU)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit)));
     (0,print/* show */.WU)(await selectionBlocks(project, others, inventoryEdits));
-    if (settings.dryRun)
-        return (0,print/* say */.cv)('This was a dry run. Nothing was written.');
-    const aboutUpgrades = await upgradeBlocks(project);
-    const edits = [method.workflowEdit, ...inventoryEdits].filter((edit) => edit !== null);
-    await confirmAndWrite(session, edits);
-    (0,print/* show */.WU)(method.nextSteps([...(0,group_all/* filesWithVariables */.nH)(project), ...edits.map(({ path }) => path)]));
+    const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
+    if (workflow !== null && github !== null) {
+        await setUp(session, github, workflow, { edits, paths });
+    }
+    else if (!settings.dryRun) {
+        await confirmAndWrite(session, edits, usesGitHub);
+        (0,print/* show */.WU)(workflow ? stepBlocks(stepsAfterFiles(session, workflow, paths)) : terminalSteps(project, paths, options));
+    }
+    else if (workflow !== null) {
+        await showSetUp(session, workflow);
+    }
     (0,print/* show */.WU)(aboutUpgrades);
+    if (settings.dryRun)
+        (0,print/* say */.cv)('This was a dry run. Nothing was written.');
+}
+async function openGitHub({ checkout, progress }, fallback) {
+    try {
+        return await progress.during('Contacting GitHub', () => GitHubRepository.open(checkout));
+    }
+    catch (error) {
+        if (!(error instanceof errors/* UserError */.yo))
+            throw error;
+        (0,print/* say */.cv)(`${error.message} Until then, init can only ${fallback}`);
+        return null;
+    }
 }
 function rejectUnsupportedOptions(options) {
     const unsupported = ['ref', 'base-ref', 'json'].find((name) => name in options);
@@ -2131,6 +2943,8 @@ function rejectUnsupportedOptions(options) {
         throw new errors/* UserError */.yo(`The init command does not accept --${unsupported}. Remove it.`);
     const workflowOptions = ['network', 'runs-on', 'plan-runs-on', 'action', 'comment', 'overwrite'];
     const workflowOption = workflowOptions.find((name) => name in options);
+    if (options.remove && workflowOption !== undefined)
+        throw new errors/* UserError */.yo(`init --remove writes no workflow. Remove --${workflowOption}.`);
     if (options.workflow === 'false' && workflowOption !== undefined)
         throw new errors/* UserError */.yo(`The option --${workflowOption} concerns the workflow. Remove it or --no-workflow.`);
 }
@@ -2146,15 +2960,12 @@ function showDiscovery({ io, checkout }, project, workflowNames, blocks) {
     if (checkout.read(workflowNames.path) === null)
         (0,print/* say */.cv)(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
 }
-async function confirmAndWrite({ checkout, options, questions }, edits) {
+async function confirmAndWrite(session, edits, lacksGitHub) {
     if (edits.length === 0)
         return (0,print/* say */.cv)('No file needs to be written.');
-    const isConfirmed = options.yes || (await questions?.confirm('Write these changes?', true));
-    if (!isConfirmed) {
-        const hint = questions === null ? ' To confirm without a terminal, add --yes.' : '';
-        throw new errors/* UserError */.yo(`Nothing was written.${hint}`);
-    }
-    checkout.write(edits);
+    const question = `Write these changes${lacksGitHub ? ', without setting up GitHub' : ''}?`;
+    await requireConfirmation(session, question, !lacksGitHub, 'written');
+    session.checkout.write(edits);
     (0,print/* say */.cv)(`Wrote ${(0,lists/* formatList */.ki)(edits.map(({ path }) => path))}.`);
 }
 
@@ -2179,6 +2990,7 @@ const NETWORKS = {
     tailscale: 'A GitHub-hosted runner that joins your tailnet',
     'self-hosted': 'A self-hosted runner, not in a pod of this cluster',
     public: 'A GitHub-hosted runner, over the internet',
+    terminal: 'None: GitHub only plans; I apply from this terminal',
 };
 function isNetwork(name) {
     return Object.hasOwn(NETWORKS, name);

@@ -114,6 +114,7 @@ const NETWORKS = {
     tailscale: 'A GitHub-hosted runner that joins your tailnet',
     'self-hosted': 'A self-hosted runner, not in a pod of this cluster',
     public: 'A GitHub-hosted runner, over the internet',
+    terminal: 'None: GitHub only plans; I apply from this terminal',
 };
 function isNetwork(name) {
     return Object.hasOwn(NETWORKS, name);

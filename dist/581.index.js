@@ -972,6 +972,8 @@ function readHistory({ checkout, source, inputs }, repository) {
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./lib/github/merge-effect.js
+var merge_effect = __webpack_require__(18961);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
 var plain_tokens = __webpack_require__(52544);
 ;// CONCATENATED MODULE: ./lib/cli/move/next-commands.js
@@ -980,15 +982,24 @@ var plain_tokens = __webpack_require__(52544);
 
 
 
-function nextCommands(draft, move, fleetBranch, applyCommand) {
+
+async function nextCommands(draft, move, fleetBranch, applyCommand) {
     const { checkout } = draft.before;
     const written = draft.edits.map(({ path }) => path);
     const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
     const commit = commitCommands(checkout, [...written, ...editedEarlier], commitSubject(move, editedEarlier));
     const notes = display_text(...describeEdit(checkout, move, written, editedEarlier));
-    if (hasWorkflow(draft.before)) {
+    const mergeEffect = await (0,merge_effect/* findMergeEffect */.p)(draft.before.files, draft.before.inputs.inventory);
+    if (mergeEffect !== null) {
         const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
-        return [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+        const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+        if (mergeEffect === 'applies')
+            return blocks;
+        const toBase = checkout.gitCommand('switch', fleetBranch ?? checkout.defaultBranch() ?? '-');
+        return [
+            ...blocks,
+            commandBlock('After the merge, pull and apply:', [toBase, checkout.gitCommand('pull'), applyCommand]),
+        ];
     }
     const lines = [...commit];
     if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}'))
@@ -1004,17 +1015,9 @@ function adoptionCommands({ before, edits }, move, init) {
     const afterwards = display_text(`${move.isLost ? 'Before you merge or apply' : 'After the adoption'}, run this move again.`);
     const uncommitted = checkout.uncommitted();
     if (written.some((path) => uncommitted.has(path)))
-        return [
-            ...notes,
-            commandBlock('Undo the edit by hand, and follow the steps of init:', [initCommand]),
-            ...afterwards,
-        ];
+        return [...notes, commandBlock('Undo the edit by hand, and run init:', [initCommand]), ...afterwards];
     const stash = checkout.gitCommand('stash', 'push', '--include-untracked', '--', ...asArguments(checkout, written));
-    return [
-        ...notes,
-        commandBlock('Set the edit aside, and follow the steps of init:', [stash, initCommand]),
-        ...afterwards,
-    ];
+    return [...notes, commandBlock('Set the edit aside, and run init:', [stash, initCommand]), ...afterwards];
 }
 function findUncommittedInventoryFiles({ checkout, source }, { cluster }, written) {
     const variablesFiles = cluster.hosts.flatMap(({ sources }) => [...sources.values()].map(({ file }) => file));
@@ -1044,9 +1047,6 @@ function commitCommands(checkout, paths, subject) {
     const files = asArguments(checkout, paths);
     return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
 }
-function hasWorkflow({ files, checkout }) {
-    return [...files.entries.keys()].some((path) => path.startsWith('.github/workflows/') && /fleet-role/.test(checkout.read(path) ?? ''));
-}
 function pullRequestCommands({ checkout, files }, { from, to }, fleetBranch, commit) {
     const lines = [];
     const currentBranch = checkout.currentBranch();
@@ -1055,7 +1055,13 @@ function pullRequestCommands({ checkout, files }, { from, to }, fleetBranch, com
         lines.push(checkout.gitCommand('switch', '-c', topic));
     }
     lines.push(...commit, checkout.gitCommand('push', '-u', 'origin', 'HEAD'));
-    const create = 'gh pr create --fill';
+    const repository = checkout.originName();
+    const words = ['gh', 'pr', 'create', '--fill'];
+    if (repository !== null)
+        words.push('--repo', repository);
+    if (fleetBranch !== null)
+        words.push('--base', fleetBranch);
+    const create = (0,shlex/* join */.fj)(words);
     lines.push(checkout.containsWorkingDirectory ? create : `(${(0,shlex/* join */.fj)(['cd', checkout.root])} && ${create})`);
     return lines;
 }
@@ -1140,7 +1146,7 @@ function linesNaming(text, aliases) {
 
 const ADOPT_FIRST = [
     'Nothing was written. The last commit does not enable fleet-role, and the first apply cannot change roles. [adoption]',
-    'Commit and apply the changes of "fleet-role init" first, as its steps say. Then run this move again.',
+    'Commit and apply the changes of "fleet-role init" first. Then run this move again.',
     'Only if the old server is dead, add --lost instead, so that the first apply replaces it.',
 ];
 async function runMove(options, frontEnd, given, logger) {
@@ -1197,7 +1203,7 @@ async function editInventory(session, request) {
     }
     const commandLine = (name) => `fleet-role ${name} ${given.forCommand(name)}`.trimEnd();
     const commands = move.cluster.isEnabled
-        ? nextCommands(draft, move, settings.branch, commandLine('apply'))
+        ? await nextCommands(draft, move, settings.branch, commandLine('apply'))
         : adoptionCommands(draft, move, commandLine('init'));
     checkout.write(draft.edits);
     showMasked(preview);

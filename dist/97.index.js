@@ -541,8 +541,8 @@ var apply_and_upgrade = __webpack_require__(38205);
 var join_plans = __webpack_require__(35549);
 // EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 14 modules
 var run_checks = __webpack_require__(47212);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
-var clients = __webpack_require__(21411);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 124 modules
+var clients = __webpack_require__(15005);
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 // EXTERNAL MODULE: ./lib/commands/shared/measure-and-plan.js + 2 modules
@@ -577,9 +577,12 @@ function toRegExp(pattern) {
 
 // EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 1 modules
 var fleet_reader = __webpack_require__(14548);
+// EXTERNAL MODULE: ./lib/messages/workflow-form.js
+var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
 ;// CONCATENATED MODULE: ./lib/commands/shared/unapplied-change.js
+
 
 
 
@@ -605,6 +608,8 @@ async function findUnappliedChange(context, report) {
     return retried.length > 0 || isReverted ? { failedCommit: last.failedCommit, retried } : null;
 }
 async function startsApply({ repository, fleets, io }, base) {
+    if ((0,workflow_form/* currentWorkflow */.Tw)()?.onlyPlans)
+        return false;
     const [before, after] = [await repository.files(base), await repository.files(fleets.head.commit)];
     return startsOnPush(io.env, after, (0,fleet_reader/* changedFiles */.Y)([...before.entries.keys(), ...after.entries.keys()], before, after));
 }
@@ -668,7 +673,7 @@ function planOffline(context) {
 
 /***/ }),
 
-/***/ 21411:
+/***/ 15005:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -2969,26 +2974,10 @@ var fleet = __webpack_require__(54248);
 var assets = __webpack_require__(90122);
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(83115);
+// EXTERNAL MODULE: ./lib/hosts/remote/output.js
+var remote_output = __webpack_require__(29181);
 // EXTERNAL MODULE: ./lib/hosts/remote/redact-secrets.js
 var redact_secrets = __webpack_require__(13473);
-;// CONCATENATED MODULE: ./lib/hosts/remote/output.js
-
-const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
-function firstLine(text) {
-    const line = (0,redact_secrets/* redactSecrets */.fp)(text)
-        .split(/\r\n|\r|\n/)
-        .map((each) => each.replace(NON_PRINTING, ' ').trim())
-        .find((each) => each !== '');
-    if (line === undefined)
-        return '';
-    return shortenLine(line)
-        .replace(/^ssh: /, '')
-        .replace(/[.\s]+$/, '');
-}
-function shortenLine(line) {
-    return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
-}
-
 ;// CONCATENATED MODULE: ./lib/hosts/remote/command.js
 
 
@@ -3015,7 +3004,7 @@ async function run(connection, script, input = [], seconds = 30) {
     if (result.kind === 'unreachable')
         throw new HostError(result.message, result);
     if (result.kind === 'exited')
-        throw new CommandError(firstLine(result.stderr) || `exit status ${result.code}`);
+        throw new CommandError((0,remote_output/* firstLine */.T)(result.stderr) || `exit status ${result.code}`);
     throw new HostError(`A command timed out after ${result.seconds} seconds. Check the load on the host, then retry.`);
 }
 class ConfigError extends HostError {
@@ -3045,7 +3034,7 @@ function describeFailure(result) {
             const lines = (0,redact_secrets/* redactSecrets */.fp)(result.stderr)
                 .split('\n')
                 .filter((line) => line.trim() !== '' && !DOCKER_POINTER.test(line));
-            return firstLine(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
+            return (0,remote_output/* firstLine */.T)(lines.at(-1) ?? '') || `the command exited with status ${result.code}`;
         }
     }
 }
@@ -3521,7 +3510,7 @@ function parseEngine(valuesOf) {
         if (profile !== undefined)
             return describeFault('stopped', identifyEngine(profile, programs));
         return {
-            why: `the Docker context ${firstLine(missingContext)} does not exist. Set ${SET_CONTEXT} to the node's context ("docker context ls")`,
+            why: `the Docker context ${(0,remote_output/* firstLine */.T)(missingContext)} does not exist. Set ${SET_CONTEXT} to the node's context ("docker context ls")`,
         };
     }
     return describeFault(isHung ? 'hung' : 'stopped', findIntendedEngine(endpoints, programs, isHung));
@@ -3534,7 +3523,7 @@ function findFailingDesktop(error, endpoints, programs) {
     return engine?.product === 'Docker Desktop' ? engine : null;
 }
 function lastLineOf(output) {
-    return firstLine(output.findLast((line) => line !== '') ?? '');
+    return (0,remote_output/* firstLine */.T)(output.findLast((line) => line !== '') ?? '');
 }
 function parseEndpoint(line) {
     const match = /^(true|false) (\S+) (absent|present|runs|has-project) (\P{C}+)$/u.exec(line);
@@ -3726,7 +3715,7 @@ function parseProject(result) {
 function explainComposeError(output) {
     if (/unknown flag: --project-name|'compose' is not a docker command|unknown command: docker compose/.test(output))
         return 'Docker finds no Compose plugin. Install it, or link it into ~/.docker/cli-plugins, so that "docker compose version" works over SSH';
-    return firstLine(output) || null;
+    return (0,remote_output/* firstLine */.T)(output) || null;
 }
 function byRole(all) {
     const find = (role) => all.find((each) => each?.role === role) ?? null;
@@ -4052,11 +4041,11 @@ function hasDatastorePath(lines, path) {
     if (copyOutput === undefined) {
         if (lines.includes('end'))
             return (0,known/* known */.eO)(lines.includes(`there ${path}`));
-        return (0,known/* unknown */.L5)(firstLine(lines[0] ?? 'the container probe printed nothing'));
+        return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(lines[0] ?? 'the container probe printed nothing'));
     }
     if (copyOutput.startsWith(path.split('/').at(-1) ?? ''))
         return (0,known/* known */.eO)(true);
-    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)(firstLine(copyOutput));
+    return /could not find|no such/i.test(copyOutput) ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(copyOutput));
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/datastore.js
@@ -4630,7 +4619,7 @@ function installedVersion(line) {
     return version === undefined || (0,k3s_version/* parseK3sVersion */.$t)(version) === null ? unexpected(line) : (0,known/* known */.eO)(version);
 }
 function unexpected(output) {
-    return (0,known/* unknown */.L5)(firstLine(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
+    return (0,known/* unknown */.L5)((0,remote_output/* firstLine */.T)(output.replace(/status=\d+ *$/, '')) || 'the probe got no response');
 }
 const PORT_STATES = [
     ['open', /status=0 *$|server returned error|error getting response|bad header line|reset by peer/],
@@ -5185,7 +5174,7 @@ function relevantLines(log, options = {}) {
     const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
     const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
     const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
-    return relevant.map(shortenLine);
+    return relevant.map(remote_output/* shortenLine */.a);
 }
 function withoutRepetitions(lines) {
     const shapes = lines.map((line) => line.replace(/ *\d+/g, '0'));
@@ -8646,7 +8635,7 @@ async function watchUnit(seconds, check) {
 }
 async function startError({ connection, host }, unit, problem) {
     const [line = ''] = await readLog(connection, host, unit, 1);
-    const output = firstLine(line);
+    const output = (0,remote_output/* firstLine */.T)(line);
     return new HostError(`${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details.`);
 }
 async function service_stopService(machine, role, observed) {
@@ -9149,286 +9138,8 @@ function chooseProbeRole(cache, host) {
     return 'server';
 }
 
-// EXTERNAL MODULE: ./lib/system/remove-directory.js
-var remove_directory = __webpack_require__(26555);
-// EXTERNAL MODULE: ./lib/hosts/ssh/client.js + 1 modules
-var client = __webpack_require__(9873);
-// EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
-var failures = __webpack_require__(80599);
-// EXTERNAL MODULE: ./lib/hosts/ssh/process.js
-var ssh_process = __webpack_require__(70823);
-;// CONCATENATED MODULE: ./lib/hosts/ssh/script-frame.js
-
-
-const PATHS = [
-    '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin:/snap/bin',
-    '/Applications/Docker.app/Contents/Resources/bin',
-    '/Applications/OrbStack.app/Contents/MacOS/xbin',
-    '$1/.docker/bin',
-    '$1/.orbstack/bin',
-].join(':');
-function script_frame_frame(script, stdin, seconds, mark) {
-    const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
-    return supervised('once', `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`, seconds, mark);
-}
-function frameSession(script, seconds, mark) {
-    const definitions = `lifetime=${Math.ceil(seconds)}\nserve() {\n${script}\n}\n`;
-    return supervised('session', definitions + readScript('session.sh'), seconds, mark);
-}
-function readScript(name) {
-    return (0,assets/* asset */.L)(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
-}
-function supervised(mode, script, seconds, mark) {
-    return `{
-PATH=$PATH:${PATHS} LC_ALL=C
-export PATH LC_ALL
-umask 022
-printf '\\n${mark}\\n'
-printf '\\n${mark}\\n' >&2
-exec sh -c ${(0,shlex/* quote */.hD)(readScript('supervise.sh'))} sh "$1" ${Math.ceil(seconds)} ${mode} 4<<'${mark}'
-${script}
-${mark}
-}
-`;
-}
-
-;// CONCATENATED MODULE: ./lib/hosts/ssh/session.js
-
-
-const LIFETIME_SECONDS = 600;
-class Session {
-    mark = `fleet-role-${(0,external_node_crypto_.randomUUID)()}`;
-    #process;
-    #script;
-    #endsAt = Date.now() + LIFETIME_SECONDS * 1000;
-    #hasSlept;
-    constructor(process, script, hasSlept) {
-        this.#hasSlept = hasSlept;
-        this.#process = process;
-        this.#script = script;
-    }
-    async open(prefix, question) {
-        const startedAt = performance.now();
-        const input = prefix + frameSession(this.#script, LIFETIME_SECONDS, this.mark);
-        const opened = await this.#process.exchange(input, question.seconds, (text) => text.includes(this.#header));
-        if (!this.#process.isRunning)
-            return opened;
-        return this.ask({ ...question, seconds: question.seconds - (performance.now() - startedAt) / 1000 });
-    }
-    async ask({ input, seconds, isAnswered }) {
-        const result = await this.#process.exchange(input, Math.max(0, seconds), isAnswered);
-        return { ...result, stdout: this.#header + result.stdout };
-    }
-    canAnswer(script, { seconds }) {
-        if (this.#hasSlept())
-            return false;
-        return this.#process.isRunning && script === this.#script && Date.now() + seconds * 1000 < this.#endsAt;
-    }
-    close() {
-        this.#process.kill();
-    }
-    get #header() {
-        return `\n${this.mark}\n`;
-    }
-}
-
-;// CONCATENATED MODULE: ./lib/hosts/ssh/sudo.js
-
-
-const USER_SHELL = 'exec sh -s "$HOME"';
-const RECEIVE_FILE = `exec sh -c 'umask 077; set -C; cat >"$0" && exit; rm -f "$0"; exit 1'`;
-const ROOT_SHELL = `exec sh -c '[ "$(id -u)" = 0 ] || exec sudo -H -n sh -s "$0"; exec sh -s "$0"' "$HOME"`;
-const ROOT_SHELL_WITH_PASSWORD = `exec sudo -H -S -p '' sh -c 'while IFS= read -r line && [ -n "$line" ]; do :; done; exec sh -s "$0"' "$HOME"`;
-const CHECK_PASSWORD = `exec sh -c 'head -n 1 | sudo -k -S -p "" sh -c :'`;
-function missingPassword(output, isInInventory) {
-    const source = (0,option_names/* byFrontEnd */.wh)({
-        action: `the ${(0,option_names/* optionNamed */.b7)('become-password')}`,
-        cli: `-K or ${(0,option_names/* bareOption */.kx)('become-password')}`,
-    });
-    const fix = isInInventory
-        ? `ansible_become_password could not be resolved to one line of text. Provide the Vault password or SOPS key, or pass the sudo password with ${source}`
-        : `Provide the sudo password with ${source}, set ansible_become_password, or allow passwordless sudo (NOPASSWD)`;
-    return (0,failures/* unreachable */.HB)(`Root access is required, but sudo failed. Output: ${output}`, `${fix}.`);
-}
-function rejectedPassword(output, isFromInventory) {
-    const source = isFromInventory ? 'ansible_become_password' : 'the given password';
-    return (0,failures/* unreachable */.HB)(`sudo failed with ${source}. Output: ${output}`, "Check the password and the user's sudo rules.");
-}
-
-;// CONCATENATED MODULE: ./lib/hosts/ssh/connection.js
-
-
-
-
-
-
-
-
-
-
-
-
-function createConnector(options) {
-    const directory = (0,external_node_path_.join)((0,external_node_path_.resolve)(options.temp), `fleet-role-${(0,external_node_crypto_.randomUUID)()}`);
-    const logins = [];
-    const shutdown = new AbortController();
-    const { signal } = shutdown;
-    const usesUserSshConfig = options.workstation !== undefined;
-    const clocks = { clock: Date.now, timeAsleep: options.timeAsleep };
-    const retriesUntil = (0,running_time/* runningTime */.XX)(clocks) + (options.propagationSeconds ?? 0) * 1000;
-    const loginTo = (name, connection) => {
-        if (logins.length === 0) {
-            options.onSecretFiles?.([directory]);
-            (0,client/* writeSshFiles */.RO)(directory, options);
-        }
-        const args = (0,client/* sshArguments */.dP)(name, connection, options);
-        const login = (0,client/* sshLogin */._f)(directory, `host${logins.length + 1}`, args, {
-            signal,
-            usesUserSshConfig,
-            clocks,
-            retriesUntil,
-        });
-        logins.push(login);
-        return login;
-    };
-    return {
-        connect(name, connection) {
-            const login = connection.type === 'ssh' ? loginTo(name, connection) : null;
-            const location = login === null
-                ? { cwd: undefined }
-                : { cwd: directory, detached: true, inheritsEnvironment: usesUserSshConfig };
-            const start = (command) => new ssh_process/* Process */.M([...(login?.command ?? ['sh', '-c']), command], { signal, ...location });
-            const inShell = createShellSelector(start, connection, options);
-            const afterLogin = async (work) => {
-                const loginError = signal.aborted ? SHUTTING_DOWN : await login?.open();
-                const result = loginError ?? (await work());
-                if (result.kind !== 'unreachable')
-                    return result;
-                const failure = signal.aborted ? SHUTTING_DOWN : result;
-                return { ...failure, message: `${name}: ${failure.message}` };
-            };
-            const run = (script, stdin, seconds) => afterLogin(() => inShell(async (shell, prefix) => {
-                const mark = `fleet-role-${(0,external_node_crypto_.randomUUID)()}`;
-                const result = await start(shell).exchange(prefix + script_frame_frame(script, stdin, seconds, mark), seconds);
-                return parseFramedResult(result, mark, seconds);
-            }));
-            return {
-                run,
-                ask: createSessionKeeper(start, (attempt) => afterLogin(() => inShell(attempt)), run, clocks),
-                send: (...args) => afterLogin(() => sendFile(start, ...args)),
-            };
-        },
-        async close() {
-            shutdown.abort();
-            await Promise.all(logins.map((login) => login.close()));
-            try {
-                await (0,remove_directory/* removeDirectory */.q)(directory);
-            }
-            catch (error) {
-                options.logger.warning(`Could not remove ${directory}: ${(0,errors/* messageOf */.bD)(error)}. Remove it by hand.`);
-            }
-        },
-    };
-}
-const SHUTTING_DOWN = (0,failures/* unreachable */.HB)('The command was cancelled because the run is shutting down.');
-const LOST = (0,failures/* unreachable */.HB)('The connection was lost while a script was running.', 'Check that the host is up.');
-const OVERFLOWED = (0,failures/* answered */.oQ)((0,failures/* unreachable */.HB)('A command printed too much output, and was stopped.', "Check the login shell's startup files on the host."));
-function isConnectionFailure(code) {
-    return code === null || code === 255;
-}
-async function sendFile(start, path, content, seconds) {
-    const receiver = start(`${RECEIVE_FILE} ${path}`);
-    const { code, stdout, stderr, timedOut, overflowed } = await receiver.exchange(content, seconds);
-    if (overflowed)
-        return OVERFLOWED;
-    if (timedOut)
-        return { kind: 'timed-out', seconds };
-    if (isConnectionFailure(code))
-        return LOST;
-    return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: (0,redact_secrets/* redactSecrets */.fp)(stderr) };
-}
-const PASSWORD_CHECK_SECONDS = 60;
-function createShellSelector(start, connection, options) {
-    let verified = null;
-    let isFromInventory = false;
-    const verify = async (password) => {
-        options.mask?.(password);
-        const { code, stderr } = await start(CHECK_PASSWORD).exchange(`${password}\n`, PASSWORD_CHECK_SECONDS);
-        if (code === 0)
-            return password;
-        if (!isConnectionFailure(code))
-            return (0,failures/* answered */.oQ)(rejectedPassword((0,failures/* oneLine */.TN)(stderr), isFromInventory));
-        verified = null;
-        return LOST;
-    };
-    return async (runIn) => {
-        if (verified === null) {
-            const result = await runIn(connection.become ? ROOT_SHELL : USER_SHELL, '');
-            if (result.kind !== 'sudo-failed')
-                return result;
-            if (!connection.become)
-                return shellFailure(result.output);
-            const own = connection.becomePassword?.() ?? null;
-            const candidate = own ?? options.becomePassword ?? null;
-            if (candidate === null)
-                return (0,failures/* answered */.oQ)(missingPassword(result.output, connection.becomePassword !== undefined));
-            isFromInventory = own !== null;
-            verified ??= verify(candidate);
-        }
-        const password = await verified;
-        if (typeof password !== 'string')
-            return password;
-        const result = await runIn(ROOT_SHELL_WITH_PASSWORD, `${password}\n\n`);
-        if (result.kind !== 'sudo-failed')
-            return result;
-        const rejection = (0,failures/* answered */.oQ)(rejectedPassword(result.output, isFromInventory));
-        verified = Promise.resolve(rejection);
-        return rejection;
-    };
-}
-function createSessionKeeper(start, inShell, run, clocks) {
-    let session = null;
-    let isBusy = false;
-    const askInSession = async (script, question) => {
-        if (session?.canAnswer(script, question)) {
-            const result = parseFramedResult(await session.ask(question), session.mark, question.seconds);
-            if (result.kind === 'done' || result.kind === 'timed-out')
-                return result;
-        }
-        session?.close();
-        return inShell(async (shell, prefix) => {
-            session = new Session(start(shell), script, (0,running_time/* sleptFromNow */.Zb)(clocks));
-            return parseFramedResult(await session.open(prefix, question), session.mark, question.seconds);
-        });
-    };
-    const ask = (script, question) => {
-        if (isBusy)
-            return run(script, question.input, question.seconds);
-        isBusy = true;
-        return askInSession(script, question).finally(() => {
-            isBusy = false;
-        });
-    };
-    return (script, question) => (0,running_time/* readAwake */.Wo)(clocks, () => ask(script, question));
-}
-function parseFramedResult({ code, ...output }, mark, seconds) {
-    if (output.timedOut)
-        return { kind: 'timed-out', seconds };
-    if (output.overflowed)
-        return OVERFLOWED;
-    const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
-    const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
-    if (isConnectionFailure(code))
-        return stdout === undefined ? (0,failures/* loginFailure */.ie)(errorsBefore) : LOST;
-    if (stdout !== undefined)
-        return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: (0,redact_secrets/* redactSecrets */.fp)(stderr) };
-    const detail = (0,failures/* oneLine */.TN)(errorsBefore) || (0,failures/* oneLine */.TN)(before) || `exit status ${code}`;
-    return /sudo/i.test(detail) ? { kind: 'sudo-failed', output: detail } : shellFailure(detail);
-}
-function shellFailure(output) {
-    return (0,failures/* answered */.oQ)((0,failures/* unreachable */.HB)(`The login shell could not run \`sh\`. Output: ${output}`, 'Log in as the same user to check the shell.'));
-}
-
+// EXTERNAL MODULE: ./lib/hosts/ssh/connection.js + 3 modules
+var ssh_connection = __webpack_require__(25726);
 // EXTERNAL MODULE: ./lib/hosts/ssh/private-key.js
 var private_key = __webpack_require__(59271);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -9494,7 +9205,7 @@ async function withClients(context, work) {
     }
 }
 function openHosts({ settings, event, io, intent }, { timeAsleep }) {
-    const connector = createConnector({
+    const connector = (0,ssh_connection/* createConnector */.U)({
         temp: io.temp,
         privateKeys: (0,private_key/* readPrivateKeys */.C)(settings.sshPrivateKey ?? '', intent.workflow?.keySecret),
         knownHosts: settings.sshKnownHosts,
@@ -9564,7 +9275,7 @@ function checkConnections({ inputs, settings, event, intent: { workflow } }) {
     const hosts = inputs.flatMap(({ desired }) => (0,state_desired/* hostsToContact */.b)(desired).map(({ host }) => host));
     const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
     if (ssh !== undefined && settings.sshKnownHosts === null && workflow !== undefined) {
-        throw new errors/* UserError */.yo(`The ${(0,option_names/* optionNamed */.b7)('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Store the hosts' public keys in the variable ${workflow.knownHostsVariable}, and check that the workflow passes it on. To get them, run ssh-keyscan and verify the fingerprints on the hosts.`);
+        throw new errors/* UserError */.yo(`The ${(0,option_names/* optionNamed */.b7)('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Store the hosts' public keys in the variable ${workflow.knownHostsVariable}, and check that the workflow passes it on. To store those that you already trust, run ${(0,option_names/* commandFor */.Fw)('init')}.`);
     }
     const local = hosts.find(({ connection }) => connection.type === 'local');
     if (local !== undefined && !event.trustsInventory) {
@@ -9645,11 +9356,13 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: createIntent
 
+// EXTERNAL MODULE: ./lib/github/merge-effect.js
+var merge_effect = __webpack_require__(18961);
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
 ;// CONCATENATED MODULE: ./lib/github/workflow-access.js
 function readWorkflowAccess(env, { sshPrivateKey }) {
-    const tail = /^fleet-role(-[a-z\d-]+)$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
+    const tail = /^fleet-role(-[a-z\d-]+)(?: nightly)?$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
     const suffix = tail.replaceAll('-', '_').toUpperCase();
     return {
         hasKey: sshPrivateKey !== null,
@@ -10521,6 +10234,8 @@ function listEditedFiles(base, head) {
 
 // EXTERNAL MODULE: ./lib/loading/secrets/sops.js
 var secrets_sops = __webpack_require__(36591);
+// EXTERNAL MODULE: ./lib/messages/workflow-form.js
+var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/github/reviewed-plan.js
@@ -10552,15 +10267,25 @@ var shared_io = __webpack_require__(37436);
 
 
 
+
+
 async function createContext(settings, event, io, repository) {
     const sops = (0,secrets_sops/* createSops */.s)({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
     const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && (0,command_properties/* changesHosts */.HL)(event.mode);
     const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
     const fleets = await readFleets(repository, event.head, event.base, { ...settings, branch }, io.mask, sops, (0,shared_io/* audienceOf */.O)(io));
+    if (isPullRequest(io) && event.isOwnRepository) {
+        const { commit, inventory } = fleets.head;
+        if ((await (0,merge_effect/* findMergeEffect */.p)(await repository.files(commit), inventory)) === 'none')
+            (0,workflow_form/* markAsOnlyPlanning */.nE)();
+    }
     const inputs = createInputs(settings, event, io, fleets);
     const intent = createIntent(settings, { mode: event.mode, head: fleets.head.commit, repository: repository.name }, io);
     const commitRules = chooseCommitRules(settings, event, io, fleets);
     return { settings, event, io, repository, fleets, inputs, intent, commitRules };
+}
+function isPullRequest({ env }) {
+    return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 function createInputs(settings, event, io, { head, base }) {
     const command = command_properties/* COMMANDS */.Lo[event.mode];
@@ -10606,7 +10331,7 @@ function createReport({ event, fleets, settings, io, repository }, clusters) {
         cancelled: false,
         isWorkTree: event.head === null,
         outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-        isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+        isPullRequest: isPullRequest(io),
         repositoryUrl: (0,urls/* repositoryUrl */.Ek)(io.env, repository.name),
         sameInventory: fleets.sameInventory,
         testMerge: sameAsMerge === null ? fleets.testMerge : null,
@@ -10642,8 +10367,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 129 modules
-var clients = __webpack_require__(21411);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 124 modules
+var clients = __webpack_require__(15005);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -14934,8 +14659,9 @@ class Progress {
         this.#phases.push(text);
         try {
             const result = await work();
-            if (done !== undefined)
-                this.#endPhase(done, true);
+            const line = typeof done === 'function' ? done(result) : done;
+            if (line !== undefined)
+                this.#endPhase(line, true);
             return result;
         }
         finally {
@@ -15049,7 +14775,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(21411);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15005);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -15414,7 +15140,8 @@ function explainRefusedLogin(group, workflow) {
             `Store the private key in ${secret}, and check that the workflow passes it on.`);
     }
     return (`${names} rejected the key of the ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionNamed */ .b7)('ssh-private-key')} (${first.evidence}). ` +
-        `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user.`);
+        `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user. ` +
+        `To authorise a key that init created, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('init')}.`);
 }
 function explainHostKeys(group, workflow) {
     const shown = group.slice(0, MAX_HOST_KEYS);
@@ -24909,6 +24636,50 @@ function readsOwnRepository(env, { repository }) {
 
 /***/ }),
 
+/***/ 18961:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: () => (/* binding */ isWorkflowPath),
+/* harmony export */   p: () => (/* binding */ findMergeEffect)
+/* harmony export */ });
+/* harmony import */ var yaml__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38815);
+/* harmony import */ var _inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15360);
+
+
+const ONLY_PLANS = /^(?:github\.event_name == '(?:pull_request|merge_group)'(?: \|\| )?)+$/;
+const FOLLOWS_MERGE = /"(?:push|workflow_call|workflow_run)"/;
+function isWorkflowPath(path) {
+    return /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path);
+}
+async function findMergeEffect(files, inventory) {
+    const contents = await files.read([...files.entries.keys()].filter(isWorkflowPath));
+    const texts = [...contents.values()].map((bytes) => new TextDecoder().decode(bytes));
+    const workflows = texts.filter((text) => text.includes('fleet-role')).map(readWorkflow);
+    if (workflows.length === 0)
+        return null;
+    const isNamed = workflows.some(({ inventories }) => inventories.includes(inventory));
+    const relevant = workflows.filter(({ inventories }) => !isNamed || inventories.length === 0 || inventories.includes(inventory));
+    return relevant.some(({ applies }) => applies) ? 'applies' : 'none';
+}
+function readWorkflow(text) {
+    try {
+        const workflow = (0,yaml__WEBPACK_IMPORTED_MODULE_0__/* .parseDocument */ .Tp)(text).toJS();
+        const jobs = Object.values(workflow.jobs);
+        const named = jobs.flatMap(({ steps = [] }) => steps.flatMap((step) => step?.with?.inventory ?? [])).map(String);
+        return {
+            applies: FOLLOWS_MERGE.test(JSON.stringify(workflow.on)) && jobs.some((job) => !ONLY_PLANS.test(String(job.if))),
+            inventories: named.some((path) => path.includes('${{')) ? [] : named.map(_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd),
+        };
+    }
+    catch {
+        return { applies: true, inventories: [] };
+    }
+}
+
+
+/***/ }),
+
 /***/ 55617:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -25404,6 +25175,34 @@ const AGENT_PODS = 'agent/fleet-role-agent-pods';
 
 /***/ }),
 
+/***/ 29181:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: () => (/* binding */ firstLine),
+/* harmony export */   a: () => (/* binding */ shortenLine)
+/* harmony export */ });
+/* harmony import */ var _redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13473);
+
+const NON_PRINTING = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
+function firstLine(text) {
+    const line = (0,_redact_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .redactSecrets */ .fp)(text)
+        .split(/\r\n|\r|\n/)
+        .map((each) => each.replace(NON_PRINTING, ' ').trim())
+        .find((each) => each !== '');
+    if (line === undefined)
+        return '';
+    return shortenLine(line)
+        .replace(/^ssh: /, '')
+        .replace(/[.\s]+$/, '');
+}
+function shortenLine(line) {
+    return line.length > 400 ? `${line.slice(0, 200)}…${line.slice(-200)}` : line;
+}
+
+
+/***/ }),
+
 /***/ 13473:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -25733,6 +25532,314 @@ function sshLogin(directory, socket, args, { signal, usesUserSshConfig, clocks, 
                 await ssh(['-O', 'exit'], AbortSignal.timeout(5000));
         },
     };
+}
+
+
+/***/ }),
+
+/***/ 25726:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  U: () => (/* binding */ createConnector)
+});
+
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./lib/messages/errors.js
+var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/system/remove-directory.js
+var remove_directory = __webpack_require__(26555);
+// EXTERNAL MODULE: ./lib/system/running-time.js
+var running_time = __webpack_require__(77254);
+// EXTERNAL MODULE: ./lib/hosts/remote/redact-secrets.js
+var redact_secrets = __webpack_require__(13473);
+// EXTERNAL MODULE: ./lib/hosts/ssh/client.js + 1 modules
+var client = __webpack_require__(9873);
+// EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
+var failures = __webpack_require__(80599);
+// EXTERNAL MODULE: ./lib/hosts/ssh/process.js
+var process = __webpack_require__(70823);
+// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
+var shlex = __webpack_require__(95637);
+// EXTERNAL MODULE: ./lib/assets.js
+var assets = __webpack_require__(90122);
+;// CONCATENATED MODULE: ./lib/hosts/ssh/script-frame.js
+
+
+const PATHS = [
+    '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin:/snap/bin',
+    '/Applications/Docker.app/Contents/Resources/bin',
+    '/Applications/OrbStack.app/Contents/MacOS/xbin',
+    '$1/.docker/bin',
+    '$1/.orbstack/bin',
+].join(':');
+function script_frame_frame(script, stdin, seconds, mark) {
+    const lines = stdin === '' || stdin.endsWith('\n') ? stdin : `${stdin}\n`;
+    return supervised('once', `{\n${script}\n} <<'${mark}-data'\n${lines}${mark}-data`, seconds, mark);
+}
+function frameSession(script, seconds, mark) {
+    const definitions = `lifetime=${Math.ceil(seconds)}\nserve() {\n${script}\n}\n`;
+    return supervised('session', definitions + readScript('session.sh'), seconds, mark);
+}
+function readScript(name) {
+    return (0,assets/* asset */.L)(`hosts/ssh/${name}`).replace(/^ *#.*\n/gm, '');
+}
+function supervised(mode, script, seconds, mark) {
+    return `{
+PATH=$PATH:${PATHS} LC_ALL=C
+export PATH LC_ALL
+umask 022
+printf '\\n${mark}\\n'
+printf '\\n${mark}\\n' >&2
+exec sh -c ${(0,shlex/* quote */.hD)(readScript('supervise.sh'))} sh "$1" ${Math.ceil(seconds)} ${mode} 4<<'${mark}'
+${script}
+${mark}
+}
+`;
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/ssh/session.js
+
+
+const LIFETIME_SECONDS = 600;
+class Session {
+    mark = `fleet-role-${(0,external_node_crypto_.randomUUID)()}`;
+    #process;
+    #script;
+    #endsAt = Date.now() + LIFETIME_SECONDS * 1000;
+    #hasSlept;
+    constructor(process, script, hasSlept) {
+        this.#hasSlept = hasSlept;
+        this.#process = process;
+        this.#script = script;
+    }
+    async open(prefix, question) {
+        const startedAt = performance.now();
+        const input = prefix + frameSession(this.#script, LIFETIME_SECONDS, this.mark);
+        const opened = await this.#process.exchange(input, question.seconds, (text) => text.includes(this.#header));
+        if (!this.#process.isRunning)
+            return opened;
+        return this.ask({ ...question, seconds: question.seconds - (performance.now() - startedAt) / 1000 });
+    }
+    async ask({ input, seconds, isAnswered }) {
+        const result = await this.#process.exchange(input, Math.max(0, seconds), isAnswered);
+        return { ...result, stdout: this.#header + result.stdout };
+    }
+    canAnswer(script, { seconds }) {
+        if (this.#hasSlept())
+            return false;
+        return this.#process.isRunning && script === this.#script && Date.now() + seconds * 1000 < this.#endsAt;
+    }
+    close() {
+        this.#process.kill();
+    }
+    get #header() {
+        return `\n${this.mark}\n`;
+    }
+}
+
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+;// CONCATENATED MODULE: ./lib/hosts/ssh/sudo.js
+
+
+const USER_SHELL = 'exec sh -s "$HOME"';
+const RECEIVE_FILE = `exec sh -c 'umask 077; set -C; cat >"$0" && exit; rm -f "$0"; exit 1'`;
+const ROOT_SHELL = `exec sh -c '[ "$(id -u)" = 0 ] || exec sudo -H -n sh -s "$0"; exec sh -s "$0"' "$HOME"`;
+const ROOT_SHELL_WITH_PASSWORD = `exec sudo -H -S -p '' sh -c 'while IFS= read -r line && [ -n "$line" ]; do :; done; exec sh -s "$0"' "$HOME"`;
+const CHECK_PASSWORD = `exec sh -c 'head -n 1 | sudo -k -S -p "" sh -c :'`;
+function missingPassword(output, isInInventory) {
+    const source = (0,option_names/* byFrontEnd */.wh)({
+        action: `the ${(0,option_names/* optionNamed */.b7)('become-password')}`,
+        cli: `-K or ${(0,option_names/* bareOption */.kx)('become-password')}`,
+    });
+    const fix = isInInventory
+        ? `ansible_become_password could not be resolved to one line of text. Provide the Vault password or SOPS key, or pass the sudo password with ${source}`
+        : `Provide the sudo password with ${source}, set ansible_become_password, or allow passwordless sudo (NOPASSWD)`;
+    return (0,failures/* unreachable */.HB)(`Root access is required, but sudo failed. Output: ${output}`, `${fix}.`);
+}
+function rejectedPassword(output, isFromInventory) {
+    const source = isFromInventory ? 'ansible_become_password' : 'the given password';
+    return (0,failures/* unreachable */.HB)(`sudo failed with ${source}. Output: ${output}`, "Check the password and the user's sudo rules.");
+}
+
+;// CONCATENATED MODULE: ./lib/hosts/ssh/connection.js
+
+
+
+
+
+
+
+
+
+
+
+
+function createConnector(options) {
+    const directory = (0,external_node_path_.join)((0,external_node_path_.resolve)(options.temp), `fleet-role-${(0,external_node_crypto_.randomUUID)()}`);
+    const logins = [];
+    const shutdown = new AbortController();
+    const { signal } = shutdown;
+    const usesUserSshConfig = options.workstation !== undefined;
+    const clocks = { clock: Date.now, timeAsleep: options.timeAsleep };
+    const retriesUntil = (0,running_time/* runningTime */.XX)(clocks) + (options.propagationSeconds ?? 0) * 1000;
+    const loginTo = (name, connection) => {
+        if (logins.length === 0) {
+            options.onSecretFiles?.([directory]);
+            (0,client/* writeSshFiles */.RO)(directory, options);
+        }
+        const args = (0,client/* sshArguments */.dP)(name, connection, options);
+        const login = (0,client/* sshLogin */._f)(directory, `host${logins.length + 1}`, args, {
+            signal,
+            usesUserSshConfig,
+            clocks,
+            retriesUntil,
+        });
+        logins.push(login);
+        return login;
+    };
+    return {
+        connect(name, connection) {
+            const login = connection.type === 'ssh' ? loginTo(name, connection) : null;
+            const location = login === null
+                ? { cwd: undefined }
+                : { cwd: directory, detached: true, inheritsEnvironment: usesUserSshConfig };
+            const start = (command) => new process/* Process */.M([...(login?.command ?? ['sh', '-c']), command], { signal, ...location });
+            const inShell = createShellSelector(start, connection, options);
+            const afterLogin = async (work) => {
+                const loginError = signal.aborted ? SHUTTING_DOWN : await login?.open();
+                const result = loginError ?? (await work());
+                if (result.kind !== 'unreachable')
+                    return result;
+                const failure = signal.aborted ? SHUTTING_DOWN : result;
+                return { ...failure, message: `${name}: ${failure.message}` };
+            };
+            const run = (script, stdin, seconds) => afterLogin(() => inShell(async (shell, prefix) => {
+                const mark = `fleet-role-${(0,external_node_crypto_.randomUUID)()}`;
+                const result = await start(shell).exchange(prefix + script_frame_frame(script, stdin, seconds, mark), seconds);
+                return parseFramedResult(result, mark, seconds);
+            }));
+            return {
+                run,
+                ask: createSessionKeeper(start, (attempt) => afterLogin(() => inShell(attempt)), run, clocks),
+                send: (...args) => afterLogin(() => sendFile(start, ...args)),
+            };
+        },
+        async close() {
+            shutdown.abort();
+            await Promise.all(logins.map((login) => login.close()));
+            try {
+                await (0,remove_directory/* removeDirectory */.q)(directory);
+            }
+            catch (error) {
+                options.logger.warning(`Could not remove ${directory}: ${(0,errors/* messageOf */.bD)(error)}. Remove it by hand.`);
+            }
+        },
+    };
+}
+const SHUTTING_DOWN = (0,failures/* unreachable */.HB)('The command was cancelled because the run is shutting down.');
+const LOST = (0,failures/* unreachable */.HB)('The connection was lost while a script was running.', 'Check that the host is up.');
+const OVERFLOWED = (0,failures/* answered */.oQ)((0,failures/* unreachable */.HB)('A command printed too much output, and was stopped.', "Check the login shell's startup files on the host."));
+function isConnectionFailure(code) {
+    return code === null || code === 255;
+}
+async function sendFile(start, path, content, seconds) {
+    const receiver = start(`${RECEIVE_FILE} ${path}`);
+    const { code, stdout, stderr, timedOut, overflowed } = await receiver.exchange(content, seconds);
+    if (overflowed)
+        return OVERFLOWED;
+    if (timedOut)
+        return { kind: 'timed-out', seconds };
+    if (isConnectionFailure(code))
+        return LOST;
+    return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: (0,redact_secrets/* redactSecrets */.fp)(stderr) };
+}
+const PASSWORD_CHECK_SECONDS = 60;
+function createShellSelector(start, connection, options) {
+    let verified = null;
+    let isFromInventory = false;
+    const verify = async (password) => {
+        options.mask?.(password);
+        const { code, stderr } = await start(CHECK_PASSWORD).exchange(`${password}\n`, PASSWORD_CHECK_SECONDS);
+        if (code === 0)
+            return password;
+        if (!isConnectionFailure(code))
+            return (0,failures/* answered */.oQ)(rejectedPassword((0,failures/* oneLine */.TN)(stderr), isFromInventory));
+        verified = null;
+        return LOST;
+    };
+    return async (runIn) => {
+        if (verified === null) {
+            const result = await runIn(connection.become ? ROOT_SHELL : USER_SHELL, '');
+            if (result.kind !== 'sudo-failed')
+                return result;
+            if (!connection.become)
+                return shellFailure(result.output);
+            const own = connection.becomePassword?.() ?? null;
+            const candidate = own ?? options.becomePassword ?? null;
+            if (candidate === null)
+                return (0,failures/* answered */.oQ)(missingPassword(result.output, connection.becomePassword !== undefined));
+            isFromInventory = own !== null;
+            verified ??= verify(candidate);
+        }
+        const password = await verified;
+        if (typeof password !== 'string')
+            return password;
+        const result = await runIn(ROOT_SHELL_WITH_PASSWORD, `${password}\n\n`);
+        if (result.kind !== 'sudo-failed')
+            return result;
+        const rejection = (0,failures/* answered */.oQ)(rejectedPassword(result.output, isFromInventory));
+        verified = Promise.resolve(rejection);
+        return rejection;
+    };
+}
+function createSessionKeeper(start, inShell, run, clocks) {
+    let session = null;
+    let isBusy = false;
+    const askInSession = async (script, question) => {
+        if (session?.canAnswer(script, question)) {
+            const result = parseFramedResult(await session.ask(question), session.mark, question.seconds);
+            if (result.kind === 'done' || result.kind === 'timed-out')
+                return result;
+        }
+        session?.close();
+        return inShell(async (shell, prefix) => {
+            session = new Session(start(shell), script, (0,running_time/* sleptFromNow */.Zb)(clocks));
+            return parseFramedResult(await session.open(prefix, question), session.mark, question.seconds);
+        });
+    };
+    const ask = (script, question) => {
+        if (isBusy)
+            return run(script, question.input, question.seconds);
+        isBusy = true;
+        return askInSession(script, question).finally(() => {
+            isBusy = false;
+        });
+    };
+    return (script, question) => (0,running_time/* readAwake */.Wo)(clocks, () => ask(script, question));
+}
+function parseFramedResult({ code, ...output }, mark, seconds) {
+    if (output.timedOut)
+        return { kind: 'timed-out', seconds };
+    if (output.overflowed)
+        return OVERFLOWED;
+    const [before = '', stdout] = output.stdout.split(`\n${mark}\n`);
+    const [errorsBefore = '', stderr = ''] = output.stderr.split(`\n${mark}\n`);
+    if (isConnectionFailure(code))
+        return stdout === undefined ? (0,failures/* loginFailure */.ie)(errorsBefore) : LOST;
+    if (stdout !== undefined)
+        return code === 0 ? { kind: 'done', stdout } : { kind: 'exited', code, stdout, stderr: (0,redact_secrets/* redactSecrets */.fp)(stderr) };
+    const detail = (0,failures/* oneLine */.TN)(errorsBefore) || (0,failures/* oneLine */.TN)(before) || `exit status ${code}`;
+    return /sudo/i.test(detail) ? { kind: 'sudo-failed', output: detail } : shellFailure(detail);
+}
+function shellFailure(output) {
+    return (0,failures/* answered */.oQ)((0,failures/* unreachable */.HB)(`The login shell could not run \`sh\`. Output: ${output}`, 'Log in as the same user to check the shell.'));
 }
 
 
@@ -39827,6 +39934,8 @@ var advice = __webpack_require__(65098);
 var tools = __webpack_require__(31747);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/messages/workflow-form.js
+var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
 // EXTERNAL MODULE: ./lib/report/summary/impact.js
@@ -39834,6 +39943,7 @@ var summary_impact = __webpack_require__(55975);
 // EXTERNAL MODULE: ./lib/report/summary/parts.js
 var parts = __webpack_require__(11951);
 ;// CONCATENATED MODULE: ./lib/report/summary/how-to-apply.js
+
 
 
 
@@ -39862,8 +39972,13 @@ function describeHowToApply(report, plan) {
     if (reportKind !== 'proposal')
         return `${parts/* NOTHING_CHANGED */.D} ${duration}`;
     const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
-    const toApply = (0,option_names/* byFrontEnd */.wh)({ action: 'to apply.', cli: 'to apply, or commit and run "fleet-role apply".' });
-    return `${merge} ${toApply} ${duration}`;
+    const toApply = (0,option_names/* byFrontEnd */.wh)({ action: describeAfterMerge(), cli: ' to apply, or commit and run "fleet-role apply".' });
+    return `${merge}${toApply} ${duration}`;
+}
+function describeAfterMerge() {
+    if (!(0,workflow_form/* currentWorkflow */.Tw)()?.onlyPlans)
+        return ' to apply.';
+    return `, pull, and run ${(0,option_names/* commandFor */.Fw)('apply')}. The merge alone changes no host.`;
 }
 function describeDuration({ steps }) {
     const waits = (0,step_properties/* listHostsOfSelectedSteps */.dv)(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
@@ -39884,7 +39999,7 @@ function adviseInstallation(cluster, added) {
     const install = (0,advice/* addAgents */.K3)(cluster.hosts.filter(({ name }) => addedNames.has(name)));
     const how = `${install} ${(0,advice/* adviseIfServerDown */.BQ)()}`;
     return (0,option_names/* byFrontEnd */.wh)({
-        action: `Install k3s from this branch. ${how} Then merge to apply.`,
+        action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge()}`,
         cli: `Install k3s with the edited inventory. ${how} Then commit and run "fleet-role apply", or merge if you use the GitHub workflow.`,
     });
 }
@@ -42083,14 +42198,16 @@ function describeUnapplied({ unapplied }) {
 /* harmony export */   lh: () => (/* binding */ suggestDryRun),
 /* harmony export */   sQ: () => (/* binding */ comparesNothing)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69549);
-/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5690);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66835);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77503);
+/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40906);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(18297);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5690);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66835);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77503);
+
 
 
 
@@ -42103,7 +42220,7 @@ const REASONS = [
     explainSkippedDriftCheck,
     explainEncryptedEdit,
     explainUnmanagedHosts,
-    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinishedAdoption */ .n)(plan),
+    (_report, plan) => (0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUnfinishedAdoption */ .n)(plan),
     explainVersionChange,
     explainPossibleAdoption,
     explainNeedlessRejoin,
@@ -42120,13 +42237,13 @@ function explainNoSteps(report, plan) {
 function describeUnchangedClusters(report, plans) {
     if (plans.length === 0)
         return [];
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(plans.map(({ cluster }) => cluster.name));
     if (!plans.some((plan) => comparesNothing(report, plan)))
         return [`Nothing to do in ${names}.`];
     return [`No hosts were compared, and there is no edit to plan in ${names}.`, suggestDryRun()];
 }
 function comparesNothing(report, plan) {
-    const isOffline = !report.plan.observed && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
+    const isOffline = !report.plan.observed && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal';
     if (!isOffline || plan.cluster.isEnabled !== true)
         return false;
     if (plan.base !== null && hasUnreadableBase(plan))
@@ -42140,14 +42257,14 @@ function suggestDryRun() {
     return `To see what an apply would change on the hosts, run ${dryRun}.`;
 }
 function explainSkippedDriftCheck(report, { cluster }) {
-    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
+    if (_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[report.plan.mode].report !== 'drift' || cluster.isEnabled === true)
         return null;
     return `Not checked: ${describeNotEnabled(cluster)}.`;
 }
 function explainEncryptedEdit(_report, { cluster }) {
     if (!cluster.warnings.some(({ code }) => code === 'encrypted-edit'))
         return null;
-    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(cluster)}`;
+    return `The changes are unknown because an edited file could not be decrypted. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
 }
 function explainUnmanagedHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== false)
@@ -42156,17 +42273,17 @@ function explainUnmanagedHosts(report, plan) {
 }
 function explainVersionChange(_report, { cluster }) {
     const changes = cluster.versionChanges ?? [];
-    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(hosts.length, 'host')}`);
+    const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(cluster, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions))}`;
+    return `No role changes. ${describeVersionChanges(cluster, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(versions))}`;
 }
 function describeVersionChanges({ settings }, changes, versions) {
-    if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to ?? '') === null))
+    if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? '')))
+    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(to ?? '', from ?? '')))
         return `The declared k3s version goes back (${versions}), but an apply downgrades no node.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
@@ -42175,7 +42292,7 @@ function describeVersionChanges({ settings }, changes, versions) {
 function explainPossibleAdoption(_report, { cluster, mayAdopt }) {
     if (!mayAdopt)
         return null;
-    return (`No role changes. Unless an apply has run before, the merge adopts ${cluster.name}: ` +
+    return (`No role changes. Unless an apply has run before, the ${(0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_1__/* .currentWorkflow */ .Tw)()?.onlyPlans ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
         'it installs the guards, and restarts nothing.');
 }
 function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
@@ -42187,10 +42304,10 @@ function explainNeedlessRejoin(_report, { healthyRejoinTarget }) {
 function explainMatchingHosts(report, plan) {
     if (!report.plan.observed || plan.cluster.isEnabled !== true)
         return null;
-    const exceptions = [...new Set(plan.notes.filter(_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .isHostNote */ .Di).flatMap(({ hosts }) => hosts))];
+    const exceptions = [...new Set(plan.notes.filter(_select_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .isHostNote */ .Di).flatMap(({ hosts }) => hosts))];
     if (exceptions.length === 0)
         return describeNothingToDo(report, plan, 'every host matches the inventory');
-    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
+    return describeNothingToDo(report, plan, `every host except ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(exceptions)} matches the inventory`, 'No changes:');
 }
 function explainByEdit(report, plan) {
     const { cluster, base, changes } = plan;
@@ -42198,12 +42315,12 @@ function explainByEdit(report, plan) {
         return describeNothingToDo(report, plan, describeSameInventory(report, plan));
     if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
         const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
-        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(cluster)}`;
+        return `The changes are unknown because the base inventory ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(cluster)}`;
     }
     if (base === null)
         return describeNothingToDo(report, plan, 'there is no base commit to compare with');
     if (changes.length > 0)
-        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_4__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
+        return `${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_5__/* .describePurpose */ .S)(plan)} No steps are needed on the hosts.`;
     return describeNothingToDo(report, plan, 'the edit does not change any host, role or address');
 }
 function describeSameInventory({ plan: { inventory, head } }, { base }) {
@@ -42216,7 +42333,7 @@ function describeNothingToDo(report, plan, why, result = 'Nothing to do:') {
     if (report.unapplied && report.unapplied !== 'unknown')
         return `This pull request adds no change of its own: ${why}.`;
     const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
-    return `${lead} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_2__/* .describeTopology */ .Jo)(plan.cluster)}`;
+    return `${lead} ${why}. ${(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_3__/* .describeTopology */ .Jo)(plan.cluster)}`;
 }
 function describeNotEnabled({ name }) {
     return `fleet_role_enabled is not true, so fleet-role does not manage ${name}`;

@@ -13,5 +13,8 @@ function actionlint(args, input) {
 
 actionlint([]);
 for (const [index, text] of readmeWorkflows().entries()) {
-  actionlint(['-stdin-filename', `README.md, workflow ${index + 1}`, '-'], text);
+  actionlint(
+    ['-config-file', '.github/actionlint.yaml', '-stdin-filename', `README.md, workflow ${index + 1}`, '-'],
+    text,
+  );
 }

@@ -57,23 +57,31 @@ const selected = selectedTools(process.env.FLEET_ROLE_TOOLS ?? '');
 const isFullSuite = selected !== null;
 const root = fileURLToPath(new URL('..', import.meta.url));
 const pathOf = (name: string): string => `test/e2e/${name}.e2e.ts`;
+// @actions/workflow-parser ships source maps without their sources, and Vite would warn about each of its files.
+const logLevel = 'error';
 const shared = {
   root,
   // A test that passes only on its second attempt is marked `retry` in the report: investigate it.
   retry: process.env.CI === 'true' ? 1 : 0,
   testTimeout: 1_200_000,
   hookTimeout: 600_000,
+  // This package imports JSON in a way that only bundlers support.
+  server: { deps: { inline: ['@actions/workflow-parser'] } },
 };
 
 const layouts = [...new Set(selected ?? TOOL_NAMES)].map((tool) => {
   const names = Object.keys(MATRIX).filter((name) => MATRIX[name]?.[isFullSuite ? 'full' : 'default'].includes(tool));
-  return { test: { ...shared, name: tool, include: names.map(pathOf), provide: { tool, isFullSuite } } };
+  return { logLevel, test: { ...shared, name: tool, include: names.map(pathOf), provide: { tool, isFullSuite } } };
 });
 const exclude = [...Object.keys(MATRIX), ...(isFullSuite ? [] : FULL_SUITE_ONLY)].map(pathOf);
-const common = { test: { ...shared, name: 'common', include: [pathOf('*')], exclude, provide: { isFullSuite } } };
+const common = {
+  logLevel,
+  test: { ...shared, name: 'common', include: [pathOf('*')], exclude, provide: { isFullSuite } },
+};
 
 /** The end-to-end suite: real systemd, sshd, Docker Engine, etcd and Kubernetes. */
 export default defineConfig({
+  logLevel,
   test: {
     root,
     projects: [...layouts, common],

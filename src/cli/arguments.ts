@@ -35,6 +35,8 @@ export function readCommandLine(args: readonly string[]): Options | null {
   }
   if (program.getOptionValue('lost') && operands.mode !== 'move')
     throw new UserError('Only the move command accepts --lost, which it writes to the inventory. Remove it.');
+  if (program.getOptionValue('remove') && operands.mode !== 'init')
+    throw new UserError('Only the init command accepts --remove. To remove a node, delete it from the inventory.');
   const options = readGivenOptions(program);
   if (rollout !== null) options.rollout = rollout;
   return { ...options, ...operands };

@@ -133,9 +133,9 @@ export const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   },
   init: {
     group: 'Setup',
-    description: 'Set up this repository: its variables and the workflow',
+    description: 'Set up this repository: variables, workflow and SSH key',
     page: 'docs/tutorial.md',
-    common: 'inventory observe network runs-on action no-workflow yes dry-run',
+    common: 'inventory observe network runs-on action no-workflow remove yes dry-run',
     others: `${without(GROUPS.Inventory, 'ref base-ref')} ${GROUPS.Connection} plan-runs-on comment overwrite`,
   },
   export: {

@@ -7,7 +7,7 @@ const EXAMPLES: Readonly<Record<CommandName, Readonly<Record<string, string>>>> 
   init: {
     'To set up plans for pull requests and applies for merges': '',
     'To check the hosts, and set up for applying from this terminal': '--observe --no-workflow',
-    'To log in from your own runner, which may be on a fleet host': '--runs-on self-hosted,fleet',
+    'To log in from your own runner, which may be on a fleet host': '--runs-on self-hosted,fleet-role',
     'To preview the setup of one inventory': '-i inventories/production --network tailscale --dry-run',
   },
   export: {
@@ -81,7 +81,7 @@ const EXAMPLES: Readonly<Record<CommandName, Readonly<Record<string, string>>>> 
 };
 
 /** Opens `fleet-role --help`. People look there for a command that adds or promotes a node, and there is none. */
-export const OVERVIEW = `To start, set up the repository and follow the steps that this prints:
+export const OVERVIEW = `To start, set up the repository:
   fleet-role init
 
 To add, remove, promote or demote a node, edit the inventory and apply it.

@@ -30,7 +30,8 @@ const REF_FOR_WORKING_TREE = 'Commit to read instead of the working tree.';
 const OWN_HELP: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   init: {
     observe: 'Compare the inventory with the running cluster, and test SSH and sudo.',
-    'dry-run': 'Show the changes without writing them.',
+    'dry-run': 'Show the files and the steps, and change nothing.',
+    yes: 'Ask nothing, and only write the files. With --remove, confirm the removal.',
     branch: 'Branch whose pushes the workflow applies. Defaults to the default branch.',
     comment: 'Make the workflow post each plan as a pull request comment.',
   },
@@ -98,13 +99,14 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '-K, --ask-become-pass': 'Ask for the sudo password.',
   '--become-password-file <path>': 'File that contains the sudo password, or a program that prints it.',
   '--network <route>':
-    'How the workflow reaches the hosts: tailscale, headscale, self-hosted or public. By default, init suggests one from their addresses.',
+    'How the workflow reaches the hosts: tailscale, headscale, self-hosted or public. With terminal, it only plans. By default, init suggests one from their addresses.',
   '--runs-on <labels>':
     'Comma-separated labels of the runner that logs in to the hosts. The runner must not be in a pod of this cluster.',
   '--plan-runs-on <labels>': 'Comma-separated labels of the runner that plans pull requests. Default: ubuntu-latest.',
   '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
   '--overwrite': 'Replace an existing workflow file, including any edits of yours.',
+  '--remove': "Revoke the workflow's key on the hosts, and delete its secrets.",
   '--lost': 'Declare that OLD is dead, so that the apply removes it from etcd even if it cannot be reached or changed.',
   '-y, --yes': 'Do not ask for confirmation.',
   '--verbose': 'Print every step and check.',

@@ -26,7 +26,8 @@ export function workflowUrls(env: Environment): { readonly formUrl: string; read
   // A runner that does not name the file still has a reader with the form, who finds it among all workflows.
   if (file === undefined)
     return { formUrl: `${repository}/actions`, fileUrl: `${repository}/tree/HEAD/.github/workflows` };
-  const path = encodePath(file);
+  // The nightly workflow that `init` writes only calls the one that has the form and the inputs.
+  const path = encodePath(file.replace(/^(fleet-role[a-z\d-]*)\.nightly\./, '$1.'));
   return {
     formUrl: `${repository}/actions/workflows/${path}`,
     fileUrl: `${repository}/blob/HEAD/.github/workflows/${path}`,

@@ -7,7 +7,7 @@ import type { Environment } from './events.js';
  * inventory, `init` writes a workflow such as `fleet-role-prod`, whose secret is `FLEET_SSH_KEY_PROD`.
  */
 export function readWorkflowAccess(env: Environment, { sshPrivateKey }: Settings): WorkflowAccess {
-  const tail = /^fleet-role(-[a-z\d-]+)$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
+  const tail = /^fleet-role(-[a-z\d-]+)(?: nightly)?$/.exec(env.GITHUB_WORKFLOW ?? '')?.[1] ?? '';
   const suffix = tail.replaceAll('-', '_').toUpperCase();
   return {
     hasKey: sshPrivateKey !== null,

@@ -18,7 +18,14 @@
  */
 
 import { quoteWords } from '../text/quoting.js';
-import { currentWorkflow, describeCommand, describeInput, IN_WORKFLOW_FILE, setWorkflow } from './workflow-form.js';
+import {
+  currentWorkflow,
+  describeCommand,
+  describeInput,
+  hasField,
+  IN_WORKFLOW_FILE,
+  setWorkflow,
+} from './workflow-form.js';
 
 /** The inputs in action.yml that default to true or false. Their flags need no value. */
 export const SWITCH_NAMES = [
@@ -135,14 +142,18 @@ export function option(...names: readonly [OptionName, ...OptionName[]]): string
 
 /** An option with its value, for a message that only mentions or quotes it. Advice uses `optionValue`. */
 export function bareOptionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
-  const flag = flagOf(name);
-  const cli = typeof value === 'string' ? `${flag} ${value}` : value ? flag : `--no-${name}`;
-  return byFrontEnd({ action: `${name}: ${value}`, cli });
+  return byFrontEnd({ action: `${name}: ${value}`, cli: flagWithValue(name, value) });
+}
+
+function flagWithValue(name: OptionName, value: string | boolean): string {
+  if (typeof value === 'string') return `${flagOf(name)} ${value}`;
+  return value ? flagOf(name) : `--no-${name}`;
 }
 
 /** What the user types to give an option this value. In a workflow, it also says where to type it. */
 export function optionValue<N extends OptionName>(name: N, value: ValueOf<N>): string {
   const workflow = currentWorkflow();
+  if (workflow?.onlyPlans && hasField(name)) return flagWithValue(name, value);
   return workflow === null ? bareOptionValue(name, value) : describeInput(workflow, [name, String(value)]);
 }
 

@@ -16,6 +16,8 @@ export interface CurrentWorkflow {
   readonly formUrl: string;
   readonly fileUrl: string;
   readonly run: Run;
+  /** No workflow applies a merge, so the reader runs every command in a terminal. */
+  readonly onlyPlans?: true;
 }
 
 /** The run that advice on an input refers to. `host` is empty if it has none. */
@@ -64,13 +66,22 @@ export function setWorkflow(current: CurrentWorkflow | null): void {
   workflow = current;
 }
 
+/** This is known only once the repository has been fetched. */
+export function markAsOnlyPlanning(): void {
+  workflow &&= { ...workflow, onlyPlans: true };
+}
+
 export function currentWorkflow(): CurrentWorkflow | null {
   return workflow;
 }
 
+export function hasField(input: string): boolean {
+  return FIELDS.has(input);
+}
+
 /** Whether the reader has a form that runs this command, which is given as its program and arguments. */
 export function isManualRun([program, mode = '']: readonly string[]): boolean {
-  return workflow !== null && program === 'fleet-role' && FORM_MODES.includes(mode);
+  return workflow !== null && !workflow.onlyPlans && program === 'fleet-role' && FORM_MODES.includes(mode);
 }
 
 /**

@@ -98,15 +98,13 @@ test('the fleet-role commands in README.md run', { timeout: 60_000 }, async () =
   const user = await Workstation.create();
   onTestFinished(() => user.close());
   await user.commit({ 'inventory.yml': 'github_runner_cluster:\n  hosts: { mini1: , mini2: , mini3: , mini4: }\n' });
-  const lines = [
-    ...blocks('sh', readme)
-      .join('')
-      .matchAll(/^fleet-role (.*)/gm),
-  ];
-  expect(lines).toHaveLength(3);
-  const expected = ['Promote mini4', 'Wrote', 'Start managing'];
-  for (const [index, [, words = '']] of lines.entries()) {
+  const [init, move] = readme.match(/(?<=^fleet-role )init$|(?<=`fleet-role )move [^`]*/gm);
+  for (const [words, expected] of [
+    [move, 'Promote mini4'],
+    [init, 'Wrote'],
+    ['plan', 'Start managing'],
+  ]) {
     const result = await user.run([...words.split(' '), '--yes']);
-    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(expected[index]) });
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(expected) });
   }
 });

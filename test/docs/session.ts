@@ -72,6 +72,7 @@ export class Session {
       ANSIBLE_CONFIG: join(home, 'ansible.cfg'),
       'INPUT_SSH-CONFIG': 'none',
       GIT_CONFIG_GLOBAL: devNull,
+      GH_TELEMETRY: '0',
       GIT_CONFIG_NOSYSTEM: '1',
       GIT_AUTHOR_DATE: DATE,
       GIT_COMMITTER_DATE: DATE,

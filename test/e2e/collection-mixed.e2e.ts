@@ -68,8 +68,8 @@ async function expectRestarts(before: Record<string, string>, expected: readonly
 
 async function run(event: ActionEvent, inputs: Record<string, string> = {}): Promise<ActionResult> {
   const ssh = {
-    'ssh-private-key': await newUser.stored('secret.FLEET_SSH_KEY'),
-    'ssh-known-hosts': await newUser.stored('variable.FLEET_KNOWN_HOSTS'),
+    'ssh-private-key': newUser.github.secrets.get('FLEET_SSH_KEY'),
+    'ssh-known-hosts': newUser.github.variables.get('FLEET_KNOWN_HOSTS'),
   };
   return newUser.origin.run(event, { inputs: { ...ssh, ...inputs } });
 }
@@ -109,20 +109,15 @@ async function expectHarmlessPlaybookRun(): Promise<void> {
   expect(messages, messages.join('\n')).toEqual([]);
 }
 
-stage('init and its commands open the pull request that adopts the cluster', async () => {
-  const { code, stdout, stderr } = await user.run(newUser.init);
-  expect(code, stdout + stderr).toBe(0);
-  const printed = stdout.slice(stdout.indexOf('Next steps'));
-  const merging = printed.search(/^\d+\. Merge/m);
-  expect(printed).not.toContain('rollout');
-  await newUser.paste(printed.slice(0, merging));
+stage('init opens the pull request that adopts the cluster', async () => {
+  const output = unwrapped(await newUser.init());
+  expect(output).toMatch(/The access test passed.* Merge https.* drains and recreates/);
+  expect(output).not.toContain('rollout');
 });
 
 stage('the merge adopts it through the generated workflow, and recreates the Docker nodes', async () => {
   const before = await nodeInstances();
-  const [baseSha = '', headSha = ''] = (await newUser.stored('pull-request')).split('\n');
-  await newUser.origin.repository.setBranch('main', headSha);
-  const log = await newUser.workflow(pushEvent({ before: baseSha, after: headSha }));
+  const log = await newUser.workflow(pushEvent(await newUser.github.merge()));
   await expectRestarts(before, DOCKER);
   for (const name of DOCKER) expect.soft(log).toContain(`Cordon ${name}, wait for its runner jobs and drain it`);
   expect.soft(log).not.toContain('--rollout');

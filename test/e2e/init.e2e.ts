@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect } from 'vitest';
-import { pullRequestEvent, pushEvent } from '../helpers/events.js';
+import { plainEvent, pushEvent } from '../helpers/events.js';
 import { createAgeKey } from '../helpers/sops.js';
+import { TestUser } from '../helpers/test-user.js';
 import type { UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { unwrapped, type Workstation } from '../helpers/workstation.js';
 import type { Fleet } from '../test-fleet/fleet.js';
@@ -8,7 +9,8 @@ import { INVENTORY, NewUser } from './new-user.js';
 import { hasReceived, recordSessions } from './received.js';
 import { stages } from './scenario.js';
 
-// From an inventory to an adopted cluster: an installed copy, the commands that it prints, and one merge under act.
+// From an inventory to an adopted cluster: a user without root installs fleet-role, logs in to gh, runs init and merges.
+// act runs the workflow.
 
 const AGENT_TOKEN = 'only-for-agents';
 const S3_KEY = 'key-of-the-snapshot-bucket';
@@ -18,20 +20,24 @@ let newUser: NewUser;
 let fleet: Fleet;
 let origin: UnreachableFleet;
 let user: Workstation;
-let printed: string;
+let account: TestUser;
 let ageKey: string;
 
 /** The login user is stored under SOPS instead. */
 const inventory = (roles = {}) => fleet.inventory(roles).replace(/^ *ansible_user: .*\n/m, '');
 
 beforeAll(async () => {
-  newUser = await NewUser.create({
-    tool: 'k3s-ansible',
-    servers: 1,
-    agents: 1,
-    k3sConfig: ({ role }) =>
-      role === 'server' ? { 'agent-token': AGENT_TOKEN, 'etcd-s3-secret-key': S3_KEY } : { token: AGENT_TOKEN },
-  });
+  account = await TestUser.create({ root: false, sudo: 'none' });
+  newUser = await NewUser.create(
+    {
+      tool: 'k3s-ansible',
+      servers: 1,
+      agents: 1,
+      k3sConfig: ({ role }) =>
+        role === 'server' ? { 'agent-token': AGENT_TOKEN, 'etcd-s3-secret-key': S3_KEY } : { token: AGENT_TOKEN },
+    },
+    account,
+  );
   ({ fleet, origin, workstation: user } = newUser);
   const { key, encrypt } = await createAgeKey(user);
   ageKey = key;
@@ -43,36 +49,37 @@ beforeAll(async () => {
   await user.git('push', '--quiet', 'origin', 'main');
   await recordSessions(fleet.machine('mini-2'));
 });
-afterAll(() => newUser?.close());
+afterAll(async () => {
+  await newUser?.close();
+  await account?.remove();
+});
 
 const status = async () => JSON.parse((await user.run(['status', '--json'])).stdout).clusters[0];
 
 stage('init refuses an inventory that contradicts the running cluster', async () => {
   await user.write(INVENTORY, inventory({ 'mini-1': 'agent', 'mini-2': 'server' }));
-  expect(await user.run(newUser.init)).toMatchObject({ code: 1, stdout: expect.stringContaining('role-differs') });
+  expect(await user.run(['init', '--yes', '--observe'])).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('role-differs'),
+  });
   await user.write(INVENTORY, inventory());
   expect(await user.git('status', '--porcelain')).toBe('');
 });
 
-stage('init confirms the true inventory', async () => {
-  const { code, stdout, stderr } = await user.run(newUser.init);
-  expect(code, stdout + stderr).toBe(0);
-  expect(stdout).not.toContain('Warning:');
-  printed = stdout.slice(stdout.indexOf('Next steps'));
-});
-
-stage('the printed commands open a pull request that plans the adoption', async () => {
-  await newUser.paste(printed, ageKey);
+stage('init opens a pull request that plans the adoption, and tests the access', async () => {
+  const output = await newUser.init(['Age key', `${ageKey}\r`]);
+  expect(output).not.toContain('Warning:');
   expect(await user.git('status', '--porcelain')).toBe('');
-  const [baseSha = '', headSha = ''] = (await newUser.stored('pull-request')).split('\n');
-  await newUser.workflow(pullRequestEvent({ baseSha, headSha }));
+  expect(origin.github.checkRuns.at(-1)).toMatchObject({
+    name: `fleet-role status ${INVENTORY}`,
+    conclusion: 'success',
+  });
   expect(origin.github.comments).toMatchObject([{ body: expect.stringContaining('Start managing') }]);
   expect(origin.github.comments[0].body).not.toMatch(/connection settings|cannot reach|encrypted/);
 });
 
-stage('a status and a dry run test access before the merge, and nothing is adopted', async () => {
-  const { event, inputs } = await newUser.dispatched();
-  expect(await newUser.workflow(event, inputs)).toContain('result=healthy');
+stage('a dry run works before the merge, and nothing is adopted', async () => {
+  const event = plainEvent('workflow_dispatch', await user.git('rev-parse', 'HEAD'), 'refs/heads/fleet-role-init');
   expect(await newUser.workflow(event, { mode: 'dry-run' })).toContain('result=planned');
   expect(await status()).toMatchObject({
     lastApplied: { state: 'none' },
@@ -81,8 +88,7 @@ stage('a status and a dry run test access before the merge, and nothing is adopt
 });
 
 stage('one merge adopts the cluster', async () => {
-  const [before = '', after = ''] = (await newUser.stored('pull-request')).split('\n');
-  await origin.repository.setBranch('main', after);
+  const { before, after } = await newUser.github.merge();
   expect(await newUser.workflow(pushEvent({ before, after }))).toContain('result=applied');
   expect(await status()).toMatchObject({
     healthy: true,

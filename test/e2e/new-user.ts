@@ -1,14 +1,15 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { runAct } from '../helpers/act.js';
 import { command } from '../helpers/command.js';
-import { type ActionEvent, plainEvent } from '../helpers/events.js';
+import type { ActionEvent } from '../helpers/events.js';
+import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';
+import type { TestUser } from '../helpers/test-user.js';
 import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
-import { ROOT, Workstation } from '../helpers/workstation.js';
+import { type Reply, Workstation } from '../helpers/workstation.js';
 import { createFleet, type Fleet, type FleetOptions } from '../test-fleet/fleet.js';
 
-const ACTION = 'octo/fleet-role@v1';
 export const INVENTORY = 'ansible/inventory.yml';
 
 /** A user before `init`: a running fleet, its inventory on GitHub and in a clone, and an installed fleet-role. */
@@ -16,29 +17,39 @@ export class NewUser {
   readonly fleet: Fleet;
   readonly origin: UnreachableFleet;
   readonly workstation: Workstation;
+  readonly github: GitHubAccount;
 
-  private constructor(fleet: Fleet, origin: UnreachableFleet, workstation: Workstation) {
+  private constructor(fleet: Fleet, origin: UnreachableFleet, workstation: Workstation, github: GitHubAccount) {
     this.fleet = fleet;
     this.origin = origin;
     this.workstation = workstation;
+    this.github = github;
+    github.runners.push(['fleet-host']);
+    github.runJob = (event, inputs) => this.workflow(event, inputs).then(() => true);
   }
 
-  static async create(options: FleetOptions): Promise<NewUser> {
+  /** @param account the workstation's user, instead of root. */
+  static async create(options: FleetOptions, account?: TestUser): Promise<NewUser> {
     const fleet = await createFleet(options);
     const [origin, user] = [await UnreachableFleet.create(), await Workstation.create()];
-    await user.install(await user.pack());
+    const tarball = await user.pack();
+    if (account !== undefined) {
+      await user.handOver(account);
+      await origin.repository.git('config', 'core.sharedRepository', '0666');
+      await command('chmod', ['-R', 'a+rwX', dirname(dirname(origin.repository.dir))]);
+    }
+    await user.install(tarball);
+    const key = await user.write('../.ssh/id_ed25519', await readFile(fleet.privateKeyFile, 'utf8'));
     const knownHosts = await user.write('../.ssh/known_hosts', await fleet.knownHosts());
-    await user.write('../.ssh/config', `IdentityFile ${fleet.privateKeyFile}\nUserKnownHostsFile ${knownHosts}\n`);
-    await user.write('../.gitconfig', '[user]\nname = test\nemail = test@example.org\n');
-    await user.write('../bin/gh', await readFile(join(ROOT, 'test/cli/init/gh.sh'), 'utf8'), 0o700);
+    await user.write('../.ssh/config', `IdentityFile ${key}\nUserKnownHostsFile ${knownHosts}\n`);
     await user.commit({ [INVENTORY]: fleet.inventory() });
-    await user.git('remote', 'add', 'origin', 'git@github.com:octo/fleet.git');
-    await user.git('config', `url.${origin.repository.dir}.insteadOf`, 'git@github.com:octo/fleet.git');
-    await user.git('push', '--quiet', 'origin', 'main');
-    return new NewUser(fleet, origin, user);
+    const github = await GitHubAccount.serve(origin, user);
+    await user.logInToGitHub(TOKEN);
+    return new NewUser(fleet, origin, user, github);
   }
 
   async close(): Promise<void> {
+    this.github.close();
     await Promise.all([this.fleet.close(), this.origin.close(), this.workstation.close()]);
   }
 
@@ -47,54 +58,28 @@ export class NewUser {
     return ['--ssh-config', join(this.workstation.home, '.ssh/config')];
   }
 
-  get init(): readonly string[] {
-    return [
-      'init',
-      '--yes',
-      '--observe',
-      '--comment',
-      '--runs-on',
-      'fleet-host',
-      '--action',
-      ACTION,
-      ...this.sshConfig,
-    ];
+  /** Runs init on a terminal, and accepts what it suggests. */
+  async init(...replies: readonly Reply[]): Promise<string> {
+    const words = ['init', '--comment', '--runs-on', 'fleet-host', '--action', ACTION, ...this.sshConfig];
+    const { code, output } = await this.workstation.terminal(words, [
+      ['Log in', '\r'],
+      ['Continue?', '\r'],
+      ...replies,
+    ]);
+    expect(code, output).toBe(0);
+    return output;
   }
 
-  /** Runs the indented lines of init's output in a shell. `answer` is typed at a prompt for a secret. */
-  async paste(printed: string, answer = ''): Promise<void> {
-    const { home, repository } = this.workstation;
-    const script = printed
-      .split('\n')
-      .filter((line) => line.startsWith('  '))
-      .map((line) => line.replace(/^ *gh secret set [^<]*$/, `echo '${answer}' | $&`));
-    const environment = ['-i', `HOME=${home}`, `PATH=${home}/bin:${process.env.PATH}`];
-    await command('env', [...environment, 'sh', '-ec', script.join('\n')], { cwd: repository, timeout: 300_000 });
-  }
-
-  /** What the stand-in for gh has stored under this name. */
-  async stored(name: string): Promise<string> {
-    return (await readFile(join(this.workstation.home, name), 'utf8')).trim();
-  }
-
-  /** The manual run that the last `gh workflow run` requested. */
-  async dispatched(): Promise<{ event: ActionEvent; inputs: Record<string, string> }> {
-    const [branch = '', ...fields] = (await this.stored('dispatch')).split(' -f ');
-    const sha = await this.origin.repository.git('rev-parse', branch);
-    const inputs = Object.fromEntries(fields.map((field) => field.split('=')));
-    return { event: plainEvent('workflow_dispatch', sha, `refs/heads/${branch}`), inputs };
-  }
-
-  /** Runs the generated workflow with only the secrets and the variable that the printed commands stored. */
+  /** Runs the generated workflow with only the secrets and the variable that init has stored. */
   async workflow(event: ActionEvent, inputs: Record<string, string> = {}): Promise<string> {
     const { code, log } = await runAct(event, {
       checkout: this.workstation.repository,
       action: ACTION,
       origin: this.origin,
       sshServers: this.fleet.cluster.nodes.map(({ address }) => ({ host: address, port: 22 })),
-      privateKey: await this.stored('secret.FLEET_SSH_KEY'),
-      knownHosts: await this.stored('variable.FLEET_KNOWN_HOSTS'),
-      ageKey: await this.stored('secret.FLEET_SOPS_AGE_KEY').catch(() => undefined),
+      privateKey: this.github.secrets.get('FLEET_SSH_KEY'),
+      knownHosts: this.github.variables.get('FLEET_KNOWN_HOSTS'),
+      ageKey: this.github.secrets.get('FLEET_SOPS_AGE_KEY'),
       inputs,
     });
     expect(code, log).toBe(0);

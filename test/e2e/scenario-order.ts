@@ -32,6 +32,7 @@ const CPU_BOUND: Readonly<Record<string, number>> = {
   cli: 116,
   'init-cli': 115,
   'whole-role-compose': 99,
+  'init-github': 100,
   workflow: 78,
   'init-ansible': 59,
   edits: 48,

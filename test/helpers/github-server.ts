@@ -64,6 +64,7 @@ export interface CheckRun {
   readonly headSha: string | undefined;
   readonly name: string | undefined;
   readonly detailsUrl: string | undefined;
+  readonly startedAt: string;
   status: string | undefined;
   conclusion: string | null;
   title: string;
@@ -210,7 +211,8 @@ export class GitHubServer {
     if (list === 'check-runs') {
       const runs = this.checkRuns
         .filter(({ headSha }) => headSha === commit)
-        .map(({ id, name, app, status, conclusion, history }) => ({
+        .map(({ id, name, app, status, conclusion, history, startedAt }) => ({
+          started_at: startedAt,
           id,
           name,
           app,
@@ -283,7 +285,15 @@ export class GitHubServer {
 
   #newCheckRun(repository: string, { name, head_sha: headSha, details_url: detailsUrl }: CheckRunBody): CheckRun {
     const id = 1000 + this.checkRuns.length;
-    const given = { id, repository, headSha, name, detailsUrl, app: ACTIONS_APP };
+    const given = {
+      id,
+      repository,
+      headSha,
+      name,
+      detailsUrl,
+      app: ACTIONS_APP,
+      startedAt: new Date().toISOString().replace(/\.\d+/, ''),
+    };
     const run = { ...given, status: 'queued', conclusion: null, title: '', summary: '', annotations: [], history: [] };
     this.checkRuns.push(run);
     return run;

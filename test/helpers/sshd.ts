@@ -201,7 +201,7 @@ export class Sshd {
       ...this.addresses.map((address) => `ListenAddress ${address}`),
       `HostKey ${join(this.#dir, 'host')}`,
       `PidFile ${join(this.#dir, 'pid')}`,
-      `AuthorizedKeysFile ${join(this.#dir, 'client.pub')}`,
+      `AuthorizedKeysFile ${join(this.#dir, 'client.pub')} .ssh/authorized_keys`,
       `AllowUsers ${this.#options.users.map((user) => user.name).join(' ')}`,
       `SetEnv ${environment.join(' ')}`,
       'LogLevel VERBOSE',

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { quote } from 'shlex';
@@ -7,6 +7,7 @@ import { type CommandResult, command, tryCommand } from './command.js';
 import { compileCache } from './compile-cache.js';
 import { temporaryFolder } from './temporary.js';
 import { onTerminal } from './terminal.js';
+import type { TestUser } from './test-user.js';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -22,6 +23,9 @@ export interface TerminalResult {
 export class Workstation {
   readonly home: string;
   readonly repository: string;
+  /** A program that starts the CLI on a terminal, such as strace. */
+  launcher: readonly string[] = [];
+  #account: TestUser | null = null;
   #program = [process.execPath, join(ROOT, 'dist/index.js')];
 
   private constructor(home: string) {
@@ -40,11 +44,40 @@ export class Workstation {
     return rm(this.home, { recursive: true, force: true });
   }
 
+  /** Later commands run as this account. It gets its own Node.js and npm, because it may be unable to read root's. */
+  async handOver(account: TestUser): Promise<void> {
+    await mkdir(join(this.home, 'node'));
+    await copyFile(process.execPath, join(this.home, 'node/node'));
+    const npm = await realpath((await command('sh', ['-c', 'command -v npm'])).trim());
+    await command('cp', ['-RL', join(npm, '../..'), join(this.home, 'node/lib')]);
+    await symlink('lib/bin/npm-cli.js', join(this.home, 'node/npm'));
+    await account.own(this.home);
+    this.#account = account;
+  }
+
+  /** The closed proxy stops any request that gh would not send to the stand-in's socket. */
+  async logInToGitHub(token: string): Promise<void> {
+    await command(
+      'env',
+      [
+        ...this.#environment(),
+        'HTTPS_PROXY=http://127.0.0.1:1',
+        'gh',
+        'auth',
+        'login',
+        '--with-token',
+        '--insecure-storage',
+      ],
+      { input: token, cwd: this.home },
+    );
+  }
+
   /** Writes a file, relative to the repository, and returns its absolute path. */
   async write(path: string, text: string, mode = 0o600): Promise<string> {
     const file = resolve(this.repository, path);
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text, { mode });
+    await this.#account?.own(this.home);
     return file;
   }
 
@@ -79,7 +112,7 @@ export class Workstation {
 
   /** Runs the CLI on a pseudo-terminal of 24 rows. */
   terminal(args: readonly string[], replies: readonly Reply[] = [], columns = 80): Promise<TerminalResult> {
-    const line = `stty rows 24 cols ${columns}; exec ${[...this.#program, ...args].map(quote).join(' ')}`;
+    const line = `stty rows 24 cols ${columns}; exec ${[...this.launcher, ...this.#program, ...args].map(quote).join(' ')}`;
     const child = spawn('env', [...this.#environment(), ...onTerminal(line)], { cwd: this.repository });
     const pending = [...replies];
     let output = '';
@@ -104,9 +137,13 @@ export class Workstation {
   }
 
   #environment(): readonly string[] {
-    const PATH = `${dirname(process.execPath)}:${process.env.PATH}`;
-    const variables = { PATH, HOME: this.home, NO_COLOR: '1', ...compileCache() };
-    return ['-i', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
+    const name = this.#account?.name;
+    const asAccount = name ? ['setpriv', `--reuid=${name}`, `--regid=${name}`, '--clear-groups', 'env'] : [];
+    const PATH = name
+      ? `${this.home}/node:/usr/local/bin:/usr/bin:/bin`
+      : `${dirname(process.execPath)}:${process.env.PATH}`;
+    const variables = { PATH, HOME: this.home, NO_COLOR: '1', GH_TELEMETRY: '0', ...compileCache() };
+    return ['-i', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`), ...asAccount];
   }
 }
 

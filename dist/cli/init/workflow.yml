@@ -7,6 +7,7 @@
 #   OWNER/fleet-role@SHA   becomes the repository and version of this action.
 #   runs-on                becomes the runner that was chosen for each job.
 #   The Tailscale step     is adapted for Headscale, and removed for any other network.
+# If changes are applied from a terminal, only the job `plan` and its events remain.
 #
 # The last step turns the form of a manual run into the action's inputs. `a && b || c` is GitHub's way to write "if a,
 # then b, else c". A push or a scheduled run has no form, so all its `inputs` are empty.
@@ -30,8 +31,8 @@ on:
     branches: []
     # Other pushes do not log in to the hosts.
     paths: []
-  schedule:
-    - cron: "17 4 * * *"
+  # For the nightly drift check, whose schedule has a file of its own.
+  workflow_call:
   workflow_dispatch:
     inputs:
       mode:

@@ -7,11 +7,13 @@ import { UserError } from '../../messages/errors.js';
 import type { Settings } from '../../settings/settings.js';
 import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';
+import { findOwnRunner } from './existing-workflow.js';
+import type { GitHubRepository } from './github-cli.js';
 import type { Access } from './logins.js';
-import { isNetwork, NETWORKS, readMesh, suggestNetwork } from './network.js';
+import { isNetwork, NETWORKS, type Network, readMesh, suggestNetwork } from './network.js';
 import { isActionReference, ownAction, PLACEHOLDER_ACTION } from './own-action.js';
-import type { Questions } from './questions.js';
-import { isHosted, parseLabels } from './runners.js';
+import { defaultLabels, isHosted, parseLabels } from './runners.js';
+import type { InitSession } from './session.js';
 import { triggerPaths } from './trigger-paths.js';
 import type { Job, Password, WorkflowSpec } from './workflow.js';
 
@@ -26,6 +28,8 @@ export function readChoices(options: Options, { branch, sshUser }: Settings): Pa
     throw new UserError(
       `The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(NETWORKS).join(', ')}.`,
     );
+  if (network === 'terminal' && runner !== undefined)
+    throw new UserError('With --network terminal, no job logs in. Remove --runs-on, or use --plan-runs-on.');
 
   const choices: Choices = {};
   if (runner !== undefined) {
@@ -62,8 +66,8 @@ export async function completeChoices(
   chosen: Partial<WorkflowSpec>,
   project: Project,
   access: Access,
-  settings: Settings,
-  questions: Questions | null,
+  { settings, questions }: InitSession,
+  github: GitHubRepository | null,
   workflowPath: string,
 ): Promise<WorkflowSpec> {
   const { checkout, inputs } = project;
@@ -73,7 +77,16 @@ export async function completeChoices(
   const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);
   const suggested = suggestNetwork(directAddresses, mesh);
   const passwords = choosePasswords(chosen, project, settings);
-  const network = chosen.network ?? (await questions?.network(suggested)) ?? suggested;
+  const ownRunner = findOwnRunner(checkout.read(workflowPath) ?? '');
+  // A private address needs a runner of the user's own. Only a question suggests doing without one, because scripts
+  // rely on the default.
+  const suggestOnTerminal = async (): Promise<Network> => {
+    if (suggested !== 'self-hosted' || ownRunner !== undefined) return suggested;
+    return github?.isPrivate && (await github.hasRunner(defaultLabels(suggested))) ? suggested : 'terminal';
+  };
+  const network = chosen.network ?? (await questions?.network(await suggestOnTerminal())) ?? suggested;
+  // `--yes` may have left the placeholder, with which no job can start.
+  const action = questions !== null && chosen.action === PLACEHOLDER_ACTION ? undefined : chosen.action;
   if (network === 'self-hosted' && chosen.runsOn !== undefined && isHosted(chosen.runsOn))
     throw new UserError(
       `${chosen.runsOn} is a GitHub-hosted runner. Name its route to the hosts with --network tailscale, headscale or public.`,
@@ -82,10 +95,10 @@ export async function completeChoices(
   const plansWithVault = settings.vaultPassword === null ? (chosen.plansWithVault ?? false) : project.needsVault;
   return {
     network,
-    runsOn: chosen.runsOn,
+    runsOn: chosen.runsOn ?? (network === 'self-hosted' ? ownRunner : undefined),
     planRunsOn: chosen.planRunsOn,
     sopsJobs: chooseSopsJobs(chosen, project),
-    action: chosen.action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
+    action: action || ownAction() || (await questions?.action()) || PLACEHOLDER_ACTION,
     loginServer: mesh.loginServer,
     branch,
     paths: triggerPaths(project, workflowPath),

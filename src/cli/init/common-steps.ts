@@ -1,8 +1,7 @@
-// After it has written its files, init prints numbered steps for the user. These are the steps that are the same with
-// and without a workflow.
+// The steps that init leaves to the user, as far as they are the same with and without a workflow.
 
 import { join, quote } from 'shlex';
-import type { Cluster } from '../../fleet/fleet.js';
+import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet/tools/collection-override.js';
 import { normalizePath } from '../../inventory/paths.js';
 import { filesToRead, withoutIgnoredFiles } from '../../inventory/variables-files.js';
@@ -13,19 +12,18 @@ import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
 import { disablingVariables, willRollOut } from './variables.js';
 
-/**
- * An instruction, and the commands to paste for it. A command that prompts has a step of its own, because it would read
- * a pasted second line as its answer.
- */
-export type Step = readonly [text: string, ...commands: readonly string[]];
+/** An instruction, and the lines to paste for it. */
+export type Step = readonly [text: string, ...lines: readonly string[]];
 
-export function numbered(steps: readonly Step[]): readonly Block[] {
-  const blocks: Block[] = [{ kind: 'heading', text: 'Next steps' }];
-  for (const [index, [text, ...commands]] of steps.entries()) {
-    blocks.push({ kind: 'text', lines: [`${index + 1}. ${text}`] });
-    if (commands.length > 0) blocks.push({ kind: 'preformatted', lines: commands });
-  }
-  return blocks;
+export const COMMIT_SUBJECT = 'Set up fleet-role';
+
+export function stepBlocks(steps: readonly Step[]): readonly Block[] {
+  return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
+}
+
+/** What init is about to do itself. */
+export function intentBlocks(title: string, intents: readonly string[]): readonly Block[] {
+  return [{ kind: 'list', title, items: intents.map((text) => ({ code: null, text })) }];
 }
 
 export function directorySteps({ checkout: { root } }: Project): readonly Step[] {
@@ -45,6 +43,7 @@ export function composeFileSteps(project: Project): readonly Step[] {
 }
 
 export interface Commit {
+  readonly files: readonly string[];
   /** What to look at before committing. */
   readonly checks: readonly Step[];
   /** Empty if nothing has to be committed. */
@@ -58,7 +57,11 @@ export interface Commit {
 export function planCommit(project: Project, paths: readonly string[], reader: string): Commit {
   const { checkout, source, files, inputs, inventory } = project;
   const changed = checkout.uncommitted();
-  const changedAlready = [...paths, ...source.files].filter((path) => changed.has(path));
+  // An earlier init may have asked the user to extend such a list.
+  const composeLists = allHosts(project.fleet).flatMap(
+    ({ name }) => inventory.valuesOf(name, COMPOSE_FILES)[0]?.file ?? [],
+  );
+  const changedAlready = [...paths, ...source.files, ...composeLists].filter((path) => changed.has(path));
   const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
   const toCommit = [...new Set([...changedAlready, ...changedByUserNext])];
 
@@ -75,12 +78,12 @@ export function planCommit(project: Project, paths: readonly string[], reader: s
   }
   for (const warning of plainTokenWarnings(checkout, [...toCommit, ...otherFiles])) checks.push([warning]);
 
-  if (toCommit.length === 0) return { checks, commands: [] };
+  if (toCommit.length === 0) return { files: toCommit, checks, commands: [] };
   const commands = [
     join(['git', 'add', '--', ...toCommit]),
-    join(['git', 'commit', '-m', 'Set up fleet-role', '--', ...toCommit]),
+    join(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
   ];
-  return { checks, commands };
+  return { files: toCommit, checks, commands };
 }
 
 /** The variables that keep a cluster from being adopted, with their places; null if there are none. */

@@ -2,8 +2,8 @@
 
 import { withConfidentialOutput } from '../../commands/shared/confidential-output.js';
 import { type CommandContext, createContext } from '../../commands/shared/context.js';
-import { INTERRUPTS, type Io } from '../../commands/shared/io.js';
-import { Progress } from '../../commands/shared/progress.js';
+import type { Io } from '../../commands/shared/io.js';
+import type { Progress } from '../../commands/shared/progress.js';
 import { status } from '../../commands/status.js';
 import { allHosts, type Cluster } from '../../fleet/fleet.js';
 import { parseJoinUrl } from '../../fleet/join-urls.js';
@@ -22,8 +22,8 @@ import type { FileEdit } from '../inventory-editor/checkout.js';
 import { withFile } from '../inventory-editor/ignored-files.js';
 import type { Project } from '../inventory-editor/project.js';
 import { withWorkTree } from '../inventory-editor/workspace.js';
-import { phaseView } from '../live-progress.js';
 import { print, say, show } from '../print.js';
+import { cancelOnInterrupt } from './interrupt.js';
 import type { InitSession } from './session.js';
 
 /**
@@ -52,7 +52,7 @@ export async function offerComparison(
     repository = withWorkTree(repository, withFile(project.files, pendingEdit.path, pendingEdit.after));
   return cancelOnInterrupt(async (signal) => {
     const context = await createContext(settings, localRun(settings), { ...session.io, signal }, repository);
-    return compareWithCluster(context, offeredAddress);
+    return compareWithCluster(context, session.progress, offeredAddress);
   });
 }
 
@@ -74,34 +74,25 @@ async function wantsComparison({ options, settings, questions }: InitSession): P
   return questions.confirm('Log in to the hosts to check this? Nothing is changed.', true);
 }
 
-/** An interrupt must close the SSH connections, which would otherwise outlive the process. */
-async function cancelOnInterrupt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const cancel = new AbortController();
-  const abort = (): void => cancel.abort();
-  for (const signal of INTERRUPTS) process.on(signal, abort);
-  try {
-    return await work(cancel.signal);
-  } finally {
-    for (const signal of INTERRUPTS) process.off(signal, abort);
-  }
-}
-
-/** Runs and shows a status, and returns the join URLs that the nodes use. */
-async function compareWithCluster(context: CommandContext, offeredAddress: string | null): Promise<readonly string[]> {
-  const progress = new Progress(phaseView(context.io.logger), context.settings);
+/** Runs a status, shows it if it is unhealthy, and returns the join URLs that the nodes use. */
+async function compareWithCluster(
+  context: CommandContext,
+  progress: Progress,
+  offeredAddress: string | null,
+): Promise<readonly string[]> {
   const io: Io = { ...context.io, during: (...args) => progress.during(...args) };
   const assessments: Assessment[] = [];
   const report = await withConfidentialOutput({ ...context, io }, (hiding) =>
     status(hiding, (each) => assessments.push(each)),
   );
-  print(toTerminal(withCodeReference(buildDocument(report)), terminalOptions()));
   if (report.status?.healthy !== true) {
+    print(toTerminal(withCodeReference(buildDocument(report)), terminalOptions()));
     throw new UserError(
       'The hosts could not be confirmed to match the inventory, so nothing was written. Fix the problems above, or run init with --no-observe.',
     );
   }
 
-  const lines = ['SSH and any required sudo work on every host, and each runs in its declared role.'];
+  const lines = ['SSH and any required sudo work, and every host has its declared role.'];
   const joinUrls: string[] = [];
   for (const { input, observed } of assessments) {
     const { cluster } = input.desired;

@@ -13,6 +13,7 @@ import {
   type Job,
   PASSWORD_SECRETS,
   type Password,
+  PLANS_ONLY,
   renderWorkflow,
   SOPS_SECRET,
   WORKFLOW_PATH,
@@ -64,7 +65,12 @@ export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boo
   // Earlier releases had no drift issue, and the first of them named Tailscale's action by its tag.
   const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
   const withTag = (each: string): string => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
-  const candidates = [generated, withoutDriftIssue].flatMap((each) => [each, withTag(each)]);
+  // They also had the schedule in this file.
+  const withSchedule = (each: string): string =>
+    each.replace(/^ {2}#.*\n {2}workflow_call:$/m, '  schedule:\n    - cron: "17 4 * * *"');
+  const candidates = [generated, withoutDriftIssue]
+    .flatMap((each) => [each, withTag(each)])
+    .flatMap((each) => [each, withSchedule(each)]);
   if (!RELEASED_FORMS.includes(formDigest(text, names))) return candidates.includes(text);
   // The form is as a release wrote it, so only the other lines can have been edited.
   const withoutForm = (each: string): string => each.replace(FORM_LINES, '');
@@ -89,28 +95,37 @@ export function choicesIn(text: string): Partial<WorkflowSpec> {
   const jobs = { plan: readJob(text, 'plan'), hosts: readJob(text, 'hosts') };
   const { plan, hosts } = jobs;
   const hostsInput = (name: string): string => hosts.ownStep('with', name);
-  // init always sets this input.
-  if (hostsInput('branch') === '') return {};
+  const hasSopsKey = (job: Job): boolean => jobs[job].ownStep('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET);
+  const forPlan: Partial<WorkflowSpec> = {
+    action: plan.ownStep('uses'),
+    planRunsOn: unlessDefault(plan.labels, HOSTED),
+    comment: plan.ownStep('with', 'comment') === 'true',
+    plansWithVault: plan.ownStep('with', 'vault-password') !== '',
+    sopsJobs: (['plan', 'hosts'] as const).filter(hasSopsKey),
+  };
+  // init always sets this input in the job `hosts`.
+  if (hostsInput('branch') === '') return text.includes(PLANS_ONLY) ? { ...forPlan, network: 'terminal' } : {};
 
   const loginServer = /^--login-server=(.*)$/.exec(hosts.tailscaleStep('with', 'args'))?.[1];
   const network = inferNetwork(hosts, loginServer);
-  const hasSopsKey = (job: Job): boolean => jobs[job].ownStep('env', 'SOPS_AGE_KEY').includes(SOPS_SECRET);
   const choices: Partial<WorkflowSpec> = {
-    action: plan.ownStep('uses'),
+    ...forPlan,
     network,
     runsOn: unlessDefault(hosts.labels, defaultLabels(network)),
-    planRunsOn: unlessDefault(plan.labels, HOSTED),
     branch: hostsInput('branch'),
     sshUser: hostsInput('ssh-user') || null,
-    comment: plan.ownStep('with', 'comment') === 'true',
     requiresReview: hostsInput('require-reviewed-plan') === 'merges',
     passwords: (Object.keys(PASSWORD_SECRETS) as Password[]).filter((name) => hostsInput(name) !== '').sort(),
-    plansWithVault: plan.ownStep('with', 'vault-password') !== '',
-    sopsJobs: (['plan', 'hosts'] as const).filter(hasSopsKey),
   };
   // An expression means that the URL comes from a repository variable.
   if (loginServer === undefined || loginServer.includes('${{')) return choices;
   return { ...choices, loginServer };
+}
+
+/** The labels of the self-hosted runner of the job `hosts`, also in a workflow of the user's own. */
+export function findOwnRunner(text: string): Labels | undefined {
+  const { labels } = readJob(text, 'hosts');
+  return labels?.includes('self-hosted') ? labels : undefined;
 }
 
 function inferNetwork({ labels, tailscaleStep }: JobReader, loginServer: string | undefined): Network {

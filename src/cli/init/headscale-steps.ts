@@ -1,4 +1,4 @@
-// The steps after init that let a GitHub-hosted runner join a Headscale network: a key to log in with, and a policy
+// The steps that let a GitHub-hosted runner join a Headscale network: a key to log in with, and a policy
 // that admits it. If the collection (exadev.github_runner) runs Headscale, the steps are spelled out for its setup.
 
 import { join, quote } from 'shlex';
@@ -17,7 +17,7 @@ const POLICY = `${PREFIX}headscale_policy`;
 const CREATE_KEY = `headscale preauthkeys create --tags ${RUNNER_TAG} --reusable --ephemeral --expiration 365d`;
 
 /** The bootstrap server of a cluster whose Headscale the collection runs. */
-function findHeadscaleBootstrap({ fleet }: Project): Host | undefined {
+export function findHeadscaleBootstrap({ fleet }: Project): Host | undefined {
   return allHosts(fleet).find(({ bootstrap, headscale }) => bootstrap && headscale !== null);
 }
 
@@ -50,9 +50,9 @@ export function headscaleKeyStep(project: Project): Step {
 /**
  * The steps that admit the runner. The collection's playbook rewrites the policy on every run, so the grant goes into
  * its variable.
- * @param base the fleet branch if init's files go through a pull request, and otherwise null.
+ * @param base the fleet branch.
  */
-export function headscalePolicySteps(project: Project, logins: readonly Login[], base: string | null): readonly Step[] {
+export function headscalePolicySteps(project: Project, logins: readonly Login[], base: string): readonly Step[] {
   // Headscale rejects a policy with an undefined tag, so a placeholder tag that was left in would stop it. The grant
   // uses "*" instead.
   const { grant, names } = sshGrant(logins, '*');
@@ -79,12 +79,10 @@ export function headscalePolicySteps(project: Project, logins: readonly Login[],
       ? "Add this to the group_vars of the cluster's group"
       : `Merge these entries into ${POLICY} (${locationOf(policy)})`;
   const step: Step = [
-    `Let the runner reach the hosts. ${edit}, commit and push it, and run your playbook.${narrowingAdvice}`,
+    `Let the runner reach the hosts. ${edit}, push that to ${base} as a separate commit, and run your playbook. Leave init's variables out of that run: until they are applied, it could recreate containers without a drain.${narrowingAdvice}`,
     ...(policy === undefined ? wholePolicy(grant) : entries),
   ];
-  if (base === null) return [step];
-  const switchToBase = `Headscale's policy needs a separate commit on ${base}, before the pull request is merged. A playbook run with variables that have not been applied can recreate containers without a drain:`;
-  return [[switchToBase, `git switch ${quote(base)}`], step];
+  return [step];
 }
 
 /** The variable replaces the collection's default, so it repeats the entries that the nodes and pods need. */

@@ -1,5 +1,5 @@
-// `fleet-role init` sets up a fleet repository. It enables fleet-role in the inventory, writes the GitHub workflow, and
-// prints the steps that remain. It changes no host.
+// `fleet-role init` sets up a fleet repository. It enables fleet-role in the inventory and writes the GitHub workflow.
+// On a terminal, set-up.ts then gives that workflow access to the hosts, and opens the pull request.
 //
 // It also pins the groups: it records in `fleet_role_clusters` which groups hold the servers and the agents, so that
 // later runs need not infer that from their names.
@@ -7,6 +7,7 @@
 import { join } from 'node:path';
 import type { FrontEnd } from '../../commands/shared/invoke.js';
 import { audienceOf } from '../../commands/shared/io.js';
+import { Progress } from '../../commands/shared/progress.js';
 import { Confidential } from '../../loading/secrets/confidential.js';
 import { UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
@@ -20,19 +21,26 @@ import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { filesWithVariables } from '../inventory-editor/group-all.js';
 import { type Project, withoutHosts } from '../inventory-editor/project.js';
 import { readWorkspaceProject, withWorkspace } from '../inventory-editor/workspace.js';
+import { phaseView } from '../live-progress.js';
 import { say, show } from '../print.js';
-import { applyFromTerminal, applyThroughWorkflow } from './apply-method.js';
 import { readChoices } from './choices.js';
+import { stepBlocks } from './common-steps.js';
 import { offerComparison } from './compare-with-cluster.js';
 import { discoveryBlocks } from './discovery-report.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
+import { draftWorkflow } from './draft-workflow.js';
 import { declarableAddress, offerEndpoint } from './endpoint.js';
 import { chooseNames } from './existing-workflow.js';
+import { GitHubRepository } from './github-cli.js';
 import { withInventoryConfig } from './logins.js';
+import { stepsAfterFiles } from './next-steps.js';
 import { findOtherInventories, selectionBlocks } from './other-inventories.js';
-import { createQuestions } from './questions.js';
+import { createQuestions, requireConfirmation } from './questions.js';
+import { removeSetUp } from './remove.js';
 import { planCorrection, protectCommittedPins, rejectStaleWorkflow, withPinnedGroups } from './second-init.js';
 import type { InitSession } from './session.js';
+import { setUp, showSetUp } from './set-up.js';
+import { terminalSteps } from './terminal-steps.js';
 import { upgradeBlocks } from './upgrade-advice.js';
 import { planVariables } from './variables.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
@@ -44,7 +52,15 @@ export async function runInit(options: Options, { readInput, operator }: FrontEn
   const settings = readSettings((name) => (name === 'mode' ? 'status' : readInput(name)));
   await withWorkspace('init', settings, operator, logger, async (workspace) => {
     const questions = workspace.io.isInteractive && !options.yes ? await createQuestions() : null;
-    await setUpRepository(await withPinnedGroups({ ...workspace, options, questions }));
+    const progress = new Progress(phaseView(logger), settings);
+    const session = await withPinnedGroups({ ...workspace, options, questions, progress });
+    if (!options.remove) return setUpRepository(session);
+    const project = await readWorkspaceProject(session);
+    await removeSetUp(
+      withSshDefaults(session, project),
+      project,
+      await openGitHub(session, 'revoke the key on the hosts.'),
+    );
   });
   return 0;
 }
@@ -52,6 +68,10 @@ export async function runInit(options: Options, { readInput, operator }: FrontEn
 async function setUpRepository(initial: InitSession): Promise<void> {
   const { options, settings, questions } = initial;
   const givenChoices = readChoices(options, settings);
+  const usesGitHub = questions !== null && options.workflow !== 'false';
+  const github = usesGitHub
+    ? await openGitHub(initial, 'write files. To apply from this terminal without GitHub, use --no-workflow.')
+    : null;
 
   // 1. Discover the clusters in the inventory, and show them.
   const discovered = await readWorkspaceProject(initial);
@@ -70,9 +90,13 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   await protectCommittedPins(project, session.repository);
   let variablesEdit = await planVariables(project, leftOut);
 
-  // 3. If the user agrees, compare the inventory with the running clusters.
+  // 3. If the user agrees, compare the inventory with the running clusters. A repeated set-up pins nothing, and must
+  // also work for a new host that has no k3s yet.
+  const isRepeated = github !== null && variablesEdit === null && !settings.observe;
   const editThatOmitsHosts = leftOut.length === 0 ? null : variablesEdit;
-  const joinUrls = await offerComparison(session, project, editThatOmitsHosts, sharedAddress?.address ?? null);
+  const joinUrls = isRepeated
+    ? null
+    : await offerComparison(session, project, editThatOmitsHosts, sharedAddress?.address ?? null);
 
   // 4. Offer to declare an address that all servers share, such as that of kube-vip.
   if (sharedAddress !== undefined) {
@@ -80,24 +104,41 @@ async function setUpRepository(initial: InitSession): Promise<void> {
     if (endpoint !== null) variablesEdit = await planVariables(project, leftOut, endpoint);
   }
 
-  // 5. Draft the workflow, and show the edits.
-  const method =
-    workflowNames === null
-      ? applyFromTerminal(session, project)
-      : await applyThroughWorkflow(session, project, workflowNames, givenChoices);
-  if (correction !== null && method.workflowEdit === null) rejectStaleWorkflow(project, correction);
+  // 5. Draft the workflow.
+  const workflow = workflowNames && (await draftWorkflow(session, github, project, workflowNames, givenChoices));
+  if (correction !== null && !workflow?.isGenerated) rejectStaleWorkflow(project, correction);
   if (correction !== null) say(`${correction.inventory} lists the same machines, so it no longer enables fleet-role.`);
   const inventoryEdits = [...(correction?.edits ?? []), variablesEdit].filter((edit) => edit !== null);
-  for (const edit of inventoryEdits) show(editBlocks(edit));
+  const edits = [...(workflow?.edits ?? []), ...inventoryEdits];
+  const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
+  const paths = [...workflowPaths, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
+  const showsDetails = github === null || settings.dryRun;
+  if (showsDetails) show(edits.flatMap((edit) => editBlocks(edit)));
   show(await selectionBlocks(project, others, inventoryEdits));
-  if (settings.dryRun) return say('This was a dry run. Nothing was written.');
+  const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
 
-  // 6. Write the files, and print what the user has to do next.
-  const aboutUpgrades = await upgradeBlocks(project);
-  const edits = [method.workflowEdit, ...inventoryEdits].filter((edit) => edit !== null);
-  await confirmAndWrite(session, edits);
-  show(method.nextSteps([...filesWithVariables(project), ...edits.map(({ path }) => path)]));
+  // 6. Do the whole set-up, or only write the files and say what remains.
+  if (workflow !== null && github !== null) {
+    await setUp(session, github, workflow, { edits, paths });
+  } else if (!settings.dryRun) {
+    await confirmAndWrite(session, edits, usesGitHub);
+    show(workflow ? stepBlocks(stepsAfterFiles(session, workflow, paths)) : terminalSteps(project, paths, options));
+  } else if (workflow !== null) {
+    await showSetUp(session, workflow);
+  }
   show(aboutUpgrades);
+  if (settings.dryRun) say('This was a dry run. Nothing was written.');
+}
+
+/** Returns null after saying why GitHub cannot be used, and what init can do without it. */
+async function openGitHub({ checkout, progress }: InitSession, fallback: string): Promise<GitHubRepository | null> {
+  try {
+    return await progress.during('Contacting GitHub', () => GitHubRepository.open(checkout));
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    say(`${error.message} Until then, init can only ${fallback}`);
+    return null;
+  }
 }
 
 function rejectUnsupportedOptions(options: Options): void {
@@ -105,6 +146,8 @@ function rejectUnsupportedOptions(options: Options): void {
   if (unsupported !== undefined) throw new UserError(`The init command does not accept --${unsupported}. Remove it.`);
   const workflowOptions = ['network', 'runs-on', 'plan-runs-on', 'action', 'comment', 'overwrite'];
   const workflowOption = workflowOptions.find((name) => name in options);
+  if (options.remove && workflowOption !== undefined)
+    throw new UserError(`init --remove writes no workflow. Remove --${workflowOption}.`);
   if (options.workflow === 'false' && workflowOption !== undefined)
     throw new UserError(`The option --${workflowOption} concerns the workflow. Remove it or --no-workflow.`);
 }
@@ -128,16 +171,10 @@ function showDiscovery(
     say(`${DEFAULT_NAMES.path} serves another inventory, so this one gets its own workflow, key and secrets.`);
 }
 
-async function confirmAndWrite(
-  { checkout, options, questions }: InitSession,
-  edits: readonly FileEdit[],
-): Promise<void> {
+async function confirmAndWrite(session: InitSession, edits: readonly FileEdit[], lacksGitHub: boolean): Promise<void> {
   if (edits.length === 0) return say('No file needs to be written.');
-  const isConfirmed = options.yes || (await questions?.confirm('Write these changes?', true));
-  if (!isConfirmed) {
-    const hint = questions === null ? ' To confirm without a terminal, add --yes.' : '';
-    throw new UserError(`Nothing was written.${hint}`);
-  }
-  checkout.write(edits);
+  const question = `Write these changes${lacksGitHub ? ', without setting up GitHub' : ''}?`;
+  await requireConfirmation(session, question, !lacksGitHub, 'written');
+  session.checkout.write(edits);
   say(`Wrote ${formatList(edits.map(({ path }) => path))}.`);
 }

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pLimit from 'p-limit';
 import type { Io } from '../../commands/shared/io.js';
-import type { Host } from '../../fleet/fleet.js';
+import type { Host, HostConnection } from '../../fleet/fleet.js';
 import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
@@ -21,14 +21,18 @@ import { readSshSettings } from '../ssh-settings.js';
 
 /** An account that must accept the workflow's key. */
 export interface Login {
+  /** The name in the inventory, or a jump host's address. */
+  readonly name: string;
   readonly host: string;
   readonly port: number;
   readonly user: string | null;
   /** The ProxyJump hops that lead to it. */
   readonly jumps: readonly string[];
-  /** The key with which the user logs in today, if Ansible or an option names one. */
-  readonly keyFile: string | null;
+  /** How the user logs in to that account. */
+  readonly connection: HostConnection;
 }
+
+type Target = Pick<Host, 'name' | 'connection'>;
 
 export interface Access {
   /** Includes jump hosts. */
@@ -63,7 +67,14 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
   const hostWithoutUser = sshHosts.find(({ connection }) => connection.user === null);
   const localUser = hostWithoutUser === undefined ? null : localSetting(hostWithoutUser, 'user');
   const sshUser = chosenUser ?? localUser;
-  const logins = sshHosts.flatMap((host) => listLogins(host, sshUser, io));
+  // Many hosts share a jump host, which may be a node too. The node's entry comes last, and so is the one that stays.
+  const all = [
+    ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
+    ...sshHosts.map((host) => loginOf(host, sshUser)),
+  ];
+  const logins = [
+    ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
+  ];
   const warnings = [
     ...warnOfLocalSettings(sshHosts, localSetting),
     ...warnOfLocalConnections(hosts),
@@ -73,13 +84,14 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
   return { logins, sshUser, warnings };
 }
 
-/** The logins on the host's jump hosts, and then that on the host itself. */
-function listLogins(host: Host, sshUser: string | null, { workstation }: Io): readonly Login[] {
-  const { connection } = host;
-  const keyFile = workstation?.keyFile ?? connection.keyFile ?? workstation?.defaultKeyFile ?? null;
-  const jumps = jumpsOf(host);
-  const hops = jumps.map((hop, index) => jumpLogin(hop, jumps.slice(0, index), sshUser));
-  return [...hops, { host: connection.host, port: connection.port, user: connection.user ?? sshUser, jumps, keyFile }];
+function loginOf(target: Target, sshUser: string | null): Login {
+  const connection = { ...target.connection, user: target.connection.user ?? sshUser };
+  const { host, port, user } = connection;
+  return { name: target.name, host, port, user, jumps: jumpsOf(target), connection };
+}
+
+function listJumpLogins(host: Host, sshUser: string | null): readonly Login[] {
+  return jumpsOf(host).map((hop, index, hops) => loginOf(parseHop(hop, hops.slice(0, index)), sshUser));
 }
 
 function warnOfLocalSettings(hosts: readonly Host[], localSetting: LocalSetting): readonly string[] {
@@ -120,24 +132,25 @@ function connectionProblems(hosts: readonly Host[]): readonly string[] {
   return mergeByVariable(hosts.flatMap(({ connectionProblem }) => connectionProblem ?? [])).map(withLocation);
 }
 
-function jumpsOf({ connection }: Host): readonly string[] {
+function jumpsOf({ connection }: Target): readonly string[] {
   const value = connection.options.find(({ keyword }) => keyword === 'ProxyJump')?.value ?? 'none';
   return value === 'none' ? [] : value.split(',');
 }
 
 /** Parses `[user@]host[:port]`, where an IPv6 address is in brackets. */
-function jumpLogin(hop: string, jumps: readonly string[], defaultUser: string | null): Login {
-  const [, user = defaultUser, address = hop] = /^(.*)@(.*)$/.exec(hop) ?? [];
-  const [, host = address, port = '22'] =
-    /^\[(.*)\](?::(\d+))?$/.exec(address) ?? /^([^:]*):(\d+)$/.exec(address) ?? [];
-  return { host, port: Number(port), user, jumps, keyFile: null };
+function parseHop(hop: string, jumps: readonly string[]): Target {
+  const [, user = null, address = hop] = /^(.*)@(.*)$/.exec(hop) ?? [];
+  const [, host = address, port] = /^\[(.*)\](?::(\d+))?$/.exec(address) ?? /^([^:]*):(\d+)$/.exec(address) ?? [];
+  const options = jumps.length === 0 ? [] : [{ keyword: 'ProxyJump', value: jumps.join() } as const];
+  const account = { host, port: Number(port ?? 22), hasExplicitPort: port !== undefined, user };
+  return { name: host, connection: { ...account, type: 'ssh', become: false, keyFile: null, options } };
 }
 
 /** Asks `ssh -G` which settings the CLI would use for each host. */
-async function effectiveSettings(
-  hosts: readonly Host[],
+export async function effectiveSettings<T extends Target>(
+  hosts: readonly T[],
   { temp, logger, workstation }: Io,
-): Promise<ReadonlyMap<Host, ReadonlyMap<string, string>>> {
+): Promise<ReadonlyMap<T, ReadonlyMap<string, string>>> {
   const options: ConnectorOptions = {
     temp,
     logger,
@@ -149,7 +162,7 @@ async function effectiveSettings(
   };
   const directory = mkdtempSync(join(temp, 'fleet-role-'));
   const cwd = join(directory, 'ssh');
-  const read = async ({ name, connection }: Host): Promise<ReadonlyMap<string, string>> => {
+  const read = async ({ name, connection }: Target): Promise<ReadonlyMap<string, string>> => {
     const args = ['-G', ...sshArguments(name, connection, options)];
     const { stdout } = await promisify(execFile)('ssh', args, { cwd }).catch((error: Error & { stderr?: string }) => {
       throw new UserError(

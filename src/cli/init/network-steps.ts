@@ -1,55 +1,47 @@
 import { formatList } from '../../text/lists.js';
-import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
-import { headscaleKeyStep } from './headscale-steps.js';
+import type { DraftedWorkflow } from './draft-workflow.js';
+import { findHeadscaleBootstrap, headscalePolicySteps } from './headscale-steps.js';
 import type { Login } from './logins.js';
 import { HOSTED, isHosted, type Labels } from './runners.js';
 import { RUNNER_TAG, sshGrant } from './ssh-grant.js';
-import type { WorkflowSpec } from './workflow.js';
-import type { Names } from './workflow-names.js';
 
-/** The steps that give the runner a route to the hosts. */
-export function networkSteps(
-  project: Project,
-  { network, loginServer, runsOn }: WorkflowSpec,
-  { suffix }: Names,
-  logins: readonly Login[],
-): readonly Step[] {
-  switch (network) {
-    case 'tailscale':
-      return [
-        ...ownRunnerSteps(runsOn),
-        grantStep(logins),
-        [
-          `Create an OAuth client with ${RUNNER_TAG} and the writable auth_keys scope. Enter its ID:`,
-          'gh secret set TS_OAUTH_CLIENT_ID',
-        ],
-        ['Enter the client secret:', 'gh secret set TS_OAUTH_SECRET'],
-      ];
-    case 'headscale':
-      return [
-        ...ownRunnerSteps(runsOn),
-        ...(loginServer ? [] : [["Enter Headscale's URL:", `gh variable set HEADSCALE_URL${suffix}`] as const]),
-        headscaleKeyStep(project),
-        ['Back on this machine, enter that key:', `gh secret set HEADSCALE_AUTHKEY${suffix}`],
-      ];
-    case 'self-hosted':
-      return [registrationStep(runsOn)];
-    case 'public':
-      return [];
-  }
+/** What the user should settle about the runner's route before init changes anything. */
+export function routeDoubts({ project, spec, access, text }: DraftedWorkflow, isPrivate: boolean): readonly Step[] {
+  const { network, runsOn = HOSTED, branch } = spec;
+  if (network === 'self-hosted' && !isPrivate)
+    return [
+      [
+        "This repository is public, so anyone's pull request can target the runner that gets the key. Choose another route with --network.",
+      ],
+    ];
+  if (!joinsMesh(text)) return [];
+  const steps: Step[] = [];
+  if (!isHosted(runsOn))
+    steps.push([
+      `Each job logs the runner's machine in to the mesh and out again. If ${runsOn} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`,
+    ]);
+  if (network === 'headscale' && findHeadscaleBootstrap(project))
+    steps.push(...headscalePolicySteps(project, access.logins, branch));
+  return steps;
 }
 
-function registrationStep(labels: Labels | undefined): Step {
-  const runner = labels === undefined ? 'a self-hosted runner' : `a runner labelled ${formatList(labels)}`;
+/** The entries for an access policy that is not in the repository, and that init therefore cannot check. */
+export function policySteps({ project, spec, access, text }: DraftedWorkflow): readonly Step[] {
+  if (!joinsMesh(text)) return [];
+  if (spec.network === 'tailscale') return [grantStep(access.logins)];
+  const isExternal = spec.network === 'headscale' && !findHeadscaleBootstrap(project);
+  return isExternal ? headscalePolicySteps(project, access.logins, spec.branch) : [];
+}
+
+function joinsMesh(workflow: string): boolean {
+  return workflow.includes('tailscale/github-action');
+}
+
+export function registrationStep(labels: Labels): Step {
   return [
-    `Register ${runner} under Settings > Actions > Runners, for this repository only. It must reach the hosts, and may be on one of them, but not in a pod of this cluster. In a public repository, run init with --network tailscale or headscale instead.`,
+    `The workflow needs a runner labelled ${formatList(labels)}. If it has none, an administrator registers one under the repository's Settings > Actions > Runners, and adds "--labels ${labels}" to config.sh. It must reach the hosts, and may be on one of them, but not in a pod of this cluster.`,
   ];
-}
-
-function ownRunnerSteps(labels: Labels = HOSTED): readonly Step[] {
-  const text = `Each job logs the runner's machine in to the mesh and out again. If ${labels} is on the mesh already, that would disconnect it: run init again with --runs-on, but without --network.`;
-  return isHosted(labels) ? [] : [[text]];
 }
 
 function grantStep(logins: readonly Login[]): Step {

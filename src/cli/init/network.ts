@@ -5,12 +5,13 @@ import { BlockList, isIP } from 'node:net';
 import { PREFIX } from '../../fleet/variables.js';
 import type { Project } from '../inventory-editor/project.js';
 
-/** How the job that logs in reaches the hosts. */
+/** How the job that logs in reaches the hosts. With `terminal`, there is no such job. */
 export const NETWORKS = {
   headscale: 'A GitHub-hosted runner that joins your Headscale network',
   tailscale: 'A GitHub-hosted runner that joins your tailnet',
   'self-hosted': 'A self-hosted runner, not in a pod of this cluster',
   public: 'A GitHub-hosted runner, over the internet',
+  terminal: 'None: GitHub only plans; I apply from this terminal',
 } as const;
 
 export type Network = keyof typeof NETWORKS;

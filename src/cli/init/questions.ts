@@ -1,17 +1,18 @@
 import { UserError } from '../../messages/errors.js';
+import type { Options } from '../arguments.js';
 import { NETWORKS, type Network } from './network.js';
-import { isActionReference } from './own-action.js';
+import { isActionReference, PLACEHOLDER_ACTION } from './own-action.js';
 
 export interface Questions {
   confirm(message: string, suggested: boolean): Promise<boolean>;
   network(suggested: Network): Promise<Network>;
-  /** Empty if the user skips the question. */
   action(): Promise<string>;
 }
 
 /** Prompts on standard error. Each throws a UserError after Ctrl-C. */
 export async function createQuestions(): Promise<Questions> {
-  const { confirm, select, text } = await import('@clack/prompts');
+  const { confirm, select, text, updateSettings } = await import('@clack/prompts');
+  updateSettings({ withGuide: false });
   const output = process.stderr;
   const options = (Object.keys(NETWORKS) as Network[]).map((value) => ({ value, label: NETWORKS[value] }));
   return {
@@ -22,13 +23,24 @@ export async function createQuestions(): Promise<Questions> {
       answerOf<string>(
         text({
           message: 'Which copy of the Action should the workflow use?',
-          placeholder: 'OWNER/fleet-role@SHA, or Enter to decide later',
-          defaultValue: '',
-          validate: (value) => (!value || isActionReference(value) ? undefined : 'Use the form OWNER/REPOSITORY@REF.'),
+          placeholder: PLACEHOLDER_ACTION,
+          validate: (value = '') =>
+            isActionReference(value) && value !== PLACEHOLDER_ACTION ? undefined : 'Use the form OWNER/REPOSITORY@REF.',
           output,
         }),
       ),
   };
+}
+
+/** @throws UserError unless the user agrees, or has passed --yes. */
+export async function requireConfirmation(
+  { options, questions }: { readonly options: Options; readonly questions: Questions | null },
+  question: string,
+  suggested: boolean,
+  verb: 'written' | 'changed',
+): Promise<void> {
+  if (options.yes || (await questions?.confirm(question, suggested))) return;
+  throw new UserError(`Nothing was ${verb}.${questions === null ? ' To confirm without a terminal, add --yes.' : ''}`);
 }
 
 async function answerOf<T>(prompt: Promise<T | symbol>): Promise<T> {

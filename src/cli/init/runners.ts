@@ -6,8 +6,9 @@ export type Labels = readonly string[];
 
 export const HOSTED: Labels = ['ubuntu-latest'];
 
+/** `self-hosted` alone would hand the key to any runner of the organisation, which also runs other people's jobs. */
 export function defaultLabels(network: Network): Labels {
-  return network === 'self-hosted' ? ['self-hosted'] : HOSTED;
+  return network === 'self-hosted' ? ['self-hosted', 'fleet-role'] : HOSTED;
 }
 
 /** Whether the labels select one of GitHub's standard runners. */

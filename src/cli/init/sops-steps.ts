@@ -3,38 +3,38 @@ import type { LockedFile } from '../../inventory/commit-reader.js';
 import { formatList } from '../../text/lists.js';
 import type { Project } from '../inventory-editor/project.js';
 import type { Step } from './common-steps.js';
-import { SOPS_SECRET, type WorkflowSpec } from './workflow.js';
-import type { Names } from './workflow-names.js';
+import type { DraftedWorkflow } from './draft-workflow.js';
+import { SOPS_SECRET } from './workflow.js';
 
-/** The steps that let the workflow decrypt the SOPS files. `sopsJobs` are those of the workflow on disk. */
-export function sopsSteps(
-  { sops, checkout }: Project,
-  { sopsJobs, branch }: WorkflowSpec,
-  names: Names,
-): readonly Step[] {
-  const secret = SOPS_SECRET + names.suffix;
-  const workflow = checkout.read(names.path) ?? '';
-  if (sopsJobs.length === 0 || !workflow.includes(secret)) {
+/** What keeps the workflow from decrypting the SOPS files. */
+export function sopsSteps({ project, spec, names, text }: DraftedWorkflow): readonly Step[] {
+  const { sops } = project;
+  if (!text.includes(SOPS_SECRET + names.suffix)) {
     // The workflow lacks init's SOPS setup. It may need none, or have the user's own.
-    const text = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
-    return sops.connects && !/sops/i.test(workflow) ? [[text]] : [];
+    const needsKey = spec.network === 'terminal' ? sops.plans : sops.connects;
+    const advice = `Your ${names.path} cannot decrypt the SOPS files. Add the lines for sops that are shown above, or replace it with --overwrite. Then run init again.`;
+    return needsKey && !/sops/i.test(text) ? [[advice]] : [];
   }
-  const store = (key: string): Step => [
-    `Enter ${key}: the line that starts with AGE-SECRET-KEY-. The workflow can then read every file that this key decrypts:`,
-    `gh secret set ${secret}`,
-  ];
-  // The workflow gets one key, so look for a recipient that all of the files have.
-  const [first = [], ...others] = sops.files.map(ageRecipients);
-  const shared = first.filter((recipient) => others.every((each) => each.includes(recipient)));
-  if (shared.length > 0) return [store(`the age key for ${shared.join(' or ')}`)];
+  if (sops.files.length === 0 || sharedRecipients(project).length > 0) return [];
   const paths = sops.files.map(({ file }) => file);
   return [
     [
-      `No single age key opens ${formatList(paths)}. Create one with age-keygen, add its public key to .sops.yaml, and run the following. Merge the result into ${branch} first, as a separate commit, because a plan also reads its base:`,
+      `No single age key opens ${formatList(paths)}. Create one with age-keygen, add its public key to .sops.yaml, and run the following. Merge the result into ${spec.branch} first, as a separate commit, because a plan also reads its base:`,
       ...paths.map((path) => join(['sops', 'updatekeys', '--yes', `./${path}`])),
     ],
-    store('that age key'),
   ];
+}
+
+export function ageKeyStep(project: Project): Step {
+  return [
+    `The workflow needs the age key for ${sharedRecipients(project).join(' or ') || 'your SOPS files'}: the line that starts with AGE-SECRET-KEY-. It can then read every file that this key decrypts.`,
+  ];
+}
+
+/** The workflow gets one key, so it needs a recipient that all of the files have. */
+function sharedRecipients({ sops }: Project): readonly string[] {
+  const [first = [], ...others] = sops.files.map(ageRecipients);
+  return first.filter((recipient) => others.every((each) => each.includes(recipient)));
 }
 
 function ageRecipients({ text }: LockedFile): readonly string[] {

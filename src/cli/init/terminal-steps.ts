@@ -11,14 +11,14 @@ import {
   composeFileSteps,
   describeSwitches,
   directorySteps,
-  numbered,
   planCommit,
   rolloutSteps,
   type Step,
+  stepBlocks,
 } from './common-steps.js';
 import { clustersLeftOff } from './variables.js';
 
-/** The numbered steps that remain after `init --no-workflow`. `paths` are the files to commit. */
+/** The steps that remain after `init --no-workflow`. `paths` are the files to commit. */
 export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Block[] {
   const { checks, commands } = planCommit(project, paths, 'An apply');
   const switches = describeSwitches(project);
@@ -39,7 +39,7 @@ export function terminalSteps(project: Project, paths: readonly string[], option
   const apply = applyCommand(project, options);
   steps.push([`${purpose}. This asks first${effect}`, apply]);
   steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
-  return numbered(steps);
+  return stepBlocks(steps);
 }
 
 /** `fleet-role apply` with this inventory and init's login options, to be run in the repository's root. */

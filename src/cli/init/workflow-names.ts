@@ -1,8 +1,10 @@
 /** The names that two inventories of one repository must not share. */
 export interface Names {
-  /** Names the workflow, and starts the names of its concurrency groups and key files. */
+  /** Names the workflow, and starts the names of its concurrency groups and its branch. */
   readonly name: string;
   readonly path: string;
+  /** The workflow with the schedule. No inventory's name can collide with it, because none has a dot. */
+  readonly nightlyPath: string;
   /** Ends the names of the workflow's secrets and variables. */
   readonly suffix: string;
 }
@@ -15,7 +17,13 @@ export function namesFor(inventory: string | null): Names {
   const stem = inventory?.replace(/\.(?:ini|ya?ml|json)$/, '');
   const tail = stem === undefined ? '' : `-${stem.replace(/[^a-z\d]/gi, '-').toLowerCase()}`;
   const name = `fleet-role${tail}`;
-  return { name, path: `.github/workflows/${name}.yml`, suffix: tail.replaceAll('-', '_').toUpperCase() };
+  const file = `.github/workflows/${name}`;
+  return {
+    name,
+    path: `${file}.yml`,
+    nightlyPath: `${file}.nightly.yml`,
+    suffix: tail.replaceAll('-', '_').toUpperCase(),
+  };
 }
 
 export const DEFAULT_NAMES = namesFor(null);

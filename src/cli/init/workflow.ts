@@ -21,6 +21,9 @@ export type Password = keyof typeof PASSWORD_SECRETS;
 
 export const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 
+/** The comment by which a later init recognises the route `terminal`. */
+export const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
+
 export type Job = 'plan' | 'hosts';
 
 export interface WorkflowSpec {
@@ -80,7 +83,17 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
     inputs: { branch, 'ssh-user': sshUser },
     passwords: spec.passwords,
   });
+  if (network === 'terminal') {
+    for (const event of ['push', 'workflow_call', 'workflow_dispatch']) document.deleteIn(['on', event]);
+    document.deleteIn(['jobs', 'hosts']);
+    document.commentBefore = ` ${PLANS_ONLY}`;
+  }
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+/** The workflow that calls the first one every night. */
+export function renderNightly({ name }: Names): string {
+  return asset('cli/init/nightly.yml').replaceAll('fleet-role', name);
 }
 
 /** The template, with this inventory's names for the workflow, its concurrency groups and its secrets. */

@@ -34,7 +34,7 @@ import { MissingVaultPassword } from './unread-files.js';
 
 const ADOPT_FIRST = [
   'Nothing was written. The last commit does not enable fleet-role, and the first apply cannot change roles. [adoption]',
-  'Commit and apply the changes of "fleet-role init" first, as its steps say. Then run this move again.',
+  'Commit and apply the changes of "fleet-role init" first. Then run this move again.',
   'Only if the old server is dead, add --lost instead, so that the first apply replaces it.',
 ];
 
@@ -114,7 +114,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
   // 5. Write the edit, and print how to commit and apply it.
   const commandLine = (name: 'apply' | 'init'): string => `fleet-role ${name} ${given.forCommand(name)}`.trimEnd();
   const commands = move.cluster.isEnabled
-    ? nextCommands(draft, move, settings.branch, commandLine('apply'))
+    ? await nextCommands(draft, move, settings.branch, commandLine('apply'))
     : adoptionCommands(draft, move, commandLine('init'));
   checkout.write(draft.edits);
   showMasked(preview);

@@ -1,5 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { join } from 'shlex';
+import { findMergeEffect } from '../../github/merge-effect.js';
 import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
@@ -14,21 +15,28 @@ import type { Move } from './request.js';
  * is written, because it looks for the operator's own uncommitted edits.
  * @param fleetBranch null for the default branch.
  */
-export function nextCommands(
+export async function nextCommands(
   draft: Draft,
   move: Move,
   fleetBranch: string | null,
   applyCommand: string,
-): readonly Block[] {
+): Promise<readonly Block[]> {
   const { checkout } = draft.before;
   const written = draft.edits.map(({ path }) => path);
   const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
   const commit = commitCommands(checkout, [...written, ...editedEarlier], commitSubject(move, editedEarlier));
   const notes = text(...describeEdit(checkout, move, written, editedEarlier));
 
-  if (hasWorkflow(draft.before)) {
+  const mergeEffect = await findMergeEffect(draft.before.files, draft.before.inputs.inventory);
+  if (mergeEffect !== null) {
     const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
-    return [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+    const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
+    if (mergeEffect === 'applies') return blocks;
+    const toBase = checkout.gitCommand('switch', fleetBranch ?? checkout.defaultBranch() ?? '-');
+    return [
+      ...blocks,
+      commandBlock('After the merge, pull and apply:', [toBase, checkout.gitCommand('pull'), applyCommand]),
+    ];
   }
   const lines = [...commit];
   if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}')) lines.push(checkout.gitCommand('push'));
@@ -53,17 +61,9 @@ export function adoptionCommands({ before, edits }: Draft, move: Move, init: str
   // A stash would also take the operator's own edits, or a whole inventory that was never committed.
   const uncommitted = checkout.uncommitted();
   if (written.some((path) => uncommitted.has(path)))
-    return [
-      ...notes,
-      commandBlock('Undo the edit by hand, and follow the steps of init:', [initCommand]),
-      ...afterwards,
-    ];
+    return [...notes, commandBlock('Undo the edit by hand, and run init:', [initCommand]), ...afterwards];
   const stash = checkout.gitCommand('stash', 'push', '--include-untracked', '--', ...asArguments(checkout, written));
-  return [
-    ...notes,
-    commandBlock('Set the edit aside, and follow the steps of init:', [stash, initCommand]),
-    ...afterwards,
-  ];
+  return [...notes, commandBlock('Set the edit aside, and run init:', [stash, initCommand]), ...afterwards];
 }
 
 /** The plan covered the whole working tree, such as an earlier move, so the commit has to include those edits too. */
@@ -109,12 +109,6 @@ function commitCommands(checkout: Checkout, paths: readonly string[], subject: s
   return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
 }
 
-function hasWorkflow({ files, checkout }: Project): boolean {
-  return [...files.entries.keys()].some(
-    (path) => path.startsWith('.github/workflows/') && /fleet-role/.test(checkout.read(path) ?? ''),
-  );
-}
-
 function pullRequestCommands(
   { checkout, files }: Project,
   { from, to }: Move,
@@ -129,7 +123,12 @@ function pullRequestCommands(
     lines.push(checkout.gitCommand('switch', '-c', topic));
   }
   lines.push(...commit, checkout.gitCommand('push', '-u', 'origin', 'HEAD'));
-  const create = 'gh pr create --fill';
+  // In a fork, gh would send the pull request to the parent unless the repository is named.
+  const repository = checkout.originName();
+  const words = ['gh', 'pr', 'create', '--fill'];
+  if (repository !== null) words.push('--repo', repository);
+  if (fleetBranch !== null) words.push('--base', fleetBranch);
+  const create = join(words);
   lines.push(checkout.containsWorkingDirectory ? create : `(${join(['cd', checkout.root])} && ${create})`);
   return lines;
 }

@@ -6,7 +6,7 @@ import { createConnector } from '../../hosts/ssh/connection.js';
 import { readPrivateKeys } from '../../hosts/ssh/private-key.js';
 import { openReleases } from '../../hosts/upgrade/releases.js';
 import { UserError } from '../../messages/errors.js';
-import { optionNamed } from '../../messages/option-names.js';
+import { commandFor, optionNamed } from '../../messages/option-names.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import { type Assessment, assess } from '../../reconcile/assess/assess.js';
@@ -138,7 +138,7 @@ function checkConnections({ inputs, settings, event, intent: { workflow } }: Com
   const ssh = hosts.find(({ connection }) => connection.type === 'ssh');
   if (ssh !== undefined && settings.sshKnownHosts === null && workflow !== undefined) {
     throw new UserError(
-      `The ${optionNamed('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Store the hosts' public keys in the variable ${workflow.knownHostsVariable}, and check that the workflow passes it on. To get them, run ssh-keyscan and verify the fingerprints on the hosts.`,
+      `The ${optionNamed('ssh-known-hosts')} is empty, but ${ssh.name} uses SSH. Store the hosts' public keys in the variable ${workflow.knownHostsVariable}, and check that the workflow passes it on. To store those that you already trust, run ${commandFor('init')}.`,
     );
   }
   const local = hosts.find(({ connection }) => connection.type === 'local');

@@ -1,9 +1,11 @@
 import type { Repository } from '../../git/repository.js';
 import type { RunContext } from '../../github/events.js';
+import { findMergeEffect } from '../../github/merge-effect.js';
 import { repositoryUrl } from '../../github/urls.js';
 import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
 import { createSops } from '../../loading/secrets/sops.js';
+import { markAsOnlyPlanning } from '../../messages/workflow-form.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
 import { type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan, Plan } from '../../plan/plan.js';
@@ -48,6 +50,11 @@ export async function createContext(
     sops,
     audienceOf(io),
   );
+  // Advice is worded as it is built, so the lack of a workflow that applies has to be known before planning.
+  if (isPullRequest(io) && event.isOwnRepository) {
+    const { commit, inventory } = fleets.head;
+    if ((await findMergeEffect(await repository.files(commit), inventory)) === 'none') markAsOnlyPlanning();
+  }
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(
     settings,
@@ -56,6 +63,10 @@ export async function createContext(
   );
   const commitRules = chooseCommitRules(settings, event, io, fleets);
   return { settings, event, io, repository, fleets, inputs, intent, commitRules };
+}
+
+function isPullRequest({ env }: Io): boolean {
+  return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 
 /** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
@@ -114,7 +125,7 @@ export function createReport(
     cancelled: false,
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-    isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
+    isPullRequest: isPullRequest(io),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
     testMerge: sameAsMerge === null ? fleets.testMerge : null,

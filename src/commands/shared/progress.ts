@@ -80,13 +80,18 @@ export class Progress {
     this.#timeouts = timeouts;
   }
 
-  /** Shows `text` while `work` runs and no step does. `done` is the line that remains afterwards. */
-  async during<T>(text: string, work: () => Promise<T>, done?: string): Promise<T> {
+  /** Shows `text` while `work` runs and no step does. `done` is the line that remains afterwards, if any. */
+  async during<T>(
+    text: string,
+    work: () => Promise<T>,
+    done?: string | ((result: T) => string | undefined),
+  ): Promise<T> {
     if (this.#phases.length === 0) this.#startTicking();
     this.#phases.push(text);
     try {
       const result = await work();
-      if (done !== undefined) this.#endPhase(done, true);
+      const line = typeof done === 'function' ? done(result) : done;
+      if (line !== undefined) this.#endPhase(line, true);
       return result;
     } finally {
       this.#phases.pop();

@@ -4,6 +4,7 @@
 
 import { startsOnPush } from '../../github/push-filter.js';
 import { changedFiles } from '../../loading/fleet-reader.js';
+import { currentWorkflow } from '../../messages/workflow-form.js';
 import { planApplyAndUpgrade } from '../../plan/apply-and-upgrade.js';
 import { planInputs } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -42,6 +43,7 @@ export async function findUnappliedChange(
 }
 
 async function startsApply({ repository, fleets, io }: CommandContext, base: string): Promise<boolean> {
+  if (currentWorkflow()?.onlyPlans) return false;
   const [before, after] = [await repository.files(base), await repository.files(fleets.head.commit)];
   return startsOnPush(io.env, after, changedFiles([...before.entries.keys(), ...after.entries.keys()], before, after));
 }

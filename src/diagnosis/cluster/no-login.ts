@@ -4,7 +4,7 @@
 // For example, three hosts reject the key and two do not answer. The three prove that the route works, so the finding
 // is about the key, and only mentions the two that may be asleep.
 
-import { bareOption, optionNamed } from '../../messages/option-names.js';
+import { bareOption, commandFor, optionNamed } from '../../messages/option-names.js';
 import { adviseInWords } from '../../operations/advice.js';
 import type { WorkflowAccess } from '../../state/cluster-state.js';
 import type { Facts } from '../../state/facts.js';
@@ -91,7 +91,8 @@ function explainRefusedLogin(group: Group, workflow: WorkflowAccess | undefined)
   }
   return (
     `${names} rejected the key of the ${optionNamed('ssh-private-key')} (${first.evidence}). ` +
-    `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user.`
+    `Check that ${secret} has the right key, and that its public key is in authorized_keys of the ansible_user. ` +
+    `To authorise a key that init created, run ${commandFor('init')}.`
   );
 }
 

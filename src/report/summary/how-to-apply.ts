@@ -6,6 +6,7 @@ import type { Cluster } from '../../fleet/fleet.js';
 import { addAgents, adviseIfServerDown } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { byFrontEnd, commandFor } from '../../messages/option-names.js';
+import { currentWorkflow } from '../../messages/workflow-form.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -32,8 +33,14 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): string
   if (plan.preview || (report.isDraft && prerequisite === null)) return duration;
   if (reportKind !== 'proposal') return `${NOTHING_CHANGED} ${duration}`;
   const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
-  const toApply = byFrontEnd({ action: 'to apply.', cli: 'to apply, or commit and run "fleet-role apply".' });
-  return `${merge} ${toApply} ${duration}`;
+  const toApply = byFrontEnd({ action: describeAfterMerge(), cli: ' to apply, or commit and run "fleet-role apply".' });
+  return `${merge}${toApply} ${duration}`;
+}
+
+/** What follows the word "merge" in a check run. */
+function describeAfterMerge(): string {
+  if (!currentWorkflow()?.onlyPlans) return ' to apply.';
+  return `, pull, and run ${commandFor('apply')}. The merge alone changes no host.`;
 }
 
 function describeDuration({ steps }: ClusterPlan): string {
@@ -60,7 +67,7 @@ function adviseInstallation(cluster: Cluster, added: readonly Change[]): string 
   const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
   const how = `${install} ${adviseIfServerDown()}`;
   return byFrontEnd({
-    action: `Install k3s from this branch. ${how} Then merge to apply.`,
+    action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge()}`,
     cli: `Install k3s with the edited inventory. ${how} Then commit and run "fleet-role apply", or merge if you use the GitHub workflow.`,
   });
 }

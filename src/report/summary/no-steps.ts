@@ -4,6 +4,7 @@
 import type { Cluster, VersionChange } from '../../fleet/fleet.js';
 import { isOlderThan, parseK3sVersion } from '../../fleet/k3s-version.js';
 import { commandFor, flagOf, optionValue } from '../../messages/option-names.js';
+import { currentWorkflow } from '../../messages/workflow-form.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
@@ -105,7 +106,7 @@ function describeVersionChanges({ settings }: Cluster, changes: readonly Version
 function explainPossibleAdoption(_report: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {
   if (!mayAdopt) return null;
   return (
-    `No role changes. Unless an apply has run before, the merge adopts ${cluster.name}: ` +
+    `No role changes. Unless an apply has run before, the ${currentWorkflow()?.onlyPlans ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
     'it installs the guards, and restarts nothing.'
   );
 }

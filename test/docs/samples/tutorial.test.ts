@@ -4,19 +4,25 @@ import { readmeWorkflows } from '../../helpers/readme-workflows.js';
 import { loseDatastore } from '../../model/events.js';
 import { blocks, read } from '../markdown.js';
 import { commitAsPrinted, Operator, testPage } from './operator.js';
+import { runSetUp } from './set-up.js';
 
 testPage('docs/tutorial.md', async (operator) => {
   const commit = async (screen: string) =>
     operator.isOnGitHub ? operator.commit() : commitAsPrinted(operator.session, screen);
+  if (!operator.isOnGitHub) {
+    await operator.start();
+    const setUp = await runSetUp(operator.session);
+    expect(setUp.split('\n').length).toBeLessThan(45);
+    operator.show('init', setUp, ['Join address', 'init will']);
+  }
   await operator.start();
   const init = await operator.init();
-  operator.show('init', init, ['Datastore']);
   await commit(init);
-  operator.show('adoption', await operator.apply(), ['✔ Observed', 'Adopt'], ['✔ Checked', 'Applied']);
+  await operator.apply();
   expect((await operator.expectRoles([1, 2, 3], [4, 5])).match(/\bactive\b/g)).toHaveLength(5);
 
   const plan = await operator.run('move mini3 mini4');
-  operator.show('plan', plan, ['Offline plan', '  etcd members'], ['Notes', 'Wrote']);
+  operator.show('plan', plan, ['Offline plan', '  etcd members'], ['Notes']);
   await commit(plan);
   operator.show('move', await operator.apply(), ['✔ Observed', 'Apply this'], ['Notes', 'Applied']);
   expect(await operator.expectRoles([1, 2, 4], [3, 5])).toContain('leftover-keys');

@@ -1,0 +1,3 @@
+# The label that the workflow in README.md asks for.
+self-hosted-runner:
+  labels: [fleet-role]

@@ -1,0 +1,121 @@
+// Commits init's files and opens their pull request. Git and GitHub show how far an earlier run has come.
+
+import { spawnSync } from 'node:child_process';
+import { ENABLED, PINS } from '../../fleet/variables.js';
+import { oneLine } from '../../hosts/ssh/failures.js';
+import { UserError } from '../../messages/errors.js';
+import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
+import { COMMIT_SUBJECT } from './common-steps.js';
+import type { GitHubRepository } from './github-cli.js';
+import type { Names } from './workflow-names.js';
+
+export interface PullRequest {
+  readonly number: number;
+  readonly html_url: string;
+  readonly head: { readonly ref: string; readonly repo: { readonly full_name: string } | null };
+}
+
+export interface Proposal {
+  readonly base: string;
+  readonly head: string;
+  /** The pull request that is open already. */
+  readonly existing: PullRequest | undefined;
+  /** The number of earlier commits that the push publishes. */
+  readonly unpushed: number;
+  /** The base lacks the variables that enable fleet-role. */
+  readonly isAdoption: boolean;
+}
+
+/** The open pull requests, without those from forks, whose branches can have any name. */
+export async function listPullRequests(github: GitHubRepository): Promise<readonly PullRequest[]> {
+  const all = await github.list<PullRequest>('pulls?state=open');
+  return all.filter(({ head }) => head.repo?.full_name === github.name);
+}
+
+export function isInitBranch(branch: string, { name }: Names): boolean {
+  return branch.replace(/-\d+$/, '') === `${name}-init`;
+}
+
+/**
+ * Null if the base has init's files already. Any other edit, such as a new host, is for the user to propose.
+ * @param paths the workflows, and the files with init's variables.
+ */
+export async function planProposal(
+  checkout: Checkout,
+  github: GitHubRepository,
+  { base, names, paths, edits }: { base: string; names: Names; paths: readonly string[]; edits: readonly FileEdit[] },
+): Promise<Proposal | null> {
+  const remote = `refs/remotes/origin/${base}`;
+  git(checkout, 'fetch', '--quiet', 'origin', `+refs/heads/${base}:${remote}`);
+  const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
+  const textAt = (commit: string, path: string): string => checkout.git('show', `${commit}:${path}`) ?? '';
+  const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
+  if (outdated !== undefined) {
+    const update = `${checkout.gitCommand('switch', base)} && ${checkout.gitCommand('pull', 'origin', base)}`;
+    throw new UserError(`${outdated.path} has changed on GitHub. Run "${update}", and then this again.`);
+  }
+
+  // A file that equals the fork point's is merely behind, and one that equals the base's was merged by a squash.
+  const isNew = (path: string, partOf = (text: string): string => text): boolean => {
+    const text = edits.find((edit) => edit.path === path)?.after ?? checkout.read(path) ?? '';
+    return [forkPoint, remote].every((commit) => partOf(textAt(commit, path)) !== partOf(text.trim()));
+  };
+  const setsNew = (variable: string): boolean =>
+    paths.some((path) => isNew(path, (text) => String(text.match(new RegExp(`${variable}.*`, 'g')))));
+  const current = checkout.currentBranch() ?? base;
+  const open = await listPullRequests(github);
+  const existing = open.find(({ head }) => head.ref === current && current !== base);
+  const isAdoption = setsNew(ENABLED);
+  const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
+  if (edits.length === 0 && !isAdoption && !setsNew(PINS) && !ownFiles.some((path) => isNew(path))) return null;
+
+  const earlier = open.find(({ head }) => isInitBranch(head.ref, names));
+  if (earlier !== undefined && existing === undefined) {
+    const resume = `${checkout.gitCommand('fetch', 'origin')} && ${checkout.gitCommand('switch', earlier.head.ref)}`;
+    throw new UserError(`${earlier.html_url} is open already. Run "${resume}", and then this again.`);
+  }
+  const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
+  return { base, head: current === base ? unusedBranch(checkout, names) : current, existing, unpushed, isAdoption };
+}
+
+function unusedBranch(checkout: Checkout, { name }: Names): string {
+  const onGitHub = git(checkout, 'ls-remote', '--heads', 'origin', `${name}-init*`);
+  for (let attempt = 1; ; attempt++) {
+    const branch = `${name}-init${attempt === 1 ? '' : `-${attempt}`}`;
+    if (!checkout.git('branch', '--list', branch) && !onGitHub.includes(`/${branch}\n`)) return branch;
+  }
+}
+
+export function switchToHead(checkout: Checkout, { head }: Proposal): void {
+  if (checkout.currentBranch() !== head) git(checkout, 'switch', '--quiet', '--create', head);
+}
+
+/** Commits only `files`, whatever else is staged. Returns the pull request's URL. */
+export async function propose(
+  checkout: Checkout,
+  github: GitHubRepository,
+  { base, head, existing }: Proposal,
+  files: readonly string[],
+): Promise<string> {
+  if (files.length > 0) {
+    git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
+    git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
+  }
+  git(checkout, 'push', '--quiet', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+  const body = 'Written by `fleet-role init`. The check run `fleet-role plan` shows what an apply will change.';
+  return (existing ?? (await github.send<PullRequest>('POST', 'pulls', { title: COMMIT_SUBJECT, body, base, head })))
+    .html_url;
+}
+
+const GIT_FIXES: readonly (readonly [RegExp, string])[] = [
+  [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
+  [/couldn't find remote ref/, 'Push that branch to origin'],
+];
+
+/** This blocks, so that no progress line overwrites a prompt for a passphrase. */
+function git({ root }: Checkout, ...args: readonly string[]): string {
+  const { status, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
+  if (status === 0) return stdout;
+  const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
+  throw new UserError(`"git ${args[0]}" failed: ${oneLine(stderr || stdout)}\n${fix}, and run this again.`);
+}

@@ -1,0 +1,324 @@
+import { readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
+import { command, tryCommand } from '../helpers/command.js';
+import { plainEvent } from '../helpers/events.js';
+import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';
+import { readmeWorkflows } from '../helpers/readme-workflows.js';
+import { Sshd } from '../helpers/sshd.js';
+import { TestUser } from '../helpers/test-user.js';
+import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
+import { type Reply, unwrapped, Workstation } from '../helpers/workstation.js';
+
+// The set-up that init does on a terminal, with the real gh and sshd, but without a cluster. A run of the access test
+// passes if ssh logs in with what GitHub has. init.e2e.ts runs the workflow itself.
+
+const hosts: { account: TestUser; sshd: Sshd }[] = [];
+let user: Workstation;
+let origin: UnreachableFleet;
+let github: GitHubAccount;
+
+const entry = (index: number): string => {
+  const { account, sshd } = hosts[index];
+  return `n${index + 1} ansible_host=${sshd.addresses[0]} ansible_port=${sshd.port} ansible_user=${account.name} github_runner_cluster_node_address=192.0.2.${index + 1}`;
+};
+const inventory = (): string => `[server]\n${entry(0)}\n[agent]\n${entry(1)}\n`;
+const keysFile = (index: number): string => join(hosts[index].account.home, '.ssh/authorized_keys');
+const keysOn = (index: number): Promise<string> => readFile(keysFile(index), 'utf8').catch(() => '');
+
+async function trustHosts(): Promise<void> {
+  const file = await user.write('../.ssh/known_hosts', hosts.map(({ sshd }) => sshd.knownHosts).join(''));
+  await command('ssh-keygen', ['-H', '-f', file]);
+}
+
+async function logsIn(
+  index: number,
+  key = github.secrets.get('FLEET_SSH_KEY'),
+  knownHosts = github.variables.get('FLEET_KNOWN_HOSTS'),
+): Promise<boolean> {
+  const { account, sshd } = hosts[index];
+  const cwd = origin.repository.dir;
+  await writeFile(join(cwd, 'key'), `${key}\n`, { mode: 0o600 });
+  await writeFile(join(cwd, 'known'), `${knownHosts}\n`);
+  const options = `-F none -i key -oIdentitiesOnly=yes -oBatchMode=yes -oUserKnownHostsFile=known -p ${sshd.port}`;
+  return (
+    (await tryCommand('ssh', [...options.split(' '), `${account.name}@${sshd.addresses[0]}`, 'true'], { cwd })).code ===
+    0
+  );
+}
+
+beforeAll(async () => {
+  for (const number of [1, 2, 3]) {
+    const account = await TestUser.create({ root: false });
+    hosts.push({ account, sshd: await Sshd.start({ users: [account], addresses: [`127.0.0.${number}`] }) });
+  }
+});
+afterAll(async () => {
+  for (const { account, sshd } of hosts) await sshd.close().then(() => account.remove());
+});
+beforeEach(async () => {
+  for (const { account, sshd } of hosts) {
+    await rm(join(account.home, '.ssh'), { recursive: true, force: true });
+    await account.enter('');
+    await sshd.resume();
+    await sshd.forget();
+  }
+  [user, origin] = [await Workstation.create(), await UnreachableFleet.create()];
+  await user.write('../.ssh/config', hosts.map(({ sshd }) => `IdentityFile ${sshd.privateKeyFile}\n`).join(''));
+  await trustHosts();
+  await user.commit({ 'hosts.ini': inventory() });
+  github = await GitHubAccount.serve(origin, user);
+  github.runJob = async ({ name }) => name === 'pull_request' || ((await logsIn(0)) && logsIn(1));
+  await user.logInToGitHub(TOKEN);
+});
+afterEach(async () => {
+  github.close();
+  await Promise.all([user.close(), origin.close()]);
+});
+
+const YES: Reply = ['Continue?', 'y'];
+const OAUTH: readonly Reply[] = [
+  ['client ID', 'the-id\r'],
+  ['client secret', 'the-secret\r'],
+];
+const FIRST = `--no-observe --action ${ACTION}`;
+const PUBLIC = `${FIRST} --network public`;
+
+async function init(options: string, replies: readonly Reply[] = [YES], expected = 0): Promise<string> {
+  const { code, output } = await user.terminal(`init ${options}`.trim().split(' '), replies);
+  expect(code, output).toBe(expected);
+  return unwrapped(output);
+}
+
+async function mergeAndPull(): Promise<void> {
+  await github.merge();
+  await user.git('switch', 'main');
+  await user.git('pull');
+}
+
+async function expectNoChange(): Promise<void> {
+  expect(github.writes).toEqual([]);
+  expect(await hosts[0].sshd.connections()).toEqual([]);
+  expect(await user.git('status', '--porcelain', '--branch')).toBe('## main...origin/main');
+}
+
+test('in a fork, one init sets up origin, a second changes nothing, and --remove ends the access', async () => {
+  await user.git('remote', 'add', 'upstream', 'https://github.com/project/k3s-ansible.git');
+  await user.git('config', 'remote.upstream.gh-resolved', 'base');
+  await user.write('notes.txt', 'staged\n');
+  await user.git('add', 'notes.txt');
+  const trace = join(origin.repository.dir, 'trace');
+  user.launcher = ['strace', '-fy', '--seccomp-bpf', '-v', '-s9999', '-etrace=execve,/^p?write', '-o', trace];
+  const replies = [['sudo password', 'for-sudo\r'], YES, ...OAUTH];
+  const output = await init(`${FIRST} --network tailscale -K`, replies);
+  user.launcher = [];
+  expect(output).toMatch(/"grants".*Merge https:\/\/github.com\/octo\/fleet\/pull\/1 .*adopts/);
+  expect(output).not.toMatch(/the-secret|for-sudo|PRIVATE/);
+  expect(Object.fromEntries(github.secrets)).toMatchObject({
+    TS_OAUTH_CLIENT_ID: 'the-id',
+    TS_OAUTH_SECRET: 'the-secret',
+    FLEET_BECOME_PASSWORD: 'for-sudo',
+  });
+  const line = `restrict ${github.variables.get('FLEET_SSH_PUBLIC_KEY')} fleet-role:octo/fleet`;
+  expect(await keysOn(0)).toBe(`${line}\n`);
+  expect(output).toContain(line);
+  expect(await user.git('status', '--porcelain')).toBe('A  notes.txt');
+
+  // Of all that any process wrote, or got as an argument or a variable, only gh's input has the private key.
+  const [key, knownHosts] = [github.secrets.get('FLEET_SSH_KEY'), github.variables.get('FLEET_KNOWN_HOSTS')];
+  const calls = (await readFile(trace, 'utf8')).split('\n').filter((call) => call.includes(key.split('\n')[4]));
+  expect(calls).toEqual([expect.stringMatching(/ write\(\d+<(?:socket|pipe|UNIX)/)]);
+
+  const before = [github.writes, (await stat(keysFile(0))).ino];
+  expect(await init('')).toContain('Merge https://github.com/octo/fleet/pull/1');
+  expect([github.writes, (await stat(keysFile(0))).ino]).toEqual(before);
+
+  await user.write('.github/workflows/deploy.yml', `id: \${{ secrets.TS_OAUTH_CLIENT_ID }}\n`);
+  await init('--remove --dry-run', []);
+  await init('--remove', [['Continue?', '\r']], 1);
+  expect(await logsIn(0)).toBe(true);
+  await hosts[1].sshd.pause();
+  expect(await init('--remove', [YES], 1)).toMatch(/Revoked the key on n1 .*n2: .*unfinished/);
+  await hosts[1].sshd.resume();
+  expect(await init('--remove')).toMatch(/Kept TS_OAUTH_CLIENT_ID.*OAuth client/);
+  expect([await logsIn(0, key, knownHosts), await logsIn(1, key, knownHosts)]).toEqual([false, false]);
+  expect([...github.secrets.keys(), ...github.variables.keys(), github.pulls[0].state]).toEqual([
+    'TS_OAUTH_CLIENT_ID',
+    'closed',
+  ]);
+});
+
+test('after Ctrl-C at each step, init continues, and repeats only the public key that had no secret', async () => {
+  const interrupt = async (reached: Promise<unknown>, replies: readonly Reply[] = []): Promise<void> => {
+    const words = `init ${FIRST} --network tailscale`.split(' ');
+    const { code, output } = await user.terminal(words, [YES, ...replies, ['', () => reached.then(() => '\x03')]]);
+    expect(code === 130 || output.includes('Cancelled'), output).toBe(true);
+    expect(output).not.toMatch(/failed|Merge http/);
+  };
+  const request = (pattern: RegExp) =>
+    new Promise((resolve) => {
+      github.onRequest = (line) => pattern.test(line) && new Promise(() => resolve(line));
+    });
+  const marker = join(hosts[1].account.home, 'reached');
+  const hang = `touch ${marker}; sleep 20; exit 1\n`;
+  const hanging = async () => expect.poll(() => rm(marker).then(() => true), { timeout: 60_000 }).toBe(true);
+
+  await interrupt(request(/POST.*variables/));
+  await interrupt(request(/PUT.*SSH_KEY/));
+  await hosts[1].account.enter(hang);
+  await interrupt(hanging());
+  await hosts[1].account.enter('');
+  await interrupt(request(/POST.*variables/));
+  expect(await init('', [YES, OAUTH[0], ['client secret', '\x03']], 1)).toContain('To continue, run this again');
+  await interrupt(request(/PUT.*OAUTH_SECRET/), [OAUTH[1]]);
+  for (const hook of ['pre-commit', 'pre-push']) {
+    const file = await user.write(`.git/hooks/${hook}`, `#!/bin/sh\n${hang}`, 0o700);
+    await interrupt(hanging());
+    await rm(file);
+  }
+  for (const step of [/POST.*pulls/, /GET.*runs/, /dispatches/]) await interrupt(request(step));
+  expect(await init('')).toContain('The access test passed');
+  expect(github.writes).toEqual([
+    'POST actions/variables',
+    'PATCH actions/variables/FLEET_SSH_PUBLIC_KEY',
+    'PUT actions/secrets/FLEET_SSH_KEY',
+    'POST actions/variables',
+    'PUT actions/secrets/TS_OAUTH_CLIENT_ID',
+    'PUT actions/secrets/TS_OAUTH_SECRET',
+    'POST pulls',
+    'POST actions/workflows/fleet-role.yml/dispatches',
+  ]);
+  expect((await keysOn(0)) + (await keysOn(1))).toMatch(/^(.*\n)\1$/);
+  expect(await user.git('rev-list', '--count', 'main..HEAD')).toBe('1');
+});
+
+test('init continues after a sleeping host, an untrusted host key, a failed plan and a failed test', async () => {
+  await hosts[1].sshd.pause();
+  expect(await init(PUBLIC, [YES], 1)).toContain('unfinished on n2');
+  await hosts[1].sshd.changeHostKey();
+  expect(await init('', [YES], 1)).toContain('The host key has changed');
+  expect([github.variables.get('FLEET_KNOWN_HOSTS'), await keysOn(1)]).toEqual([hosts[0].sshd.knownHosts.trim(), '']);
+
+  await trustHosts();
+  await user.git('switch', 'main');
+  expect(await init(PUBLIC, [], 1)).toMatch(/pull\/1 is open already.*git switch fleet-role-init/);
+  await user.git('switch', 'fleet-role-init');
+  const { runJob } = github;
+  github.runJob = async () => false;
+  expect(await init('', [YES], 1)).toMatch(/allow access.*The plan failed: https/);
+  github.runJob = async (event, inputs) => {
+    const wrongKey = {
+      'ssh-private-key': hosts[2].sshd.privateKey,
+      'ssh-known-hosts': github.variables.get('FLEET_KNOWN_HOSTS'),
+    };
+    return (
+      event.name === 'pull_request' || (await origin.run(event, { inputs: { ...inputs, ...wrongKey } })).exitCode === 0
+    );
+  };
+  const failed = await init('', [YES], 1);
+  expect(failed).toMatch(/n1 and n2 rejected the key.*The access test failed: https/);
+  expect(failed).not.toContain('Merge');
+  github.runJob = runJob;
+  expect(await init('')).toContain('Merge https://github.com/octo/fleet/pull/1');
+  expect(github.writes.filter((write) => write.includes('secrets'))).toHaveLength(1);
+});
+
+test('after the merge, init serves a new and a reinstalled host, and proposes no edit of the user', async () => {
+  await init(PUBLIC);
+  await github.merge();
+  await user.git('switch', 'main');
+  expect(await init(PUBLIC, [], 1)).toContain('git pull');
+  await user.git('pull');
+  await user.write('hosts.ini', `${inventory()}${entry(2)}\n`);
+  await hosts[1].sshd.changeHostKey();
+  await trustHosts();
+  await command('install', ['-D', '-m644', '/dev/null', keysFile(2)]);
+  expect(await init('')).toMatch(/Authorised the key on n3 .*The access test passed on main/);
+  expect(await logsIn(2)).toBe(true);
+  expect(await stat(keysFile(2))).toMatchObject({ uid: 0, mode: 0o100644 });
+  expect(`${github.variables.get('FLEET_KNOWN_HOSTS')}\n`).toBe(hosts.map(({ sshd }) => sshd.knownHosts).join(''));
+  expect([github.pulls.length, await user.git('status', '--porcelain')]).toEqual([1, 'M hosts.ini']);
+
+  await user.write('hosts.ini', inventory());
+  expect(await init('--remove --yes', [])).toContain(`may still have that line: [127.0.0.3]:${hosts[2].sshd.port}`);
+  await init('');
+  expect([await logsIn(0), await logsIn(2, undefined, hosts[2].sshd.knownHosts)]).toEqual([true, false]);
+});
+
+test("a secret of the user's is neither replaced without consent nor removed, and their workflow is not run", async () => {
+  await user.commit({ [WORKFLOW_PATH]: readmeWorkflows()[0] });
+  github.secrets.set('FLEET_SSH_KEY', 'by hand');
+  const keep: Reply = ['Replace your', '\r'];
+  const output = await init(PUBLIC, [keep, ['Replace the secret', '\r'], YES]);
+  expect(output).toMatch(/push 1 earlier commit.*init has not run it/);
+  expect(await init('--remove', [YES], 1)).toContain('init did not create the key');
+  github.variables.set('FLEET_SSH_PUBLIC_KEY', 'command="true" ssh-ed25519 AAAA');
+  await init(PUBLIC, [keep, ['Replace the secret', '\r'], YES]);
+  expect([github.secrets.get('FLEET_SSH_KEY'), await keysOn(0)]).toEqual(['by hand', '']);
+  await init(PUBLIC, [keep, ['Replace the secret', 'y'], YES]);
+  expect(await logsIn(0)).toBe(true);
+  expect(github.writes.join()).not.toContain('dispatches');
+});
+
+test("init uses the organisation's secrets, and replaces the key once the job has an environment", async () => {
+  github.organizationSecrets.set('TS_OAUTH_CLIENT_ID', 'a').set('TS_OAUTH_SECRET', 'b');
+  await init(`${FIRST} --network tailscale`);
+  await mergeAndPull();
+  const oldKey = github.secrets.get('FLEET_SSH_KEY');
+  const workflow = await readFile(join(user.repository, WORKFLOW_PATH), 'utf8');
+  await user.write(
+    WORKFLOW_PATH,
+    workflow.replace('  hosts:\n', '$&    environment: { name: fleet, deployment: false }\n'),
+  );
+  expect(await init('', [['Replace your', 'n'], ['Replace the repo', 'y'], YES])).toContain('pull/2');
+  const newKey = github.environmentSecrets.get('FLEET_SSH_KEY');
+  expect([github.secrets.size, await logsIn(0, oldKey), await logsIn(0, newKey)]).toEqual([0, false, true]);
+});
+
+test('a jump host gets the key too, and forwards the connection of the Action', async () => {
+  const { account, sshd } = hosts[2];
+  await user.commit({ 'group_vars/all.yml': `ansible_ssh_common_args: -J ${account.name}@127.0.0.3:${sshd.port}\n` });
+  await init(PUBLIC);
+  await hosts[0].sshd.forget();
+  await Promise.all([0, 1].map((index) => hosts[index].account.enter('exit 1\n')));
+  const inputs = {
+    mode: 'status',
+    'ssh-private-key': github.secrets.get('FLEET_SSH_KEY'),
+    'ssh-known-hosts': github.variables.get('FLEET_KNOWN_HOSTS'),
+  };
+  await origin.run(plainEvent('workflow_dispatch', (await github.merge()).after), { inputs });
+  expect(await hosts[0].sshd.commands()).not.toEqual([]);
+});
+
+test('a LAN gets a runner if one is known, and otherwise a workflow that only plans', async () => {
+  const accept: Reply = ['Which runner', '\r'];
+  github.runners.push(['self-hosted', 'fleet-role']);
+  expect(await init(`${FIRST} --dry-run`, [accept])).toMatch(
+    /runs-on: \[self-hosted, fleet-role\].*store a new SSH key/,
+  );
+  github.isPrivate = false;
+  expect(await init(`${FIRST} --network self-hosted`, [['Continue?', '\r']], 1)).toContain('is public');
+  await expectNoChange();
+  Object.assign(github, { isPrivate: true, role: 'write' });
+  expect(await init(FIRST, [accept, YES])).toMatch(/Merge https.*git pull fleet-role apply/);
+  expect([github.writes, await hosts[0].sshd.connections()]).toEqual([['POST pulls'], []]);
+  await mergeAndPull();
+  expect(await init('', [])).toContain('Nothing is left');
+});
+
+test('init changes nothing without the action, write access or a login, and --yes contacts no one', async () => {
+  expect(await init('--no-observe --network public --action octo/fleet-role@typo', [], 1)).toContain('does not have');
+  await user.write('hosts.ini', `${inventory()}[all:vars]\ntoken=plain\n`);
+  expect(await init(PUBLIC, [], 1)).toContain('Do not commit token');
+  await user.write('hosts.ini', inventory());
+  github.role = 'read';
+  expect(await init(PUBLIC, [['Write these', '\r']], 1)).toContain('cannot write to octo/fleet');
+  const requests = [...github.requests];
+  await init('--yes', []);
+  expect(github.requests).toEqual(requests);
+  await user.git('clean', '-d', '--force');
+  await rm(join(user.home, '.config/gh/hosts.yml'));
+  expect(await init(PUBLIC, [['Write these', '\r']], 1)).toContain('gh auth login');
+  await expectNoChange();
+});

@@ -649,7 +649,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(228)]).then(__webpack_require__.bind(__webpack_require__, 41228));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(681)]).then(__webpack_require__.bind(__webpack_require__, 94681));
             return runInit(options, context, logger);
         }
         case 'export': {

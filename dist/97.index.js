@@ -9356,8 +9356,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: createIntent
 
-// EXTERNAL MODULE: ./lib/github/merge-effect.js
-var merge_effect = __webpack_require__(18961);
+// EXTERNAL MODULE: ./lib/git/refs.js
+var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
 ;// CONCATENATED MODULE: ./lib/github/workflow-access.js
@@ -9987,12 +9987,14 @@ function sshAddresses({ after, kept, inventory }) {
 
 // EXTERNAL MODULE: ./lib/fleet/diff/hidden-variables.js
 var hidden_variables = __webpack_require__(52340);
-// EXTERNAL MODULE: ./lib/git/refs.js
-var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var repository = __webpack_require__(2650);
+// EXTERNAL MODULE: ./lib/github/merge-effect.js
+var merge_effect = __webpack_require__(18961);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
+// EXTERNAL MODULE: ./lib/messages/workflow-form.js
+var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
 // EXTERNAL MODULE: ./node_modules/diff/libesm/diff/array.js
@@ -10121,12 +10123,16 @@ async function withoutLineEndingChanges(changed, commit, workTree) {
 
 
 
+
+
 async function readFleets(repository, head, base, settings, mask, sops, audience = 'others') {
     const { files: requested, ignoredInventory } = await listHeadFiles(repository, head, settings);
     const reader = new fleet_reader/* FleetReader */.G(repository, settings, mask, sops, audience);
     const at = (commit) => readAsBase(reader, commit, ignoredInventory);
     const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
     const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
+    if (pullRequest !== undefined && (await (0,merge_effect/* findMergeEffect */.p)(files, settings.inventory)) === 'none')
+        (0,workflow_form/* markAsOnlyPlanning */.nE)();
     let before = commit === null ? { ...plan_inputs/* NO_BASE */.GX, unreadable } : await at(commit);
     let atBase = before.commit === null ? null : await reader.readEarlierCommit(before.commit);
     const atHead = await reader.readHead(files, atBase);
@@ -10234,8 +10240,6 @@ function listEditedFiles(base, head) {
 
 // EXTERNAL MODULE: ./lib/loading/secrets/sops.js
 var secrets_sops = __webpack_require__(36591);
-// EXTERNAL MODULE: ./lib/messages/workflow-form.js
-var workflow_form = __webpack_require__(40906);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/github/reviewed-plan.js
@@ -10268,24 +10272,18 @@ var shared_io = __webpack_require__(37436);
 
 
 
-
 async function createContext(settings, event, io, repository) {
     const sops = (0,secrets_sops/* createSops */.s)({ env: io.env, temp: io.temp, isTrusted: event.trustsInventory });
     const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && (0,command_properties/* changesHosts */.HL)(event.mode);
     const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
-    const fleets = await readFleets(repository, event.head, event.base, { ...settings, branch }, io.mask, sops, (0,shared_io/* audienceOf */.O)(io));
-    if (isPullRequest(io) && event.isOwnRepository) {
-        const { commit, inventory } = fleets.head;
-        if ((await (0,merge_effect/* findMergeEffect */.p)(await repository.files(commit), inventory)) === 'none')
-            (0,workflow_form/* markAsOnlyPlanning */.nE)();
-    }
+    const isManual = io.env.GITHUB_EVENT_NAME === 'workflow_dispatch' && event.isOwnRepository;
+    const testsBranch = isManual && branch !== null && (0,refs/* branchName */.at)(io.env.GITHUB_REF ?? branch) !== (0,refs/* branchName */.at)(branch);
+    const ref = settings.ref ?? (testsBranch ? event.head : null);
+    const fleets = await readFleets(repository, event.head, event.base, { ...settings, branch, ref }, io.mask, sops, (0,shared_io/* audienceOf */.O)(io));
     const inputs = createInputs(settings, event, io, fleets);
     const intent = createIntent(settings, { mode: event.mode, head: fleets.head.commit, repository: repository.name }, io);
     const commitRules = chooseCommitRules(settings, event, io, fleets);
     return { settings, event, io, repository, fleets, inputs, intent, commitRules };
-}
-function isPullRequest({ env }) {
-    return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 function createInputs(settings, event, io, { head, base }) {
     const command = command_properties/* COMMANDS */.Lo[event.mode];
@@ -10331,7 +10329,7 @@ function createReport({ event, fleets, settings, io, repository }, clusters) {
         cancelled: false,
         isWorkTree: event.head === null,
         outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-        isPullRequest: isPullRequest(io),
+        isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
         repositoryUrl: (0,urls/* repositoryUrl */.Ek)(io.env, repository.name),
         sameInventory: fleets.sameInventory,
         testMerge: sameAsMerge === null ? fleets.testMerge : null,
@@ -24658,8 +24656,9 @@ async function findMergeEffect(files, inventory) {
     const workflows = texts.filter((text) => text.includes('fleet-role')).map(readWorkflow);
     if (workflows.length === 0)
         return null;
-    const isNamed = workflows.some(({ inventories }) => inventories.includes(inventory));
-    const relevant = workflows.filter(({ inventories }) => !isNamed || inventories.length === 0 || inventories.includes(inventory));
+    const path = inventory && (0,_inventory_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .normalizePath */ .Fd)(inventory);
+    const isNamed = workflows.some(({ inventories }) => inventories.includes(path));
+    const relevant = workflows.filter(({ inventories }) => !isNamed || inventories.length === 0 || inventories.includes(path));
     return relevant.some(({ applies }) => applies) ? 'applies' : 'none';
 }
 function readWorkflow(text) {

@@ -26,9 +26,10 @@ export async function findMergeEffect(
   const workflows = texts.filter((text) => text.includes('fleet-role')).map(readWorkflow);
   if (workflows.length === 0) return null;
   // Each inventory of a repository can have a workflow of its own, with another route.
-  const isNamed = workflows.some(({ inventories }) => inventories.includes(inventory));
+  const path = inventory && normalizePath(inventory);
+  const isNamed = workflows.some(({ inventories }) => inventories.includes(path));
   const relevant = workflows.filter(
-    ({ inventories }) => !isNamed || inventories.length === 0 || inventories.includes(inventory),
+    ({ inventories }) => !isNamed || inventories.length === 0 || inventories.includes(path),
   );
   return relevant.some(({ applies }) => applies) ? 'applies' : 'none';
 }

@@ -10,9 +10,11 @@ import type { Fleet, Host } from '../fleet/fleet.js';
 import { fleetBranchRef } from '../git/refs.js';
 import { CommitError, type Repository } from '../git/repository.js';
 import type { BaseSpec } from '../github/events.js';
+import { findMergeEffect } from '../github/merge-effect.js';
 import type { Inventory } from '../inventory/inventory.js';
 import type { SopsDecrypter } from '../inventory/sops.js';
 import { withoutIgnoredFiles } from '../inventory/variables-files.js';
+import { markAsOnlyPlanning } from '../messages/workflow-form.js';
 import { type Base, NO_BASE } from '../plan/inputs/plan-inputs.js';
 import type { Settings } from '../settings/settings.js';
 import { resolveBase } from './base-commit.js';
@@ -69,6 +71,8 @@ export async function readFleets(
 
   const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
   const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
+  // Advice is worded as it is built, so the lack of a workflow that applies has to be known before the inventory is read.
+  if (pullRequest !== undefined && (await findMergeEffect(files, settings.inventory)) === 'none') markAsOnlyPlanning();
 
   // The base is read before the head, and revised after it. `FleetReader` explains why.
   let before: Base = commit === null ? { ...NO_BASE, unreadable } : await at(commit);

@@ -34,7 +34,7 @@ test.each([
   ['apply --drain = e', 'evict :4'],
   ['apply --rollout ', 'all none :4'],
   ['apply --rollout --y', '--yes :4'],
-  ['init --network t', 'tailscale :4'],
+  ['init --network ta', 'tailscale :4'],
   ['apply --ignore-preflight token,version-s', 'token,version-skew :4'],
   ['apply --ignore-preflight token,token', ':4'],
   ['plan -i ', ':0'],

@@ -12,7 +12,7 @@ test('the help opens with init and the main job, groups the commands, and ends w
   const help = printedBy('--help');
   expect(help.match(/^\w[^:\n]*(?=:)/gm)).toEqual([
     'Usage',
-    'To start, set up the repository and follow the steps that this prints',
+    'To start, set up the repository',
     'For example, to swap the server node3 with the agent node4',
     'Everyday commands',
     'Maintenance commands',

@@ -6,7 +6,7 @@ import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
 import { COLLECTION, INI } from '../cli/init/layouts.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { createAgeKey } from '../helpers/sops.js';
-import { unwrapped, Workstation } from '../helpers/workstation.js';
+import { ROOT, unwrapped, Workstation } from '../helpers/workstation.js';
 
 // The init command without a cluster. init.e2e.ts adopts one.
 
@@ -19,6 +19,7 @@ beforeEach(async () => {
 afterEach(() => user.close());
 
 const ACTION = ['--action', 'octo/fleet-role@v1'];
+const LABELS = ['-config-file', join(ROOT, '.github/actionlint.yaml')];
 const changes = () => user.git('status', '--porcelain');
 const read = (path: string) => readFile(join(user.repository, path), 'utf8');
 
@@ -43,12 +44,12 @@ test.each([
 
 test('each route passes actionlint, and a repeated run remembers the choices', async () => {
   await user.git('branch', '--move', 'c++');
-  for (const network of ['public', 'self-hosted', 'headscale', 'tailscale']) {
+  for (const network of ['terminal', 'public', 'self-hosted', 'headscale', 'tailscale']) {
     expect(await init('--network', network, '--comment', ...ACTION)).toContain(`Wrote ${WORKFLOW_PATH}`);
-    expect(await tryCommand('actionlint', [], { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
+    expect(await tryCommand('actionlint', LABELS, { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
   }
   await user.commit({});
-  expect(await init()).toContain('gh secret set TS_OAUTH_SECRET');
+  expect(await init()).toContain('and TS_OAUTH_SECRET');
   expect(await changes()).toBe('');
   expect((await stat(join(user.repository, 'group_vars/all.yml'))).mode & 0o777).toBe(0o600);
 });
@@ -70,7 +71,7 @@ test.each<[string, () => Promise<unknown>]>([
   ],
 ])('edits the inventory if the variables are %s', async (_, prepare) => {
   await prepare();
-  expect(await init()).toContain(`Wrote ${WORKFLOW_PATH} and hosts.ini`);
+  expect(await init()).toContain('.yml and hosts.ini.');
 });
 
 test('pins the groups in its options, so that a plan needs none and a renamed group is an error', async () => {
@@ -88,11 +89,10 @@ test('carries over the SSH user and jump hosts, and names the settings that a wo
     'ansible.cfg': '[defaults]\nremote_user = ops\n',
     'host_vars/n3.yml': 'ansible_ssh_common_args: -J gate@bastion:2222\n',
   });
-  const output = await init();
-  expect(await read(WORKFLOW_PATH)).toContain('ssh-user: ops');
+  const output = await init('--dry-run');
+  expect(output).toContain('ssh-user: ops');
   expect(output).toContain('reach n2. Set ansible_host');
-  expect(output).toMatch(/-p 2222 gate@bastion .*ProxyJump=gate@bastion:2222 ops@n3/);
-  expect(output).toContain("ssh -n ssh://gate@bastion:2222 'ssh-keyscan n3'");
+  expect(output).toContain('authorized_keys of gate and ops on 4 hosts');
 });
 
 test.each([
@@ -121,7 +121,8 @@ test.each([
     ],
   );
   expect({ code, isWritten: (await changes()) !== '' }, output).toEqual({ code: expected, isWritten: expected === 0 });
-  expect(output).toContain('tailscale/github-action');
+  expect(output).toMatch(/no remote origin on GitHub.*Inventory/s);
+  if (expected === 0) expect(await read(WORKFLOW_PATH)).toContain('secrets.FLEET_SSH_KEY');
 });
 
 test('a further inventory shares no workflow, key, secret or concurrency group with the first', async () => {
@@ -129,12 +130,12 @@ test('a further inventory shares no workflow, key, secret or concurrency group w
   const commands = [await init('-i', 'hosts.ini', ...ACTION), await init('-i', 'lab/hosts.ini', ...ACTION)];
   const workflows = [await read(WORKFLOW_PATH), await read('.github/workflows/fleet-role-lab-hosts.yml')];
   const [first, second] = commands.map(
-    (text, index) => new Set(`${text}\n${workflows[index]}`.match(/FLEET_\w+|~\/.ssh\/\S+|concurrency: \S+/g)),
+    (text, index) => new Set(`${text}\n${workflows[index]}`.match(/FLEET_\w+|concurrency: \S+/g)),
   );
   expect([...(second ?? [])].filter((name) => first?.has(name))).toEqual([]);
   expect(workflows[1]).toMatch(/secrets.FLEET_SSH_KEY_LAB_HOSTS .*inventory: lab\/hosts.ini/s);
-  expect(commands[1]).toMatch(/secret set FLEET_SSH_KEY_LAB_HOSTS .*workflow run fleet-role-lab-hosts.yml/);
-  expect(await tryCommand('actionlint', [], { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
+  expect(commands[1]).toMatch(/needs FLEET_SSH_KEY_LAB_HOSTS .*fleet-role init -i lab\/hosts.ini/);
+  expect(await tryCommand('actionlint', LABELS, { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
   await user.commit({});
   await init('-i', 'lab/hosts.ini', '--overwrite');
   expect(await changes()).toBe('');
@@ -146,13 +147,13 @@ test('reads the ansible.cfg of an inventory that it finds in a subdirectory', as
     'ops/ansible.cfg': '[defaults]\ninventory = hosts\nremote_user = ops\nremote_port = 2200\n',
     'ops/hosts': INI,
   });
-  expect(await init()).toMatch(/Set ansible_port .*ops@n1/);
+  expect(await init()).toContain('Set ansible_port');
   expect(await read(WORKFLOW_PATH)).toContain('ssh-user: ops');
 });
 
 test('names uncommitted variables files, but prints no command that would publish them', async () => {
   await user.write('host_vars/n2.yml', 'ansible_host: 192.0.2.2\n');
-  const output = await init();
+  const output = await init('--network', 'terminal');
   expect(output).toContain('Check host_vars/n2.yml for');
   expect(output).toContain(`git add -- ${WORKFLOW_PATH} group_vars/all.yml git commit`);
 });
@@ -169,11 +170,9 @@ test('warns about playbook variables next to the inventory until their directory
 test('a list of Compose files gets a line to paste, after which the playbook keeps the guards', async () => {
   const own = 'host_vars/n2.yml';
   await user.commit({ 'hosts.ini': COLLECTION, [own]: 'github_runner_cluster_compose_files: [gpu.yml]\n' });
-  const { stdout } = await user.run(['init', '--yes', ...ACTION]);
+  const { stdout } = await user.run(['init', '--yes', '--network', 'terminal', ...ACTION]);
   expect(unwrapped(stdout)).toContain(`edit github_runner_cluster_compose_files (${own}:1). Change the setting to:`);
-  expect(unwrapped(stdout)).toMatch(
-    /git add -- [^&]*host_vars\/n2.yml.* Its apply adopts .* recreates .* interrupts the API/,
-  );
+  expect(unwrapped(stdout)).toMatch(/git add -- [^&]*host_vars\/n2.yml.* recreates .* interrupts the API/);
   const warnings = async () => JSON.parse((await user.run(['plan', '--json'])).stdout).clusters[0].warnings;
   expect(await warnings()).toContainEqual(expect.objectContaining({ code: 'playbook-drops-guards', hosts: ['n2'] }));
   await user.write(own, /^ +(github_runner_cluster_compose_files: .*gpu.*)$/m.exec(stdout)?.[1] ?? '');
@@ -187,7 +186,7 @@ test('without a workflow, the printed commands commit the variables, and the clu
   expect(code, stdout + stderr).toBe(0);
   expect(await changes()).toBe('M group_vars/all.yml');
   expect(unwrapped(stdout)).toMatch(
-    /Next steps .*1\. So that the playbook keeps the guards.* recreates .* fleet-role apply --inventory hosts.ini --ssh-user ops k3s upgrades /,
+    /Next steps So that the playbook keeps the guards.* recreates .* fleet-role apply --inventory hosts.ini --ssh-user ops k3s upgrades /,
   );
   expect(stdout).not.toMatch(/workflow|\bgh |ssh-keygen/);
   const commands = stdout.match(/^ +git .*$/gm)?.join('\n') ?? '';
@@ -196,7 +195,7 @@ test('without a workflow, the printed commands commit the variables, and the clu
     code: 0,
   });
   expect(await changes()).toBe('');
-  expect(await init(...ACTION)).toContain(`Wrote ${WORKFLOW_PATH}.`);
+  expect(await init(...ACTION)).toContain(`Wrote ${WORKFLOW_PATH} and .github/workflows/fleet-role.nightly.yml.`);
 });
 
 test('an option of the workflow is an error without one', async () => {
@@ -211,30 +210,9 @@ test('init gives no line for a list that it cannot read', async () => {
   expect(await init(...ACTION)).not.toContain('So that the playbook keeps the guards');
 });
 
-test('on a repository that is set up, init says which steps remain, and its rollout covers the agents', async () => {
+test('if applies do not roll out, init advises a rollout that covers the agents', async () => {
   await user.commit({ 'hosts.ini': COLLECTION, 'group_vars/all.yml': 'fleet_role_rollout: false\n' });
-  expect(await init(...ACTION)).toContain('-f mode=apply -f rollout=true');
-  const [workflow, variables] = [await read(WORKFLOW_PATH), await read('group_vars/all.yml')];
-  await user.commit({
-    [WORKFLOW_PATH]: workflow.replace("inputs.rollout && 'all'", 'inputs.rollout'),
-    'group_vars/all.yml': variables.replace(/^github_runner_cluster_compose_files.*\n/m, ''),
-  });
-  const output = await init();
-  const [, number] = /If it reaches the hosts, go on to step (\d+)\./.exec(output) ?? [];
-  expect(output).toContain(`${number}. Open a pull request`);
-  expect(output).toMatch(/fleet-role apply --inventory hosts.ini --rollout all \d+\. Anyone with write access/);
-});
-
-test.each([
-  ['https://token@github.com/octo/fleet.git', 'octo/fleet'],
-  ['git@github-work:octo/fleet', 'octo/fleet'],
-  ['ssh://git@git.example.org:2222/octo/fleet.git', 'git.example.org/octo/fleet'],
-])('with the origin %s and a second remote, every gh command names %s', async (url, name) => {
-  await user.git('remote', 'add', 'origin', url);
-  await user.git('remote', 'add', 'upstream', 'https://github.com/template/fleet.git');
-  const { stdout } = await user.run(['init', '--yes', '--network', 'tailscale', ...ACTION]);
-  const repositories = stdout.match(/^ +gh .*/gm)?.map((line) => / --repo (\S+)/.exec(line)?.[1]);
-  expect(new Set(repositories)).toEqual(new Set([name]));
+  expect(await init(...ACTION)).toContain('git pull && fleet-role apply --inventory hosts.ini --rollout all');
 });
 
 const onMesh = (variables: string) => ({
@@ -248,7 +226,7 @@ test('a Headscale fleet gets a workflow that joins its server, and keeps it', as
       'github_runner_cluster_mesh: headscale_hosted\ngithub_runner_cluster_headscale_url: https://hs.example.net\n',
     ),
   );
-  expect(await init(...ACTION)).toContain('gh secret set HEADSCALE_AUTHKEY');
+  expect(await init(...ACTION)).toContain('and HEADSCALE_AUTHKEY');
   expect(await read(WORKFLOW_PATH)).toMatch(
     /with:\s+authkey: .*\s+args: --login-server=https:\/\/hs.example.net\s+- uses/,
   );
@@ -286,10 +264,10 @@ test("Ansible renders the printed Headscale policy with the collection's own ent
 });
 
 test('a workflow with sops passes actionlint, and a workstation without the key keeps it', async () => {
-  const { recipient, encrypt } = await createAgeKey(user);
+  const { encrypt } = await createAgeKey(user);
   await user.commit({ 'host_vars/n1.sops.yml': await encrypt('ansible_host: 192.0.2.1\n') });
-  expect(await init(...ACTION)).toContain(`Enter the age key for ${recipient}`);
-  expect(await tryCommand('actionlint', [], { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
+  expect(await init(...ACTION)).toContain('and FLEET_SOPS_AGE_KEY');
+  expect(await tryCommand('actionlint', LABELS, { cwd: user.repository })).toMatchObject({ code: 0, stdout: '' });
   expect(parse(await read(WORKFLOW_PATH)).jobs.plan.steps).toMatchObject([
     { name: 'Install sops' },
     { env: { SOPS_AGE_KEY: expect.any(String) } },
@@ -321,7 +299,7 @@ test('an ignored ansible.cfg leads to the ignored inventory, not to the sample',
   await tryCommand('sh', ['-c', /git -C .*/.exec(stderr)?.[0] ?? 'false']);
   expect(await init('--dry-run')).toMatch(/git ignores live\/group_vars\/all.yml.*Servers: m1/);
   await user.git('add', '--force', 'live');
-  expect(await init()).toMatch(/Do not commit k3s_token .*git add -- /);
+  expect(await init()).toMatch(/Do not commit k3s_token .*fleet-role init/);
   expect(await read(WORKFLOW_PATH)).toContain('inventory: live/hosts.ini');
 });
 
@@ -366,7 +344,7 @@ test('a remote_user that is no user name stops init only if a host needs it', as
     stderr: expect.stringContaining('plain user name'),
   });
   await user.commit({ 'group_vars/all.yml': 'ansible_user: deploy\n' });
-  expect(await init()).toContain('deploy@n1');
+  expect(await init('--dry-run')).toContain('authorized_keys of deploy');
 });
 
 test('init names an old version and a shared connection problem once, and leaves commented-out lines in place', async () => {
@@ -381,7 +359,7 @@ test('init names an old version and a shared connection problem once, and leaves
 test('init says so if the fleet branch tracks another remote than origin', async () => {
   await user.git('remote', 'add', 'origin', 'https://github.com/template/fleet.git');
   await user.git('config', 'branch.main.remote', 'mine');
-  expect(await init()).toContain('1. The commands below use the remote origin (template/fleet), but main tracks mine.');
+  expect(await init()).toContain('init uses the remote origin (template/fleet), but main tracks mine.');
 });
 
 test('the advised export of a script lets init finish, and later exports start the workflow', async () => {

@@ -234,7 +234,8 @@ test('after the merge, init serves a new and a reinstalled host, and proposes no
   await hosts[1].sshd.changeHostKey();
   await trustHosts();
   await command('install', ['-D', '-m644', '/dev/null', keysFile(2)]);
-  expect(await init('')).toMatch(/Authorised the key on n3 .*The access test passed on main/);
+  expect(await init('')).toMatch(/Authorised the key on n3 .*The access test passed on main.*not covered/);
+  expect(await init('--comment', [], 1)).toContain('uncommitted edits of hosts.ini');
   expect(await logsIn(2)).toBe(true);
   expect(await stat(keysFile(2))).toMatchObject({ uid: 0, mode: 0o100644 });
   expect(`${github.variables.get('FLEET_KNOWN_HOSTS')}\n`).toBe(hosts.map(({ sshd }) => sshd.knownHosts).join(''));
@@ -254,7 +255,9 @@ test("a secret of the user's is neither replaced without consent nor removed, an
   expect(output).toMatch(/push 1 earlier commit.*init has not run it/);
   expect(await init('--remove', [YES], 1)).toContain('init did not create the key');
   github.variables.set('FLEET_SSH_PUBLIC_KEY', 'command="true" ssh-ed25519 AAAA');
-  await init(PUBLIC, [keep, ['Replace the secret', '\r'], YES]);
+  await hosts[1].sshd.pause();
+  expect(await init(PUBLIC, [keep, ['Replace the secret', 'y'], YES], 1)).toContain('not replaced');
+  await hosts[1].sshd.resume();
   expect([github.secrets.get('FLEET_SSH_KEY'), await keysOn(0)]).toEqual(['by hand', '']);
   await init(PUBLIC, [keep, ['Replace the secret', 'y'], YES]);
   expect(await logsIn(0)).toBe(true);
@@ -289,6 +292,14 @@ test('a jump host gets the key too, and forwards the connection of the Action', 
   };
   await origin.run(plainEvent('workflow_dispatch', (await github.merge()).after), { inputs });
   expect(await hosts[0].sshd.commands()).not.toEqual([]);
+});
+
+test('neither the set-up nor its removal waits for a lost host', async () => {
+  await user.commit({ 'group_vars/all.yml': 'fleet_role_lost_hosts: [n2]\n' });
+  await hosts[1].sshd.pause();
+  github.runJob = async (_, { mode }) => mode !== 'status';
+  expect(await init(PUBLIC)).not.toContain('current roles');
+  expect(await init('--remove')).toContain('may still have that line: n2');
 });
 
 test('a LAN gets a runner if one is known, and otherwise a workflow that only plans', async () => {

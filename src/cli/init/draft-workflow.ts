@@ -43,8 +43,7 @@ export async function draftWorkflow(
   const before = checkout.read(names.path);
   const earlier = choicesIn(before ?? '');
   const chosen = withEarlierChoices(given, earlier);
-  const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
-  const access = await planAccess(hosts, io, chosen.sshUser ?? null);
+  const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
   const spec = await completeChoices(chosen, project, access, session, github, names.path);
   if (!spec.requiresReview)
     say(

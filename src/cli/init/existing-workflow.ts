@@ -84,7 +84,9 @@ export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boo
 export function withEarlierSelection(spec: WorkflowSpec, text: string, project: Project, names: Names): WorkflowSpec {
   const { ownStep } = readJob(text, 'plan');
   const inputs = Object.fromEntries(Object.keys(spec.inputs).map((name) => [name, ownStep('with', name)]));
-  const source = inputs.inventory ? inventoryAt(project.files.entries, inputs.inventory) : null;
+  const path = inputs.inventory;
+  // An inventory that has been moved since is taken to have been one file.
+  const source = path ? (inventoryAt(project.files.entries, path) ?? { path, files: [path] }) : null;
   if (source === null || Object.keys(inputs).some((name) => inputs[name] && !spec.inputs[name])) return spec;
   const earlier = { ...project, source, inputs: { ...project.inputs, playbookDir: inputs['playbook-dir'] || null } };
   return { ...spec, inputs, paths: triggerPaths(earlier, names.path) };

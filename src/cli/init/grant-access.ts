@@ -5,10 +5,11 @@ import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { show } from '../print.js';
 import { ask } from '../prompt.js';
-import { editAuthorizedKeys, type KeyOutcome, keyLine } from './authorized-keys.js';
+import { editAuthorizedKeys, type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
 import { stepBlocks } from './common-steps.js';
 import { type Credential, listCredentials } from './credentials.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
+import type { GitHubRepository } from './github-cli.js';
 import { CANCELLED } from './interrupt.js';
 import { updateKnownHosts } from './known-hosts.js';
 import { policySteps } from './network-steps.js';
@@ -67,11 +68,48 @@ export function describeGrant(grant: Grant, { access }: DraftedWorkflow, place: 
   return lines;
 }
 
+export async function grantAccess(
+  session: InitSession,
+  github: GitHubRepository,
+  workflow: DraftedWorkflow,
+  store: SecretStore,
+  grant: Grant,
+): Promise<readonly KeyOutcome[]> {
+  const { names } = workflow;
+  let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+  if (grant.key === 'new' && store.pathsOf(keyNames(names).privateKey).length > 0)
+    await requireAllHosts(session, workflow);
+  if (grant.key === 'new')
+    publicKey = await session.progress.during(
+      'Storing a key',
+      () => storeNewKey(workflow, store),
+      'Stored a new SSH key',
+    );
+  const outcomes = await connectHosts(session, workflow, store, {
+    ...grant,
+    publicKey,
+    tag: keyTag(names, github.name),
+  });
+  await storeCredentials(session, workflow, store, grant);
+  return outcomes;
+}
+
+/** Replacing a key that works would lock the workflow out of every host that cannot get the new one. */
+async function requireAllHosts(session: InitSession, { access }: DraftedWorkflow): Promise<void> {
+  const logins = access.logins.filter(({ isLost }) => !isLost);
+  const outcomes = await session.progress.during('Logging in to the hosts', () =>
+    editAuthorizedKeys(session, logins, null),
+  );
+  const problems = outcomes.flatMap(({ isVerified, problem }) => (isVerified ? [] : problem));
+  if (problems.length > 0)
+    throw new UserError([...problems, 'The key was not replaced. Fix that, and run this again.'].join('\n'));
+}
+
 /**
  * Returns the public key. The secret is written last, so after an interruption there is either a matching pair or no
  * secret.
  */
-export async function storeNewKey({ names }: DraftedWorkflow, store: SecretStore): Promise<string> {
+async function storeNewKey({ names }: DraftedWorkflow, store: SecretStore): Promise<string> {
   const { privateKey, publicKey } = keyNames(names);
   const key = generateKey();
   await store.delete(privateKey);
@@ -81,7 +119,7 @@ export async function storeNewKey({ names }: DraftedWorkflow, store: SecretStore
 }
 
 /** Authorises the key if init knows it, and stores the host keys. */
-export async function connectHosts(
+async function connectHosts(
   session: InitSession,
   { access: { logins }, names }: DraftedWorkflow,
   store: SecretStore,
@@ -117,7 +155,7 @@ export function describeChanged(verb: string, outcomes: readonly KeyOutcome[]): 
   return changed.length === 0 ? undefined : `${verb} the key on ${formatList(changed)}`;
 }
 
-export async function storeCredentials(
+async function storeCredentials(
   { progress }: InitSession,
   workflow: DraftedWorkflow,
   store: SecretStore,

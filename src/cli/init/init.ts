@@ -112,7 +112,7 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   const edits = [...(workflow?.edits ?? []), ...inventoryEdits];
   const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
   const paths = [...workflowPaths, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
-  const showsDetails = github === null || settings.dryRun;
+  const showsDetails = !usesGitHub || settings.dryRun;
   if (showsDetails) show(edits.flatMap((edit) => editBlocks(edit)));
   show(await selectionBlocks(project, others, inventoryEdits));
   const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
@@ -122,7 +122,8 @@ async function setUpRepository(initial: InitSession): Promise<void> {
     await setUp(session, github, workflow, { edits, paths });
   } else if (!settings.dryRun) {
     await confirmAndWrite(session, edits, usesGitHub);
-    show(workflow ? stepBlocks(stepsAfterFiles(session, workflow, paths)) : terminalSteps(project, paths, options));
+    const steps = workflow ? stepsAfterFiles(session, workflow, paths) : terminalSteps(project, paths, options);
+    show([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
   } else if (workflow !== null) {
     await showSetUp(session, workflow);
   }
@@ -173,8 +174,9 @@ function showDiscovery(
 
 async function confirmAndWrite(session: InitSession, edits: readonly FileEdit[], lacksGitHub: boolean): Promise<void> {
   if (edits.length === 0) return say('No file needs to be written.');
-  const question = `Write these changes${lacksGitHub ? ', without setting up GitHub' : ''}?`;
+  const files = formatList(edits.map(({ path }) => path));
+  const question = lacksGitHub ? `Write these files, without setting up GitHub: ${files}?` : 'Write these changes?';
   await requireConfirmation(session, question, !lacksGitHub, 'written');
   session.checkout.write(edits);
-  say(`Wrote ${formatList(edits.map(({ path }) => path))}.`);
+  say(`Wrote ${files}.`);
 }

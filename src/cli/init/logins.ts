@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pLimit from 'p-limit';
 import type { Io } from '../../commands/shared/io.js';
-import type { Host, HostConnection } from '../../fleet/fleet.js';
+import { allHosts, type Fleet, type Host, type HostConnection } from '../../fleet/fleet.js';
 import { mergeByVariable } from '../../fleet/topology/connection-warnings.js';
 import { sshArguments, writeSshFiles } from '../../hosts/ssh/client.js';
 import type { ConnectorOptions } from '../../hosts/ssh/options.js';
@@ -28,6 +28,8 @@ export interface Login {
   readonly user: string | null;
   /** The ProxyJump hops that lead to it. */
   readonly jumps: readonly string[];
+  /** The inventory declares the host lost, so init does not wait for it. */
+  readonly isLost: boolean;
   /** How the user logs in to that account. */
   readonly connection: HostConnection;
 }
@@ -57,7 +59,9 @@ export function withInventoryConfig(io: Io, inventory: string, sshUser: string |
 type LocalSetting = (host: Host, keyword: string) => string | null;
 
 /** @param chosenUser the `ssh-user` from an option or from the earlier workflow. */
-export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: string | null): Promise<Access> {
+export async function planAccess(fleet: Fleet, io: Io, chosenUser: string | null): Promise<Access> {
+  const hosts = allHosts(fleet);
+  const lost = fleet.clusters.flatMap(({ lostHosts }) => lostHosts ?? []);
   const sshHosts = hosts.filter(
     ({ connection, connectionProblem }) => connection.type === 'ssh' && connectionProblem === null,
   );
@@ -70,7 +74,7 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
   // Many hosts share a jump host, which may be a node too. The node's entry comes last, and so is the one that stays.
   const all = [
     ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
-    ...sshHosts.map((host) => loginOf(host, sshUser)),
+    ...sshHosts.map((host) => loginOf(host, sshUser, lost.includes(host.name))),
   ];
   const logins = [
     ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
@@ -84,10 +88,10 @@ export async function planAccess(hosts: readonly Host[], io: Io, chosenUser: str
   return { logins, sshUser, warnings };
 }
 
-function loginOf(target: Target, sshUser: string | null): Login {
+function loginOf(target: Target, sshUser: string | null, isLost = false): Login {
   const connection = { ...target.connection, user: target.connection.user ?? sshUser };
   const { host, port, user } = connection;
-  return { name: target.name, host, port, user, jumps: jumpsOf(target), connection };
+  return { name: target.name, host, port, user, jumps: jumpsOf(target), isLost, connection };
 }
 
 function listJumpLogins(host: Host, sshUser: string | null): readonly Login[] {

@@ -64,7 +64,7 @@ export function stepsAfterFiles(
       `The workflow needs ${formatList(needed, needed.length)}. To store what is missing and open the pull request, follow ${manualLink('docs/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
       withGivenOptions('fleet-role init'),
     ];
-    return [...steps, ...switchSteps(project), finish];
+    return [...steps, ...switchSteps(project), finish, ...laterRolloutSteps(workflow, options)];
   }
   if (commit.commands.length > 0)
     steps.push(...directorySteps(project), ['Commit the files, and open a pull request:', ...commit.commands]);
@@ -72,21 +72,30 @@ export function stepsAfterFiles(
 }
 
 export function mergeSteps(
-  { project, spec }: DraftedWorkflow,
+  workflow: DraftedWorkflow,
   options: Options,
   pullRequest: string,
   isAdoption = false,
 ): readonly Step[] {
-  const pull = `git switch ${quote(spec.branch)} && git pull`;
-  const apply = applyCommand(project, options);
-  const rollout = rolloutSteps(project, 'After that apply and before', `${pull} && ${apply} --rollout all`);
-  const adopts = isAdoption && describeSwitches(project) === null;
-  const effect = `${adopts ? 'adopts the cluster with its current roles' : 'brings these settings to the hosts'}.${adoptionRestarts(project)}`;
+  const { project, spec } = workflow;
+  const [pull, apply] = [pullCommand(spec), applyCommand(project, options)];
+  const adopts =
+    isAdoption && describeSwitches(project) === null && !workflow.access.logins.some(({ isLost }) => isLost);
+  const effect = `${adopts ? 'adopts the cluster with its current roles' : 'does what the check run shows'}.${adoptionRestarts(project)}`;
   const merge: readonly Step[] =
     spec.network === 'terminal'
       ? [...directorySteps(project), [`Merge ${pullRequest}, and then pull and apply. That ${effect}`, pull, apply]]
       : [[`Merge ${pullRequest} when you are ready. Its apply ${effect}`]];
-  return [...switchSteps(project), ...merge, ...rollout];
+  return [...switchSteps(project), ...merge, ...laterRolloutSteps(workflow, options)];
+}
+
+function laterRolloutSteps({ project, spec }: DraftedWorkflow, options: Options): readonly Step[] {
+  const command = `${pullCommand(spec)} && ${applyCommand(project, options)} --rollout all`;
+  return rolloutSteps(project, 'After the first apply and before', command);
+}
+
+function pullCommand({ branch }: WorkflowSpec): string {
+  return `git switch ${quote(branch)} && git pull`;
 }
 
 function switchSteps(project: Project): readonly Step[] {

@@ -7,6 +7,7 @@ import { UserError } from '../../messages/errors.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { COMMIT_SUBJECT } from './common-steps.js';
 import type { GitHubRepository } from './github-cli.js';
+import { CANCELLED } from './interrupt.js';
 import type { Names } from './workflow-names.js';
 
 export interface PullRequest {
@@ -22,8 +23,10 @@ export interface Proposal {
   readonly existing: PullRequest | undefined;
   /** The number of earlier commits that the push publishes. */
   readonly unpushed: number;
-  /** The base lacks the variables that enable fleet-role. */
+  /** The base lacks the workflow, and the variables that enable fleet-role. */
   readonly isAdoption: boolean;
+  /** The base has the workflow already, and this is not a branch on which an earlier init has stopped. */
+  readonly startsUpdate: boolean;
 }
 
 /** The open pull requests, without those from forks, whose branches can have any name. */
@@ -65,17 +68,28 @@ export async function planProposal(
   const current = checkout.currentBranch() ?? base;
   const open = await listPullRequests(github);
   const existing = open.find(({ head }) => head.ref === current && current !== base);
-  const isAdoption = setsNew(ENABLED);
   const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
-  if (edits.length === 0 && !isAdoption && !setsNew(PINS) && !ownFiles.some((path) => isNew(path))) return null;
+  if (edits.length === 0 && !setsNew(ENABLED) && !setsNew(PINS) && !ownFiles.some((path) => isNew(path))) return null;
 
   const earlier = open.find(({ head }) => isInitBranch(head.ref, names));
   if (earlier !== undefined && existing === undefined) {
     const resume = `${checkout.gitCommand('fetch', 'origin')} && ${checkout.gitCommand('switch', earlier.head.ref)}`;
     throw new UserError(`${earlier.html_url} is open already. Run "${resume}", and then this again.`);
   }
+  // Without a name and an email address, the commit would fail after the key has been stored.
+  git(checkout, 'var', 'GIT_AUTHOR_IDENT');
+  const hasWorkflow = textAt(remote, names.path) !== '';
+  const isAdoption = !hasWorkflow && setsNew(ENABLED);
+  const startsUpdate = hasWorkflow && !isInitBranch(current, names);
   const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
-  return { base, head: current === base ? unusedBranch(checkout, names) : current, existing, unpushed, isAdoption };
+  return {
+    base,
+    head: current === base ? unusedBranch(checkout, names) : current,
+    existing,
+    unpushed,
+    isAdoption,
+    startsUpdate,
+  };
 }
 
 function unusedBranch(checkout: Checkout, { name }: Names): string {
@@ -109,13 +123,19 @@ export async function propose(
 
 const GIT_FIXES: readonly (readonly [RegExp, string])[] = [
   [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
+  [/fetch first|non-fast-forward/, 'Run "git pull --no-rebase"'],
   [/couldn't find remote ref/, 'Push that branch to origin'],
 ];
 
 /** This blocks, so that no progress line overwrites a prompt for a passphrase. */
 function git({ root }: Checkout, ...args: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
+  const { status, signal, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
   if (status === 0) return stdout;
+  if (signal === 'SIGINT') throw new UserError(CANCELLED);
   const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
-  throw new UserError(`"git ${args[0]}" failed: ${oneLine(stderr || stdout)}\n${fix}, and run this again.`);
+  const lines = (stderr || stdout)
+    .split('\n')
+    .map(oneLine)
+    .filter((line) => line !== '' && !line.startsWith('hint:'));
+  throw new UserError(`"git ${args[0]}" failed: ${lines.join('\n')}\n${fix}, and run this again.`);
 }

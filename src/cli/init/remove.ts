@@ -3,6 +3,7 @@
 
 import { allHosts } from '../../fleet/fleet.js';
 import { isWorkflowPath } from '../../github/merge-effect.js';
+import { isExample } from '../../inventory/paths.js';
 import { UserError } from '../../messages/errors.js';
 import { textBlocks } from '../../report/block.js';
 import { formatList, namesOf } from '../../text/lists.js';
@@ -18,6 +19,7 @@ import { describeChanged } from './grant-access.js';
 import { knownHostName } from './known-hosts.js';
 import { type Login, planAccess } from './logins.js';
 import type { Network } from './network.js';
+import { findOtherInventories } from './other-inventories.js';
 import { isInitBranch, listPullRequests } from './pull-request.js';
 import { requireConfirmation } from './questions.js';
 import { keyNames, reads, SecretStore } from './secret-store.js';
@@ -41,9 +43,15 @@ export async function removeSetUp(
   const names = chooseNames(project, false);
   const { privateKey, publicKey, knownHosts } = keyNames(names);
   const workflow = checkout.read(names.path) ?? '';
+  if (
+    workflow === '' &&
+    (await findOtherInventories(session, project)).some(({ location }) => !isExample(location.path))
+  )
+    throw new UserError(
+      `This repository has several inventories, and no workflow here shows which key is that of ${project.source.path}. Nothing was changed. Check out a commit that has its workflow, and run this again.`,
+    );
   const { sshUser, network = 'terminal' } = choicesIn(workflow);
-  const hosts = allHosts(project.fleet);
-  const { logins } = await planAccess(hosts, io, settings.sshUser ?? sshUser ?? null);
+  const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
   const repository = github?.name ?? locateOrigin(checkout).name;
   const tag = keyTag(names, repository);
   const store =
@@ -60,7 +68,7 @@ export async function removeSetUp(
   if (toDelete.length > 0) intents.unshift(`delete ${formatList(toDelete, toDelete.length)} from ${repository}`);
   show(intentBlocks('init --remove will:', [...intents, ...pulls.map((pull) => `close ${pull.html_url}`)]));
   if (settings.dryRun) return say('This was a dry run. Nothing was changed.');
-  await requireConfirmation(session, 'Continue? The workflow can then no longer apply a merge.', false, 'changed');
+  await requireConfirmation(session, 'Continue? Without the key, no merge is applied.', false, 'changed');
 
   const remove = (name: string): Promise<void> =>
     progress.during(`Deleting ${name}`, async () => store?.delete(name), `Deleted ${name}`);
@@ -78,8 +86,8 @@ export async function removeSetUp(
     (all) => describeChanged('Revoked', all),
   );
 
-  const problems = outcomes.flatMap(({ problem }) => problem ?? []);
-  for (const { name, connectionProblem } of hosts)
+  const problems = outcomes.flatMap(({ problem, login }) => (login.isLost ? [] : (problem ?? [])));
+  for (const { name, connectionProblem } of allHosts(project.fleet))
     if (connectionProblem !== null) problems.push(`${name} was not contacted. ${connectionProblem.message}`);
   if (github === null) problems.push(`Any secrets of ${repository} remain.`);
   if (isForeign)
@@ -91,11 +99,14 @@ export async function removeSetUp(
   if (problems.length > 0) throw new UserError('The removal is unfinished. Fix that, and run this again.');
   for (const name of [knownHosts, publicKey]) if (toDelete.includes(name)) await remove(name);
 
-  const former = listFormerHosts(store?.variable(knownHosts) ?? '', logins);
+  const lost = outcomes.flatMap(({ problem, login }) => (problem === null ? [] : login.name));
+  const former = [...lost, ...listFormerHosts(store?.variable(knownHosts) ?? '', logins)];
   const files = [names.path, names.nightlyPath].filter((path) => checkout.stat(path));
   const leftovers = [...files, CREATED_BY_USER[network] ?? []].flat();
-  const lines = [`No host of the inventory has a line tagged ${tag}. If your playbook has it, delete it there too.`];
-  if (former.length > 0) lines.push(`These former hosts may still have that line: ${former.join(', ')}.`);
+  const lines = [
+    `The line tagged ${tag} is gone from ${count(logins.length - lost.length, 'host')}. If your playbook has it, delete it there too.`,
+  ];
+  if (former.length > 0) lines.push(`These lost or former hosts may still have that line: ${former.join(', ')}.`);
   if (kept.length > 0) lines.push(`Kept ${formatList(kept)}, which another workflow may need.`);
   if (leftovers.length > 0) lines.push(`To set up again, run init. Otherwise, delete ${formatList(leftovers)}.`);
   show(textBlocks(lines));

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import { join } from 'shlex';
 import { ENABLED } from '../../fleet/variables.js';
-import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
 import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../given-options.js';
@@ -14,12 +13,11 @@ import {
   planCommit,
   rolloutSteps,
   type Step,
-  stepBlocks,
 } from './common-steps.js';
 import { clustersLeftOff } from './variables.js';
 
 /** The steps that remain after `init --no-workflow`. `paths` are the files to commit. */
-export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Block[] {
+export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Step[] {
   const { checks, commands } = planCommit(project, paths, 'An apply');
   const switches = describeSwitches(project);
   const leftOff = clustersLeftOff(project);
@@ -39,7 +37,7 @@ export function terminalSteps(project: Project, paths: readonly string[], option
   const apply = applyCommand(project, options);
   steps.push([`${purpose}. This asks first${effect}`, apply]);
   steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
-  return stepBlocks(steps);
+  return steps;
 }
 
 /** `fleet-role apply` with this inventory and init's login options, to be run in the repository's root. */

@@ -1,11 +1,10 @@
+import { branchName } from '../../git/refs.js';
 import type { Repository } from '../../git/repository.js';
 import type { RunContext } from '../../github/events.js';
-import { findMergeEffect } from '../../github/merge-effect.js';
 import { repositoryUrl } from '../../github/urls.js';
 import { readWorkflowAccess } from '../../github/workflow-access.js';
 import { type Fleets, readFleets } from '../../loading/read-fleets.js';
 import { createSops } from '../../loading/secrets/sops.js';
-import { markAsOnlyPlanning } from '../../messages/workflow-form.js';
 import { COMMANDS, changesHosts } from '../../operations/command-properties.js';
 import { type PlanInput, planInputs } from '../../plan/inputs/plan-inputs.js';
 import type { ClusterPlan, Plan } from '../../plan/plan.js';
@@ -41,20 +40,20 @@ export async function createContext(
   // A workflow may change hosts only on the fleet branch, so the event of such a run names that branch.
   const isOnFleetBranch = event.checkCommit !== null && event.isOwnRepository && changesHosts(event.mode);
   const branch = settings.branch ?? ((isOnFleetBranch && io.env.GITHUB_REF) || null);
+  // A manual run may test an unmerged branch. Like a commit that `ref` names, its head is not from the fleet branch, so
+  // that branch's tip need not be newer.
+  const isManual = io.env.GITHUB_EVENT_NAME === 'workflow_dispatch' && event.isOwnRepository;
+  const testsBranch = isManual && branch !== null && branchName(io.env.GITHUB_REF ?? branch) !== branchName(branch);
+  const ref = settings.ref ?? (testsBranch ? event.head : null);
   const fleets = await readFleets(
     repository,
     event.head,
     event.base,
-    { ...settings, branch },
+    { ...settings, branch, ref },
     io.mask,
     sops,
     audienceOf(io),
   );
-  // Advice is worded as it is built, so the lack of a workflow that applies has to be known before planning.
-  if (isPullRequest(io) && event.isOwnRepository) {
-    const { commit, inventory } = fleets.head;
-    if ((await findMergeEffect(await repository.files(commit), inventory)) === 'none') markAsOnlyPlanning();
-  }
   const inputs = createInputs(settings, event, io, fleets);
   const intent = createIntent(
     settings,
@@ -63,10 +62,6 @@ export async function createContext(
   );
   const commitRules = chooseCommitRules(settings, event, io, fleets);
   return { settings, event, io, repository, fleets, inputs, intent, commitRules };
-}
-
-function isPullRequest({ env }: Io): boolean {
-  return /^(?:pull_request|merge_group)/.test(env.GITHUB_EVENT_NAME ?? '');
 }
 
 /** With `preview`, a cluster in which fleet-role is disabled is planned as if it were enabled. */
@@ -125,7 +120,7 @@ export function createReport(
     cancelled: false,
     isWorkTree: event.head === null,
     outside: (fleets.inventory?.groups.namesOf('all') ?? []).filter((name) => !clusterHosts.has(name)),
-    isPullRequest: isPullRequest(io),
+    isPullRequest: /^(?:pull_request|merge_group)/.test(io.env.GITHUB_EVENT_NAME ?? ''),
     repositoryUrl: repositoryUrl(io.env, repository.name),
     sameInventory: fleets.sameInventory,
     testMerge: sameAsMerge === null ? fleets.testMerge : null,

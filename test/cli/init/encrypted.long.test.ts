@@ -1,7 +1,7 @@
 import { Vault } from 'ansible-vault';
 import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
-import { sopsSteps } from '../../../src/cli/init/sops-steps.js';
+import { ageKeyStep, sopsSteps } from '../../../src/cli/init/sops-steps.js';
 import { DEFAULT_NAMES } from '../../../src/cli/init/workflow-names.js';
 import { Checkout } from '../../../src/cli/inventory-editor/checkout.js';
 import { readProject } from '../../../src/cli/inventory-editor/project.js';
@@ -37,7 +37,7 @@ test.each([
 });
 
 test.each([
-  [[B], 'FLEET_SOPS_AGE_KEY', `Enter the age key for ${B}:`],
+  [[B], 'FLEET_SOPS_AGE_KEY', `needs the age key for ${B}:`],
   [[], 'FLEET_SOPS_AGE_KEY', 'sops updatekeys --yes ./host_vars/n2.sops.yml'],
   [[B], '# Mine', 'cannot decrypt'],
 ])('with the recipients %j and %s in the workflow, the steps say: %s', async (recipients, workflow, text) => {
@@ -45,8 +45,14 @@ test.each([
     'host_vars/n1.sops.yml': encrypted('ansible_user', [A, B]),
     'host_vars/n2.sops.yml': encrypted('ansible_user', recipients),
   };
-  const project = { ...(await projectOf(files, 'ansible_user: ops')), checkout: { read: () => workflow } };
-  expect(sopsSteps(project, { sopsJobs: ['hosts'], branch: 'main' }, DEFAULT_NAMES).join()).toContain(text);
+  const project = await projectOf(files, 'ansible_user: ops');
+  const [step = ageKeyStep(project)] = sopsSteps({
+    project,
+    spec: { branch: 'main' },
+    names: DEFAULT_NAMES,
+    text: workflow,
+  });
+  expect(step.join()).toContain(text);
 });
 
 const INLINE = `ansible_user: !vault |\n${new Vault({ password: 'x' }).encryptSync('ops').replace(/^/gm, '  ')}\n`;
@@ -73,14 +79,14 @@ async function initWith(files) {
 }
 
 test.each([
-  [{ 'host_vars/n1.yml': INLINE.replace('user', 'become_password') }, 'gh secret set FLEET_VAULT_PASSWORD'],
+  [{ 'host_vars/n1.yml': INLINE.replace('user', 'become_password') }, 'and FLEET_VAULT_PASSWORD'],
   [
     { 'host_vars/n1.yml': 'ansible_user: "{{ hidden }}"', 'group_vars/all/a.yml': VAULT_FILE },
-    'gh secret set FLEET_VAULT_PASSWORD',
+    'and FLEET_VAULT_PASSWORD',
   ],
   [{ 'group_vars/all/a.yml': VAULT_FILE }, 'is assumed'],
   [{ 'group_vars/all.sops.yml': encrypted('ansible_become_password') }, 'Only a run that logs in needs the key'],
-  [{ 'group_vars/all.sops.yml': encrypted('ansible_user') }, 'runs-on: self-hosted'],
+  [{ 'group_vars/all.sops.yml': encrypted('ansible_user') }, 'runs-on: [self-hosted'],
 ])('init without the key still prepares for encrypted logins: %#', async (files, text) => {
   const output = await (await initWith(files))();
   expect(output).toContain(text);

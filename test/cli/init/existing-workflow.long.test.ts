@@ -65,6 +65,9 @@ describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
     const written = (): string => readFileSync(session.pathOf(WORKFLOW_PATH), 'utf8');
     expect(fieldsOf(written())).toEqual(fieldsOf(current));
     expect(choicesIn(written())).toEqual(choicesIn(released));
+    expect(written()).not.toContain('cron');
+    expect(readFileSync(session.pathOf(DEFAULT_NAMES.nightlyPath), 'utf8')).toContain('cron');
+    if (spec.requiresReview) return;
 
     // That version would reject the value `merges`, so the input comes with the next version.
     expect(written()).not.toContain('require-reviewed-plan');

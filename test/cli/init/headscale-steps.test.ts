@@ -31,8 +31,8 @@ test.each([
 
 test("the user's own policy is extended on the fleet branch, without a tag that it lacks", async () => {
   const own = await project('mesh: headscale_hosted', 'headscale_policy: { grants: [] }');
-  const [[, command], [text, ...entries]] = headscalePolicySteps(own, LOGINS, 'main');
-  expect(command).toBe('git switch main');
+  const [[text, ...entries]] = headscalePolicySteps(own, LOGINS, 'main');
+  expect(text).toContain('to main as a separate commit');
   expect(text).toContain('github_runner_cluster_headscale_policy (group_vars/all.yml:2)');
   expect(JSON.parse(`{${entries.join('').slice(0, -1)}}`)).toEqual({
     tagOwners: { 'tag:ci': [] },

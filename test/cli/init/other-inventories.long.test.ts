@@ -42,7 +42,7 @@ test.each([
   const { session, run, read } = repository;
   await run(`init --yes --no-observe -i ${wrong}`);
   expect(await run(`init --yes --no-observe -i ${right}`)).not.toContain('later commands');
-  expect(readdirSync(session.pathOf('.github/workflows'))).toEqual(['fleet-role.yml']);
+  expect(readdirSync(session.pathOf('.github/workflows'))).toEqual(['fleet-role.nightly.yml', 'fleet-role.yml']);
   expect(read('.github/workflows/fleet-role.yml')).toContain(`inventory: ${right}`);
   expect(await movedIn(repository)).toBe(right);
 });

@@ -24,7 +24,7 @@ async function setUp() {
   return { user, init, workflow: () => readFileSync(join(user.repository, WORKFLOW_PATH), 'utf8') };
 }
 
-test('an installed release pins itself, and names every secret to protect', async () => {
+test('an installed release pins itself, and names every secret that it needs', async () => {
   const { user, init, workflow } = await setUp();
   const release = join(user.home, 'release');
   for (const path of ['dist', 'action.yml']) cpSync(join(ROOT, path), join(release, path), { recursive: true });
@@ -35,9 +35,9 @@ test('an installed release pins itself, and names every secret to protect', asyn
   const printed = await init();
   expect(workflow()).toContain(`uses: octo/fleet-role@${COMMIT}\n`);
   expect(printed).toContain(
-    'read TS_OAUTH_CLIENT_ID, TS_OAUTH_SECRET, FLEET_SSH_KEY, FLEET_BECOME_PASSWORD and FLEET_VAULT_PASSWORD.',
+    'needs FLEET_SSH_KEY, FLEET_KNOWN_HOSTS, FLEET_VAULT_PASSWORD, FLEET_BECOME_PASSWORD, TS_OAUTH_CLIENT_ID and TS_OAUTH_SECRET.',
   );
-  expect(printed).not.toMatch(/full commit SHA|plan job/);
+  expect(printed).not.toMatch(/full commit SHA/);
 });
 
 test('init pins the tag that it once wrote, and advises on a workflow that the user has edited', async () => {
@@ -55,5 +55,4 @@ test('init pins the tag that it once wrote, and advises on a workflow that the u
   await user.write(WORKFLOW_PATH, earlier.replace('  plan:\n', `$&    env:\n      KEY: \${{ secrets.AGE_KEY }}\n`));
   const printed = await init();
   expect(printed).toContain('pin octo/fleet-role@v1 and tailscale/github-action@v4 to');
-  expect(printed).toContain('The plan job needs AGE_KEY');
 });

@@ -5,9 +5,12 @@ import { parse } from 'yaml';
 import { declaredInputs } from '../../../src/cli/action-inputs.js';
 import { readChoices, withEarlierChoices } from '../../../src/cli/init/choices.js';
 import { choicesIn } from '../../../src/cli/init/existing-workflow.js';
-import { NETWORKS, type Network, suggestNetwork } from '../../../src/cli/init/network.js';
+import { NETWORKS, suggestNetwork } from '../../../src/cli/init/network.js';
 import { triggerPaths } from '../../../src/cli/init/trigger-paths.js';
-import { renderWorkflow, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
+import { renderNightly, renderWorkflow, type WorkflowSpec } from '../../../src/cli/init/workflow.js';
+import { namesFor } from '../../../src/cli/init/workflow-names.js';
+import { workflowUrls } from '../../../src/github/urls.js';
+import { readWorkflowAccess } from '../../../src/github/workflow-access.js';
 import { workflowProblems } from '../../helpers/workflow-schema.js';
 import { INI, projectOf } from './layouts.js';
 
@@ -25,7 +28,39 @@ const SPEC: WorkflowSpec = {
   requiresReview: true,
 };
 
-test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull request without secrets', (network) => {
+const WITH_HOSTS = Object.keys(NETWORKS).filter((network) => network !== 'terminal');
+
+test('the terminal workflow only plans, reads no secret, and remembers its choices', () => {
+  const text = renderWorkflow({ ...SPEC, network: 'terminal', sopsJobs: ['hosts'] });
+  expect(workflowProblems(text)).toEqual([]);
+  expect(Object.keys({ ...parse(text).on, ...parse(text).jobs })).toEqual(['pull_request', 'merge_group', 'plan']);
+  expect(text).not.toMatch(/secrets|vars\./);
+  expect(choicesIn(text)).toMatchObject({ network: 'terminal', action: SPEC.action, comment: true });
+});
+
+test.each([null, 'nightly.ini'])('the schedule for %s is in a file that only calls the workflow', (inventory) => {
+  const names = namesFor(inventory);
+  const [called, caller] = [parse(renderWorkflow(SPEC, names)), parse(renderNightly(names))];
+  expect(workflowProblems(renderNightly(names))).toEqual([]);
+  expect([called.on.schedule, called.on.workflow_call, Object.keys(caller.on)]).toEqual([
+    undefined,
+    null,
+    ['schedule'],
+  ]);
+  // GitHub rejects the call if any job, even a skipped one, asks for more than the caller has.
+  const permissions = { ...called.jobs.hosts.permissions, ...called.jobs.plan.permissions };
+  expect(caller.jobs).toEqual({ drift: { uses: `./${names.path}`, secrets: 'inherit', permissions } });
+
+  const env = {
+    GITHUB_SERVER_URL: 'https://github.com',
+    GITHUB_WORKFLOW: caller.name,
+    GITHUB_WORKFLOW_REF: `octo/fleet/${names.nightlyPath}@refs/heads/main`,
+  };
+  expect(workflowUrls(env).formUrl).toBe(`https://github.com/octo/fleet/actions/workflows/${names.name}.yml`);
+  expect(readWorkflowAccess(env, {}).keySecret).toBe(`FLEET_SSH_KEY${names.suffix}`);
+});
+
+test.each(WITH_HOSTS)('the %s workflow plans every pull request without secrets', (network) => {
   const text = renderWorkflow({ ...SPEC, network });
   const { jobs, ...shared } = parse(text);
   expect(workflowProblems(text)).toEqual([]);
@@ -40,7 +75,7 @@ test.each(Object.keys(NETWORKS) as Network[])('the %s workflow plans every pull 
 
 const page = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
-test.each(Object.keys(NETWORKS) as Network[])('the %s workflow follows the security advice', (network) => {
+test.each(WITH_HOSTS)('the %s workflow follows the security advice', (network) => {
   const action = `octo/fleet-role@${'a'.repeat(40)}`;
   const text = renderWorkflow({ ...SPEC, action, network, plansWithVault: true, sopsJobs: ['hosts'] });
   for (const other of text.match(/(?<=uses: ).*/g).filter((each) => each !== action)) {
@@ -53,17 +88,14 @@ test.each(Object.keys(NETWORKS) as Network[])('the %s workflow follows the secur
   for (const secret of text.match(/(?<=secrets\.)\w+/g)) expect(section).toContain(secret);
 });
 
-test.each(Object.keys(NETWORKS) as Network[])(
-  'the %s workflow remembers its runners and its use of sops',
-  (network) => {
-    const runsOn = network === 'public' ? ['ubuntu-24.04-arm'] : ['self-hosted', '1.10'];
-    const chosen = { network, runsOn, planRunsOn: ['pods'], sopsJobs: ['plan', 'hosts'] as const };
-    const text = renderWorkflow({ ...SPEC, ...chosen });
-    expect(workflowProblems(text)).toEqual([]);
-    expect(parse(text).jobs.plan['runs-on']).toBe('pods');
-    expect(choicesIn(text)).toMatchObject({ ...chosen, action: SPEC.action, comment: true });
-  },
-);
+test.each(WITH_HOSTS)('the %s workflow remembers its runners and its use of sops', (network) => {
+  const runsOn = network === 'public' ? ['ubuntu-24.04-arm'] : ['self-hosted', '1.10'];
+  const chosen = { network, runsOn, planRunsOn: ['pods'], sopsJobs: ['plan', 'hosts'] as const };
+  const text = renderWorkflow({ ...SPEC, ...chosen });
+  expect(workflowProblems(text)).toEqual([]);
+  expect(parse(text).jobs.plan['runs-on']).toBe('pods');
+  expect(choicesIn(text)).toMatchObject({ ...chosen, action: SPEC.action, comment: true });
+});
 
 const given = (options) => readChoices(options, { branch: null, sshUser: null });
 const ON_MAC = { network: 'self-hosted', runsOn: ['mac'] };

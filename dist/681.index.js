@@ -1,8 +1,8 @@
-export const id = 228;
-export const ids = [228];
+export const id = 681;
+export const ids = [681];
 export const modules = {
 
-/***/ 41228:
+/***/ 94681:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -264,7 +264,8 @@ function isGenerated(text, spec, names) {
 function withEarlierSelection(spec, text, project, names) {
     const { ownStep } = readJob(text, 'plan');
     const inputs = Object.fromEntries(Object.keys(spec.inputs).map((name) => [name, ownStep('with', name)]));
-    const source = inputs.inventory ? (0,inventory_paths/* inventoryAt */.oW)(project.files.entries, inputs.inventory) : null;
+    const path = inputs.inventory;
+    const source = path ? ((0,inventory_paths/* inventoryAt */.oW)(project.files.entries, path) ?? { path, files: [path] }) : null;
     if (source === null || Object.keys(inputs).some((name) => inputs[name] && !spec.inputs[name]))
         return spec;
     const earlier = { ...project, source, inputs: { ...project.inputs, playbookDir: inputs['playbook-dir'] || null } };
@@ -1096,6 +1097,7 @@ var ssh_settings = __webpack_require__(57200);
 
 
 
+
 function withInventoryConfig(io, inventory, sshUser) {
     if (io.workstation === undefined)
         return io;
@@ -1105,7 +1107,9 @@ function withInventoryConfig(io, inventory, sshUser) {
     const { defaultUser, defaultUserError, defaultPort, defaultKeyFile } = workstation;
     return { ...io, workstation: { ...io.workstation, defaultUser, defaultUserError, defaultPort, defaultKeyFile } };
 }
-async function planAccess(hosts, io, chosenUser) {
+async function planAccess(fleet, io, chosenUser) {
+    const hosts = (0,fleet_fleet/* allHosts */.FD)(fleet);
+    const lost = fleet.clusters.flatMap(({ lostHosts }) => lostHosts ?? []);
     const sshHosts = hosts.filter(({ connection, connectionProblem }) => connection.type === 'ssh' && connectionProblem === null);
     const effective = await effectiveSettings(sshHosts, io);
     const localSetting = (host, keyword) => effective.get(host)?.get(keyword) ?? null;
@@ -1114,7 +1118,7 @@ async function planAccess(hosts, io, chosenUser) {
     const sshUser = chosenUser ?? localUser;
     const all = [
         ...sshHosts.flatMap((host) => listJumpLogins(host, sshUser)),
-        ...sshHosts.map((host) => loginOf(host, sshUser)),
+        ...sshHosts.map((host) => loginOf(host, sshUser, lost.includes(host.name))),
     ];
     const logins = [
         ...new Map(all.map((each) => [`${each.user} ${each.host} ${each.port} ${each.jumps}`, each])).values(),
@@ -1127,10 +1131,10 @@ async function planAccess(hosts, io, chosenUser) {
     ];
     return { logins, sshUser, warnings };
 }
-function loginOf(target, sshUser) {
+function loginOf(target, sshUser, isLost = false) {
     const connection = { ...target.connection, user: target.connection.user ?? sshUser };
     const { host, port, user } = connection;
-    return { name: target.name, host, port, user, jumps: jumpsOf(target), connection };
+    return { name: target.name, host, port, user, jumps: jumpsOf(target), isLost, connection };
 }
 function listJumpLogins(host, sshUser) {
     return jumpsOf(host).map((hop, index, hops) => loginOf(parseHop(hop, hops.slice(0, index)), sshUser));
@@ -1222,8 +1226,7 @@ async function draftWorkflow(session, github, project, names, given) {
     const before = checkout.read(names.path);
     const earlier = choicesIn(before ?? '');
     const chosen = withEarlierChoices(given, earlier);
-    const hosts = project.fleet.clusters.flatMap((cluster) => cluster.hosts);
-    const access = await planAccess(hosts, io, chosen.sshUser ?? null);
+    const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
     const spec = await completeChoices(chosen, project, access, session, github, names.path);
     if (!spec.requiresReview)
         (0,print/* say */.cv)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
@@ -1665,7 +1668,7 @@ function terminalSteps(project, paths, options) {
     const apply = applyCommand(project, options);
     steps.push([`${purpose}. This asks first${effect}`, apply]);
     steps.push(...rolloutSteps(project, 'Before', `${apply} --rollout all`));
-    return stepBlocks(steps);
+    return steps;
 }
 function applyCommand({ inputs, checkout }, options) {
     const words = ['fleet-role', 'apply'];
@@ -1733,22 +1736,28 @@ function stepsAfterFiles({ options, settings }, workflow, paths) {
             `The workflow needs ${(0,lists/* formatList */.ki)(needed, needed.length)}. To store what is missing and open the pull request, follow ${(0,manual/* manualLink */.RV)('docs/github.md#set-up-by-hand')}, or run this on a terminal where gh is logged in:`,
             (0,option_names/* withGivenOptions */.Gw)('fleet-role init'),
         ];
-        return [...steps, ...switchSteps(project), finish];
+        return [...steps, ...switchSteps(project), finish, ...laterRolloutSteps(workflow, options)];
     }
     if (commit.commands.length > 0)
         steps.push(...directorySteps(project), ['Commit the files, and open a pull request:', ...commit.commands]);
     return [...steps, ...mergeSteps(workflow, options, 'the pull request')];
 }
-function mergeSteps({ project, spec }, options, pullRequest, isAdoption = false) {
-    const pull = `git switch ${(0,shlex/* quote */.hD)(spec.branch)} && git pull`;
-    const apply = applyCommand(project, options);
-    const rollout = rolloutSteps(project, 'After that apply and before', `${pull} && ${apply} --rollout all`);
-    const adopts = isAdoption && describeSwitches(project) === null;
-    const effect = `${adopts ? 'adopts the cluster with its current roles' : 'brings these settings to the hosts'}.${adoptionRestarts(project)}`;
+function mergeSteps(workflow, options, pullRequest, isAdoption = false) {
+    const { project, spec } = workflow;
+    const [pull, apply] = [pullCommand(spec), applyCommand(project, options)];
+    const adopts = isAdoption && describeSwitches(project) === null && !workflow.access.logins.some(({ isLost }) => isLost);
+    const effect = `${adopts ? 'adopts the cluster with its current roles' : 'does what the check run shows'}.${adoptionRestarts(project)}`;
     const merge = spec.network === 'terminal'
         ? [...directorySteps(project), [`Merge ${pullRequest}, and then pull and apply. That ${effect}`, pull, apply]]
         : [[`Merge ${pullRequest} when you are ready. Its apply ${effect}`]];
-    return [...switchSteps(project), ...merge, ...rollout];
+    return [...switchSteps(project), ...merge, ...laterRolloutSteps(workflow, options)];
+}
+function laterRolloutSteps({ project, spec }, options) {
+    const command = `${pullCommand(spec)} && ${applyCommand(project, options)} --rollout all`;
+    return rolloutSteps(project, 'After the first apply and before', command);
+}
+function pullCommand({ branch }) {
+    return `git switch ${(0,shlex/* quote */.hD)(branch)} && git pull`;
 }
 function switchSteps(project) {
     const switches = describeSwitches(project);
@@ -2094,6 +2103,28 @@ function describeGrant(grant, { access }, place) {
         lines.push('give the workflow the host keys that you already trust');
     return lines;
 }
+async function grantAccess(session, github, workflow, store, grant) {
+    const { names } = workflow;
+    let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+    if (grant.key === 'new' && store.pathsOf(keyNames(names).privateKey).length > 0)
+        await requireAllHosts(session, workflow);
+    if (grant.key === 'new')
+        publicKey = await session.progress.during('Storing a key', () => storeNewKey(workflow, store), 'Stored a new SSH key');
+    const outcomes = await connectHosts(session, workflow, store, {
+        ...grant,
+        publicKey,
+        tag: keyTag(names, github.name),
+    });
+    await storeCredentials(session, workflow, store, grant);
+    return outcomes;
+}
+async function requireAllHosts(session, { access }) {
+    const logins = access.logins.filter(({ isLost }) => !isLost);
+    const outcomes = await session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, null));
+    const problems = outcomes.flatMap(({ isVerified, problem }) => (isVerified ? [] : problem));
+    if (problems.length > 0)
+        throw new errors/* UserError */.yo([...problems, 'The key was not replaced. Fix that, and run this again.'].join('\n'));
+}
 async function storeNewKey({ names }, store) {
     const { privateKey, publicKey } = keyNames(names);
     const key = generateKey();
@@ -2156,6 +2187,7 @@ async function askFor({ prompt, source, isVariable }) {
 
 
 
+
 async function listPullRequests(github) {
     const all = await github.list('pulls?state=open');
     return all.filter(({ head }) => head.repo?.full_name === github.name);
@@ -2181,17 +2213,27 @@ async function planProposal(checkout, github, { base, names, paths, edits }) {
     const current = checkout.currentBranch() ?? base;
     const open = await listPullRequests(github);
     const existing = open.find(({ head }) => head.ref === current && current !== base);
-    const isAdoption = setsNew(fleet_variables/* ENABLED */.ez);
     const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
-    if (edits.length === 0 && !isAdoption && !setsNew(fleet_variables/* PINS */.$x) && !ownFiles.some((path) => isNew(path)))
+    if (edits.length === 0 && !setsNew(fleet_variables/* ENABLED */.ez) && !setsNew(fleet_variables/* PINS */.$x) && !ownFiles.some((path) => isNew(path)))
         return null;
     const earlier = open.find(({ head }) => isInitBranch(head.ref, names));
     if (earlier !== undefined && existing === undefined) {
         const resume = `${checkout.gitCommand('fetch', 'origin')} && ${checkout.gitCommand('switch', earlier.head.ref)}`;
         throw new errors/* UserError */.yo(`${earlier.html_url} is open already. Run "${resume}", and then this again.`);
     }
+    git(checkout, 'var', 'GIT_AUTHOR_IDENT');
+    const hasWorkflow = textAt(remote, names.path) !== '';
+    const isAdoption = !hasWorkflow && setsNew(fleet_variables/* ENABLED */.ez);
+    const startsUpdate = hasWorkflow && !isInitBranch(current, names);
     const unpushed = Number(checkout.git('rev-list', '--count', 'HEAD', '--not', '--remotes=origin'));
-    return { base, head: current === base ? unusedBranch(checkout, names) : current, existing, unpushed, isAdoption };
+    return {
+        base,
+        head: current === base ? unusedBranch(checkout, names) : current,
+        existing,
+        unpushed,
+        isAdoption,
+        startsUpdate,
+    };
 }
 function unusedBranch(checkout, { name }) {
     const onGitHub = git(checkout, 'ls-remote', '--heads', 'origin', `${name}-init*`);
@@ -2217,17 +2259,26 @@ async function propose(checkout, github, { base, head, existing }, files) {
 }
 const GIT_FIXES = [
     [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
+    [/fetch first|non-fast-forward/, 'Run "git pull --no-rebase"'],
     [/couldn't find remote ref/, 'Push that branch to origin'],
 ];
 function git({ root }, ...args) {
-    const { status, stdout, stderr } = (0,external_node_child_process_.spawnSync)('git', args, { cwd: root, encoding: 'utf8' });
+    const { status, signal, stdout, stderr } = (0,external_node_child_process_.spawnSync)('git', args, { cwd: root, encoding: 'utf8' });
     if (status === 0)
         return stdout;
+    if (signal === 'SIGINT')
+        throw new errors/* UserError */.yo(CANCELLED);
     const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
-    throw new errors/* UserError */.yo(`"git ${args[0]}" failed: ${(0,failures/* oneLine */.TN)(stderr || stdout)}\n${fix}, and run this again.`);
+    const lines = (stderr || stdout)
+        .split('\n')
+        .map(failures/* oneLine */.TN)
+        .filter((line) => line !== '' && !line.startsWith('hint:'));
+    throw new errors/* UserError */.yo(`"git ${args[0]}" failed: ${lines.join('\n')}\n${fix}, and run this again.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/remove.js
+
+
 
 
 
@@ -2257,9 +2308,11 @@ async function removeSetUp(session, project, github) {
     const names = chooseNames(project, false);
     const { privateKey, publicKey, knownHosts } = keyNames(names);
     const workflow = checkout.read(names.path) ?? '';
+    if (workflow === '' &&
+        (await findOtherInventories(session, project)).some(({ location }) => !(0,inventory_paths/* isExample */.tG)(location.path)))
+        throw new errors/* UserError */.yo(`This repository has several inventories, and no workflow here shows which key is that of ${project.source.path}. Nothing was changed. Check out a commit that has its workflow, and run this again.`);
     const { sshUser, network = 'terminal' } = choicesIn(workflow);
-    const hosts = (0,fleet_fleet/* allHosts */.FD)(project.fleet);
-    const { logins } = await planAccess(hosts, io, settings.sshUser ?? sshUser ?? null);
+    const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
     const repository = github?.name ?? locateOrigin(checkout).name;
     const tag = keyTag(names, repository);
     const store = github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
@@ -2276,7 +2329,7 @@ async function removeSetUp(session, project, github) {
     (0,print/* show */.WU)(intentBlocks('init --remove will:', [...intents, ...pulls.map((pull) => `close ${pull.html_url}`)]));
     if (settings.dryRun)
         return (0,print/* say */.cv)('This was a dry run. Nothing was changed.');
-    await requireConfirmation(session, 'Continue? The workflow can then no longer apply a merge.', false, 'changed');
+    await requireConfirmation(session, 'Continue? Without the key, no merge is applied.', false, 'changed');
     const remove = (name) => progress.during(`Deleting ${name}`, async () => store?.delete(name), `Deleted ${name}`);
     for (const name of toDelete)
         if (name !== publicKey && name !== knownHosts)
@@ -2285,8 +2338,8 @@ async function removeSetUp(session, project, github) {
         await progress.during('Closing', async () => github?.send('PATCH', `pulls/${number}`, { state: 'closed' }), `Closed ${url}`);
     const key = store?.variable(publicKey) ?? '';
     const outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, { tag, publicKey: isBarePublicKey(key) ? key : '', line: '' }), (all) => describeChanged('Revoked', all));
-    const problems = outcomes.flatMap(({ problem }) => problem ?? []);
-    for (const { name, connectionProblem } of hosts)
+    const problems = outcomes.flatMap(({ problem, login }) => (login.isLost ? [] : (problem ?? [])));
+    for (const { name, connectionProblem } of (0,fleet_fleet/* allHosts */.FD)(project.fleet))
         if (connectionProblem !== null)
             problems.push(`${name} was not contacted. ${connectionProblem.message}`);
     if (github === null)
@@ -2299,12 +2352,15 @@ async function removeSetUp(session, project, github) {
     for (const name of [knownHosts, publicKey])
         if (toDelete.includes(name))
             await remove(name);
-    const former = listFormerHosts(store?.variable(knownHosts) ?? '', logins);
+    const lost = outcomes.flatMap(({ problem, login }) => (problem === null ? [] : login.name));
+    const former = [...lost, ...listFormerHosts(store?.variable(knownHosts) ?? '', logins)];
     const files = [names.path, names.nightlyPath].filter((path) => checkout.stat(path));
     const leftovers = [...files, CREATED_BY_USER[network] ?? []].flat();
-    const lines = [`No host of the inventory has a line tagged ${tag}. If your playbook has it, delete it there too.`];
+    const lines = [
+        `The line tagged ${tag} is gone from ${(0,sentences/* count */.U9)(logins.length - lost.length, 'host')}. If your playbook has it, delete it there too.`,
+    ];
     if (former.length > 0)
-        lines.push(`These former hosts may still have that line: ${former.join(', ')}.`);
+        lines.push(`These lost or former hosts may still have that line: ${former.join(', ')}.`);
     if (kept.length > 0)
         lines.push(`Kept ${(0,lists/* formatList */.ki)(kept)}, which another workflow may need.`);
     if (leftovers.length > 0)
@@ -2447,6 +2503,51 @@ async function awaitRun(target, event, isWanted) {
     throw new errors/* UserError */.yo(`${started.html_url} has not finished. Check that its runner is online, and run this again.`);
 }
 
+;// CONCATENATED MODULE: ./lib/cli/init/test-workflow.js
+
+
+
+
+
+
+
+
+function canTest({ isGenerated, spec }) {
+    return isGenerated && spec.network !== 'terminal';
+}
+async function testWorkflow({ checkout, progress }, github, workflow, proposal, store, outcomes) {
+    const { spec, names, access, project } = workflow;
+    const branch = proposal?.head ?? spec.branch;
+    const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
+    const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
+    const expectSuccess = async (what, start, ifNoReport) => {
+        const passed = (run) => (hasFailed(run) ? undefined : `The ${what} passed on ${branch}`);
+        const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
+        if (!hasFailed(run))
+            return;
+        const reason = await readFailure(github, run);
+        (0,print/* show */.WU)((0,block/* textBlocks */.IH)(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
+        if (/password|decrypt/i.test(reason.join()))
+            (0,print/* say */.cv)(ifWrong);
+        throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
+    };
+    if (proposal !== null)
+        await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
+    if (!canTest(workflow))
+        return;
+    const labels = spec.runsOn ?? defaultLabels(spec.network);
+    if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
+        (0,print/* show */.WU)(stepBlocks([registrationStep(labels)]));
+    const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
+    if (hasNewHost && proposal === null)
+        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
+    const validSince = proposal === null || hasNewHost ? Number.POSITIVE_INFINITY : (await store.load()).updatedAt;
+    const mode = access.logins.some(({ isLost }) => isLost) ? 'dry-run' : 'status';
+    await expectSuccess('access test', () => testAccess(target, mode, validSince), ifWrong);
+    if (proposal === null && checkout.git('diff', '--name-only', `origin/${branch}`, '--', ...project.source.files))
+        (0,print/* say */.cv)(`Your inventory differs from that on ${branch}, so the test has not covered any host that you are adding.`);
+}
+
 ;// CONCATENATED MODULE: ./lib/cli/init/set-up.js
 
 
@@ -2463,13 +2564,15 @@ async function awaitRun(target, event, isWanted) {
 
 
 
-
 async function setUp(session, github, workflow, { edits, paths }) {
-    const { checkout, settings, questions, options, progress } = session;
+    const { checkout, settings, options, progress } = session;
     const { project, names, spec, text } = workflow;
     const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
     const commit = planCommit(project, paths, 'The workflow');
     const files = proposal === null ? [] : [...new Set([...edits.map(({ path }) => path), ...commit.files])];
+    const ownEdits = commit.files.filter((path) => !(0,merge_effect/* isWorkflowPath */.$)(path));
+    if (proposal?.startsUpdate && ownEdits.length > 0)
+        throw new errors/* UserError */.yo(`The pull request would also apply your uncommitted edits of ${(0,lists/* formatList */.ki)(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`);
     const store = new SecretStore(github, text, names);
     await progress.during(`Reading ${github.name}`, async () => {
         if (/\b(?:secrets|vars)\./.test(text))
@@ -2492,8 +2595,8 @@ async function setUp(session, github, workflow, { edits, paths }) {
     (0,print/* show */.WU)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
     if (settings.dryRun)
         return;
-    if (!(await questions?.confirm('Continue? --dry-run shows the files, and --remove undoes this.', doubts.length === 0)))
-        throw new errors/* UserError */.yo('Nothing was changed.');
+    const question = 'Continue? --dry-run shows the files, and --remove undoes this.';
+    await requireConfirmation(session, question, doubts.length === 0, 'changed');
     if (proposal !== null)
         switchToHead(checkout, proposal);
     checkout.write(edits);
@@ -2505,7 +2608,7 @@ async function setUp(session, github, workflow, { edits, paths }) {
     }
     reportHostProblems(workflow, outcomes);
     if (workflow.isGenerated)
-        await runWorkflow(session, github, workflow, proposal, store, outcomes);
+        await testWorkflow(session, github, workflow, proposal, store, outcomes);
     else
         (0,print/* say */.cv)(`${names.path} is your own, so init has not run it. Check that it reaches the hosts before you merge.`);
     if (url !== null)
@@ -2518,9 +2621,6 @@ async function showSetUp(session, workflow) {
     intents.push('commit the files, and open a pull request', ...(canTest(workflow) ? [ACCESS_TEST] : []));
     (0,print/* show */.WU)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project)]));
     (0,print/* show */.WU)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
-}
-function canTest({ isGenerated, spec }) {
-    return isGenerated && spec.network !== 'terminal';
 }
 function rejectUnfinishedFiles({ project }, files) {
     const tokens = (0,plain_tokens/* plainTokenWarnings */.L)(project.checkout, files).map((warning) => [warning]);
@@ -2539,56 +2639,12 @@ function describeProposal(proposal, files, repository) {
         lines.push(`push ${(0,sentences/* count */.U9)(unpushed, 'earlier commit')} that only this clone has`);
     return [...lines, existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`];
 }
-async function grantAccess(session, github, workflow, store, grant) {
-    const { names } = workflow;
-    let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
-    if (grant.key === 'new')
-        publicKey = await session.progress.during('Storing a key', () => storeNewKey(workflow, store), 'Stored a new SSH key');
-    const outcomes = await connectHosts(session, workflow, store, {
-        ...grant,
-        publicKey,
-        tag: keyTag(names, github.name),
-    });
-    await storeCredentials(session, workflow, store, grant);
-    return outcomes;
-}
 function reportHostProblems(workflow, outcomes) {
-    const failed = outcomes.filter(({ login, problem }) => problem && !listLostHosts(workflow).includes(login.name));
+    const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
     (0,print/* show */.WU)((0,block/* textBlocks */.IH)(failed.flatMap(({ problem }) => problem ?? [])));
     const unfinished = failed.flatMap(({ login, isVerified }) => (isVerified && canTest(workflow) ? [] : login.name));
     if (unfinished.length > 0)
         throw new errors/* UserError */.yo(`The set-up is unfinished on ${(0,lists/* formatList */.ki)(unfinished)}. Fix that, and run this again.`);
-}
-function listLostHosts({ project }) {
-    return project.fleet.clusters.flatMap(({ lostHosts }) => lostHosts ?? []);
-}
-async function runWorkflow({ checkout, progress }, github, workflow, proposal, store, outcomes) {
-    const { spec, names } = workflow;
-    const branch = proposal?.head ?? spec.branch;
-    const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
-    const expectSuccess = async (what, start, ifNoReport) => {
-        const passed = (run) => (hasFailed(run) ? undefined : `The ${what} passed on ${branch}`);
-        const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
-        if (!hasFailed(run))
-            return;
-        const reason = await readFailure(github, run);
-        (0,print/* show */.WU)((0,block/* textBlocks */.IH)(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
-        throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
-    };
-    if (proposal !== null)
-        await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
-    if (!canTest(workflow))
-        return;
-    const labels = spec.runsOn ?? defaultLabels(spec.network);
-    if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
-        (0,print/* show */.WU)(stepBlocks([registrationStep(labels)]));
-    const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
-    if (hasNewHost && proposal === null)
-        (0,print/* show */.WU)(stepBlocks(policySteps(workflow)));
-    const validSince = proposal === null || hasNewHost ? Number.POSITIVE_INFINITY : (await store.load()).updatedAt;
-    const mode = listLostHosts(workflow).length > 0 ? 'dry-run' : 'status';
-    const ifWrong = `To correct a secret, run "gh secret set NAME --repo ${checkout.originName()}".`;
-    await expectSuccess('access test', () => testAccess(target, mode, validSince), ifWrong);
 }
 
 // EXTERNAL MODULE: ./lib/inventory/value.js
@@ -2907,7 +2963,7 @@ async function setUpRepository(initial) {
     const edits = [...(workflow?.edits ?? []), ...inventoryEdits];
     const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
     const paths = [...workflowPaths, ...(0,group_all/* filesWithVariables */.nH)(project), ...edits.map(({ path }) => path)];
-    const showsDetails = github === null || settings.dryRun;
+    const showsDetails = !usesGitHub || settings.dryRun;
     if (showsDetails)
         (0,print/* show */.WU)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit)));
     (0,print/* show */.WU)(await selectionBlocks(project, others, inventoryEdits));
@@ -2917,7 +2973,8 @@ async function setUpRepository(initial) {
     }
     else if (!settings.dryRun) {
         await confirmAndWrite(session, edits, usesGitHub);
-        (0,print/* show */.WU)(workflow ? stepBlocks(stepsAfterFiles(session, workflow, paths)) : terminalSteps(project, paths, options));
+        const steps = workflow ? stepsAfterFiles(session, workflow, paths) : terminalSteps(project, paths, options);
+        (0,print/* show */.WU)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
     }
     else if (workflow !== null) {
         await showSetUp(session, workflow);
@@ -2963,10 +3020,11 @@ function showDiscovery({ io, checkout }, project, workflowNames, blocks) {
 async function confirmAndWrite(session, edits, lacksGitHub) {
     if (edits.length === 0)
         return (0,print/* say */.cv)('No file needs to be written.');
-    const question = `Write these changes${lacksGitHub ? ', without setting up GitHub' : ''}?`;
+    const files = (0,lists/* formatList */.ki)(edits.map(({ path }) => path));
+    const question = lacksGitHub ? `Write these files, without setting up GitHub: ${files}?` : 'Write these changes?';
     await requireConfirmation(session, question, !lacksGitHub, 'written');
     session.checkout.write(edits);
-    (0,print/* say */.cv)(`Wrote ${(0,lists/* formatList */.ki)(edits.map(({ path }) => path))}.`);
+    (0,print/* say */.cv)(`Wrote ${files}.`);
 }
 
 

@@ -2479,8 +2479,10 @@ function hasFailed({ conclusion }) {
 async function readFailure(github, run) {
     const checks = await github.list(`commits/${run.head_sha}/check-runs`, 'check_runs').catch(() => []);
     const report = checks.findLast(({ name, conclusion, started_at: startedAt }) => name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at);
-    const prose = report?.output.summary?.match(/^[^|<#`\s].*/gm) ?? [];
-    return prose.slice(0, 2).map((line) => line.replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)|\*\*|`|^- /g, '$1$2'));
+    const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [];
+    return prose
+        .slice(0, 2)
+        .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
 }
 async function listRuns({ github, path, branch }, event) {
     const query = new URLSearchParams({ branch, event, per_page: '100' });
@@ -2527,7 +2529,7 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
             return;
         const reason = await readFailure(github, run);
         (0,print/* show */.WU)((0,block/* textBlocks */.IH)(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
-        if (/password|decrypt/i.test(reason.join()))
+        if (/sudo|Vault|SOPS/.test(reason.join()))
             (0,print/* say */.cv)(ifWrong);
         throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
     };

@@ -218,7 +218,7 @@ test('init continues after a sleeping host, an untrusted host key, a failed plan
   };
   const failed = await init('', [YES], 1);
   expect(failed).toMatch(/n1 and n2 rejected the key.*The access test failed: https/);
-  expect(failed).not.toContain('Merge');
+  expect(failed).not.toMatch(/Merge|\*\*|\]\(|gh secret/);
   github.runJob = runJob;
   expect(await init('')).toContain('Merge https://github.com/octo/fleet/pull/1');
   expect(github.writes.filter((write) => write.includes('secrets'))).toHaveLength(1);

@@ -11,26 +11,43 @@ fail() {
   exit 1
 }
 
-# Prints the new content. The status is 10 if the file has it already.
-edit() {
-  awk -v tag="$TAG" -v key="$KEY" -v line="$LINE" '
-    { comment = $(NF); sub(/\r$/, "", comment); has_key = key != "" && index($0, key) }
-    $1 ~ /^#/ { print; next }
-    # A line with the key stays if the user has given it other options, such as from=.
-    line != "" && has_key && ($0 == line || comment != tag || $1 !~ /^restrict(,port-forwarding)?$/) {
-      present = 1; print; next
-    }
+has_key() { [ -n "$KEY" ] && [ "${1#*"$KEY"}" != "$1" ]; }
+
+# Whether init wrote this line, and no longer wants it.
+is_outdated() {
+  has_key "$1" || { [ "${1##* }" = "$TAG" ]; return; }
+  if [ -z "$LINE" ]; then
     # After the repository has been renamed, the key still has its earlier tag.
-    comment == tag || (has_key && comment ~ /^fleet-role.*:/) { changed = 1; next }
-    { print }
-    END {
-      if (line != "" && !present) print line
-      else if (!changed) exit 10
-    }' "$file"
+    case ${1##* } in fleet-role*:*) return 0 ;; esac
+  elif [ "$1" != "$LINE" ]; then
+    # A line with the key stays if the user has given it other options, such as from=.
+    case $1 in "restrict $KEY $TAG" | "restrict,port-forwarding $KEY $TAG") return 0 ;; esac
+  fi
+  return 1
+}
+
+# Prints the new content. Sets `differs`, and `keeps_key` if one of the existing lines still admits the key.
+edit() {
+  differs=false keeps_key=false
+  while IFS= read -r text || [ -n "$text" ]; do
+    entry=${text#"${text%%[![:space:]]*}"}
+    entry=${entry%"${entry##*[![:space:]]}"}
+    case $entry in '#'*) entry= ;; esac
+    if is_outdated "$entry"; then
+      differs=true
+      continue
+    fi
+    if has_key "$entry"; then keeps_key=true; fi
+    printf '%s\n' "$text"
+  done
+  if [ -n "$LINE" ] && ! "$keeps_key"; then
+    differs=true
+    printf '%s\n' "$LINE"
+  fi
 }
 
 # shellcheck disable=SC2012 # The options of stat differ between Linux and macOS.
-mode_and_owner() { ls -ln "$1" | awk '{ print substr($1, 1, 10), $3, $4 }'; }
+mode_and_owner() { ls -l "$1" | { read -r mode _ owner group _ && printf '%.10s %s %s' "$mode" "$owner" "$group"; }; }
 
 if [ ! -e "$file" ]; then
   [ -n "$LINE" ] || exit 0
@@ -45,16 +62,16 @@ while [ -L "$file" ]; do
   case $target in /*) file=$target ;; *) file=${file%/*}/$target ;; esac
 done
 
-status=0
-edit >/dev/null || status=$?
-if [ "$status" != 10 ]; then
+[ -r "$file" ] || fail 'cannot be read'
+edit <"$file" >/dev/null
+if "$differs"; then
   before=$(cksum <"$file")
   copy=$(mktemp "$file.XXXXXX")
   trap 'rm -f "$copy"' EXIT
   trap 'exit 1' HUP TERM
   cp -p "$file" "$copy"
   chmod u+w "$copy"
-  edit >"$copy"
+  edit <"$file" >"$copy"
   case $(mode_and_owner "$file") in ??-*) chmod u-w "$copy" ;; esac
   [ "$(mode_and_owner "$copy")" = "$(mode_and_owner "$file")" ] || fail 'has an owner or group that this user cannot keep'
   [ "$(cksum <"$file")" = "$before" ] || fail 'was edited at the same time'
@@ -62,6 +79,6 @@ if [ "$status" != 10 ]; then
   echo changed
 fi
 
-if [ -z "$LINE" ] && [ -n "$KEY" ] && grep -av '^[[:space:]]*#' "$file" | grep -qF "$KEY"; then
+if [ -z "$LINE" ] && "$keeps_key"; then
   fail 'still has the key, in a line that init did not write'
 fi

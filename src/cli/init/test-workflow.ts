@@ -38,7 +38,7 @@ export async function testWorkflow(
     if (!hasFailed(run)) return;
     const reason = await readFailure(github, run);
     show(textBlocks(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
-    if (/password|decrypt/i.test(reason.join())) say(ifWrong);
+    if (/sudo|Vault|SOPS/.test(reason.join())) say(ifWrong);
     throw new UserError(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
   };
 

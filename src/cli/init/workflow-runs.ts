@@ -63,8 +63,11 @@ export async function readFailure(github: GitHubRepository, run: Run): Promise<r
     ({ name, conclusion, started_at: startedAt }) =>
       name.startsWith('fleet-role') && conclusion === 'failure' && startedAt >= run.run_started_at,
   );
-  const prose = report?.output.summary?.match(/^[^|<#`\s].*/gm) ?? [];
-  return prose.slice(0, 2).map((line) => line.replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)|\*\*|`|^- /g, '$1$2'));
+  // The report is Markdown. This leaves out its tables and headings, and then the emphasis, links and escapes.
+  const prose = report?.output.summary?.match(/^(?!\*\*\w+\*\*$)[^|<#\s].*/gm) ?? [];
+  return prose
+    .slice(0, 2)
+    .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
 }
 
 /** The latest runs, newest first. */

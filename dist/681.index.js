@@ -55,6 +55,9 @@ const HOSTED = ['ubuntu-latest'];
 function defaultLabels(network) {
     return network === 'self-hosted' ? ['self-hosted', 'fleet-role'] : HOSTED;
 }
+function hostsLabels(spec) {
+    return spec.runsOn ?? defaultLabels(spec.network);
+}
 function isHosted(labels) {
     return labels.every((label) => /^(?:ubuntu|macos)-(?:latest|slim|\d)/i.test(label));
 }
@@ -158,7 +161,7 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
     });
     fillJob(document, spec, names, {
         job: 'hosts',
-        labels: spec.runsOn ?? defaultLabels(network),
+        labels: hostsLabels(spec),
         inputs: { branch, 'ssh-user': sshUser },
         passwords: spec.passwords,
     });
@@ -501,6 +504,8 @@ var collection_override = __webpack_require__(83115);
 var variables_files = __webpack_require__(59531);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
+// EXTERNAL MODULE: ./lib/report/block.js
+var block = __webpack_require__(67015);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
 var plain_tokens = __webpack_require__(52544);
 // EXTERNAL MODULE: ./lib/fleet/deprecated.js
@@ -790,12 +795,13 @@ async function keepsTopology(project, { files }, withJoinUrls) {
 
 
 
+
 const COMMIT_SUBJECT = 'Set up fleet-role';
 function stepBlocks(steps) {
     return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
 }
 function intentBlocks(title, intents) {
-    return [{ kind: 'list', title, items: intents.map((text) => ({ code: null, text })) }];
+    return (0,block/* listBlocks */.ZV)(title, intents.map((text) => ({ code: null, text })));
 }
 function directorySteps({ checkout: { root } }) {
     return root === process.cwd() ? [] : [['Go to the repository:', `cd ${(0,shlex/* quote */.hD)(root)}`]];
@@ -1728,7 +1734,7 @@ function stepsAfterFiles({ options, settings }, workflow, paths) {
         ...policySteps(workflow),
     ];
     if (isGenerated && spec.network === 'self-hosted')
-        steps.push(registrationStep(spec.runsOn ?? defaultLabels(spec.network)));
+        steps.push(registrationStep(hostsLabels(spec)));
     const known = [...Object.values(keyNames(names)), ...(0,lists/* namesOf */.eZ)(listCredentials(project, names, settings))];
     const needed = known.filter((name) => reads(text, name));
     if (needed.length > 0) {
@@ -1808,8 +1814,6 @@ var not_found = __webpack_require__(21442);
 var inventory_search_search = __webpack_require__(51263);
 // EXTERNAL MODULE: ./lib/fleet/topology/connection.js
 var topology_connection = __webpack_require__(16010);
-// EXTERNAL MODULE: ./lib/report/block.js
-var block = __webpack_require__(67015);
 ;// CONCATENATED MODULE: ./lib/cli/init/other-inventories.js
 
 
@@ -2537,7 +2541,7 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
         await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
     if (!canTest(workflow))
         return;
-    const labels = spec.runsOn ?? defaultLabels(spec.network);
+    const labels = hostsLabels(spec);
     if (spec.network === 'self-hosted' && !(await github.hasRunner(labels)))
         (0,print/* show */.WU)(stepBlocks([registrationStep(labels)]));
     const hasNewHost = outcomes.some(({ isChanged }) => isChanged);

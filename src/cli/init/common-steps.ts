@@ -6,7 +6,7 @@ import { COMPOSE_FILES, overrideEdits, takesPartInController } from '../../fleet
 import { normalizePath } from '../../inventory/paths.js';
 import { filesToRead, withoutIgnoredFiles } from '../../inventory/variables-files.js';
 import { locationOf } from '../../messages/problem.js';
-import type { Block } from '../../report/block.js';
+import { type Block, listBlocks } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
@@ -23,7 +23,10 @@ export function stepBlocks(steps: readonly Step[]): readonly Block[] {
 
 /** What init is about to do itself. */
 export function intentBlocks(title: string, intents: readonly string[]): readonly Block[] {
-  return [{ kind: 'list', title, items: intents.map((text) => ({ code: null, text })) }];
+  return listBlocks(
+    title,
+    intents.map((text) => ({ code: null, text })),
+  );
 }
 
 export function directorySteps({ checkout: { root } }: Project): readonly Step[] {

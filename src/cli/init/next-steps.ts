@@ -20,7 +20,7 @@ import { listCredentials } from './credentials.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import { policySteps, registrationStep, routeDoubts } from './network-steps.js';
 import { isUnpushed, PLACEHOLDER_ACTION } from './own-action.js';
-import { defaultLabels } from './runners.js';
+import { hostsLabels } from './runners.js';
 import { keyNames, reads } from './secret-store.js';
 import { pinSteps } from './security-steps.js';
 import type { InitSession } from './session.js';
@@ -55,8 +55,7 @@ export function stepsAfterFiles(
     ...commit.checks,
     ...policySteps(workflow),
   ];
-  if (isGenerated && spec.network === 'self-hosted')
-    steps.push(registrationStep(spec.runsOn ?? defaultLabels(spec.network)));
+  if (isGenerated && spec.network === 'self-hosted') steps.push(registrationStep(hostsLabels(spec)));
   const known = [...Object.values(keyNames(names)), ...namesOf(listCredentials(project, names, settings))];
   const needed = known.filter((name) => reads(text, name));
   if (needed.length > 0) {

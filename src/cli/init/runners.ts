@@ -11,6 +11,11 @@ export function defaultLabels(network: Network): Labels {
   return network === 'self-hosted' ? ['self-hosted', 'fleet-role'] : HOSTED;
 }
 
+/** The labels of the job `hosts`. */
+export function hostsLabels(spec: { readonly network: Network; readonly runsOn?: Labels | undefined }): Labels {
+  return spec.runsOn ?? defaultLabels(spec.network);
+}
+
 /** Whether the labels select one of GitHub's standard runners. */
 export function isHosted(labels: Labels): boolean {
   return labels.every((label) => /^(?:ubuntu|macos)-(?:latest|slim|\d)/i.test(label));

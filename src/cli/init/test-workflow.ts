@@ -10,7 +10,7 @@ import type { GitHubRepository } from './github-cli.js';
 import { policySteps, registrationStep } from './network-steps.js';
 import { actionAccessAdvice } from './next-steps.js';
 import type { Proposal } from './pull-request.js';
-import { defaultLabels } from './runners.js';
+import { hostsLabels } from './runners.js';
 import type { SecretStore } from './secret-store.js';
 import type { InitSession } from './session.js';
 import { awaitPlan, hasFailed, type Run, type RunTarget, readFailure, testAccess } from './workflow-runs.js';
@@ -45,7 +45,7 @@ export async function testWorkflow(
   if (proposal !== null)
     await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
   if (!canTest(workflow)) return;
-  const labels = spec.runsOn ?? defaultLabels(spec.network);
+  const labels = hostsLabels(spec);
   if (spec.network === 'self-hosted' && !(await github.hasRunner(labels))) show(stepBlocks([registrationStep(labels)]));
   const hasNewHost = outcomes.some(({ isChanged }) => isChanged);
   if (hasNewHost && proposal === null) show(stepBlocks(policySteps(workflow)));

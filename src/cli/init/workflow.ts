@@ -6,7 +6,7 @@ import { parseDocument, type YAMLSeq } from 'yaml';
 import { asset } from '../../assets.js';
 import { UserError } from '../../messages/errors.js';
 import type { Network } from './network.js';
-import { defaultLabels, HOSTED, type Labels } from './runners.js';
+import { HOSTED, hostsLabels, type Labels } from './runners.js';
 import { escapePattern } from './trigger-paths.js';
 import { DEFAULT_NAMES, type Names } from './workflow-names.js';
 
@@ -79,7 +79,7 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
   });
   fillJob(document, spec, names, {
     job: 'hosts',
-    labels: spec.runsOn ?? defaultLabels(network),
+    labels: hostsLabels(spec),
     inputs: { branch, 'ssh-user': sshUser },
     passwords: spec.passwords,
   });

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { parseDocument } from 'yaml';
 import type { ActionResult } from '../helpers/action.js';
 import { type ActionEvent, plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { guideRecipe } from '../helpers/playbooks.js';
@@ -231,6 +232,10 @@ stage('a Mac without Docker is replaced by the command that drift prints, and re
 if (isFullSuite) {
   stage('after the purge of that Mac, the playbook restarts no node', async () => {
     await followPurgeAdvice(move);
+    // Status advises this edit for a lost host that has returned.
+    const variables = parseDocument(await readFile(join(user.repository, VARIABLES), 'utf8'));
+    expect(variables.delete('fleet_role_lost_hosts')).toBe(true);
+    expectResult(await merge(await propose({ [VARIABLES]: String(variables) })), 'unchanged');
     await expectHarmlessPlaybookRun();
   });
 }

@@ -13,12 +13,12 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/commands/plan.js + 2 modules
-var plan = __webpack_require__(92460);
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 // EXTERNAL MODULE: ./lib/commands/shared/io.js
 var shared_io = __webpack_require__(37436);
+// EXTERNAL MODULE: ./lib/commands/shared/plan-merge.js + 1 modules
+var plan_merge = __webpack_require__(99042);
 // EXTERNAL MODULE: ./lib/github/events.js
 var events = __webpack_require__(76322);
 // EXTERNAL MODULE: ./lib/loading/secrets/confidential.js + 2 modules
@@ -972,8 +972,8 @@ function readHistory({ checkout, source, inputs }, repository) {
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./lib/github/merge-effect.js
-var merge_effect = __webpack_require__(18961);
+// EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
+var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
 var plain_tokens = __webpack_require__(52544);
 ;// CONCATENATED MODULE: ./lib/cli/move/next-commands.js
@@ -1181,7 +1181,7 @@ async function editInventory(session, request) {
     const report = await planDraft(session, draft);
     const verdict = (0,report_verdict/* computeVerdict */.z)(report);
     const planBlocks = frontEnd.terminal?.blocksOf(report) ?? (0,code_reference/* withCodeReference */.T)((0,report_document/* buildDocument */.a7)(report));
-    if (isRefusedAsAdoption(report) && settings.baseRef === null) {
+    if (isRefusedAsAdoption(report) && settings.baseRef === null && !report.skippedBase) {
         showMasked((0,code_reference/* withCodeReference */.T)(display_text(...ADOPT_FIRST)));
         return 1;
     }
@@ -1229,7 +1229,7 @@ async function planDraft({ settings, io, repository }, draft) {
     const run = (0,events/* localRun */.p)({ ...settings, baseRef: settings.baseRef ?? 'HEAD' });
     const edited = (0,workspace/* withWorkTree */.yU)(repository, draft.after.files);
     const context = await (0,shared_context/* createContext */.q6)({ ...settings, inventory: draft.before.inputs.inventory }, run, io, edited);
-    return context.fleets.confidential.hide({ ...(0,plan/* planOffline */.D)(context), isDraft: true });
+    return context.fleets.confidential.hide({ ...(await (0,plan_merge/* planMerge */.Y)(context)), isDraft: true });
 }
 function isRefusedAsAdoption({ plan }) {
     return plan.clusters.some(({ refusals }) => refusals.some(({ code }) => code === 'adoption'));

@@ -2,130 +2,6 @@ export const id = 613;
 export const ids = [613];
 export const modules = {
 
-/***/ 77957:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: () => (/* binding */ Checkout)
-/* harmony export */ });
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76760);
-/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95637);
-/* harmony import */ var _inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55383);
-/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
-
-
-
-
-
-
-const REMOTE_URL = /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)(?::\d+\/|:\/?|(?<=:\/\/.*)\/)([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/;
-class Checkout {
-    root;
-    command;
-    constructor(root, command = 'init') {
-        this.command = command;
-        this.root = root;
-    }
-    git(...args) {
-        const { status, stdout } = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawnSync)('git', ['-c', 'core.fsmonitor=false', ...args], {
-            cwd: this.root,
-            encoding: 'utf8',
-            maxBuffer: Number.POSITIVE_INFINITY,
-        });
-        return status === 0 ? stdout.trim() : null;
-    }
-    get containsWorkingDirectory() {
-        return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(this.root, process.cwd()).startsWith('..');
-    }
-    gitCommand(...args) {
-        return (0,shlex__WEBPACK_IMPORTED_MODULE_3__/* .join */ .fj)(['git', ...(this.containsWorkingDirectory ? [] : ['-C', this.root]), ...args]);
-    }
-    defaultBranch() {
-        const remote = this.git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
-        const usual = ['origin/main', 'origin/master', 'main', 'master'];
-        const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
-        return name?.replace(/^origin\//, '') ?? this.currentBranch();
-    }
-    currentBranch() {
-        return this.git('symbolic-ref', '--short', 'HEAD');
-    }
-    isIgnored(path) {
-        return this.git('check-ignore', '--', path) !== null;
-    }
-    ignoredAnsibleFiles() {
-        const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
-        const list = this.git('ls-files', '--others', '--ignored', '--exclude-standard', '-z', '--', ...patterns);
-        return list?.split('\0').filter((path) => path !== '') ?? [];
-    }
-    originName() {
-        const url = this.git('config', '--get', 'remote.origin.url') ?? '';
-        const [, host = '', name] = REMOTE_URL.exec(url) ?? [];
-        if (name === undefined)
-            return null;
-        const isGitHub = !host.includes('.') || /(?:^|\.)github\.com(?:$|-)/.test(host);
-        return isGitHub ? name : `${host}/${name}`;
-    }
-    uncommitted() {
-        const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
-        const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
-        return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
-    }
-    stat(path) {
-        const isReachable = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) === '.' || this.stat((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path))?.isDirectory();
-        return isReachable ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.lstatSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), { throwIfNoEntry: false }) : undefined;
-    }
-    isEditable(path) {
-        for (let parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path); parent !== '.'; parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(parent)) {
-            if (this.stat(parent)?.isDirectory() === false)
-                return false;
-        }
-        return this.stat(path)?.isFile() !== false && !this.isIgnored(path);
-    }
-    isPlainText(path) {
-        const text = this.read(path) ?? '';
-        return this.isEditable(path) && !(0,_inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__/* .isEncrypted */ .p)(text) && !text.includes('\uFFFD');
-    }
-    read(path) {
-        return this.stat(path)?.isFile() ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.readFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), 'utf8') : null;
-    }
-    write(edits) {
-        const stale = edits.find(({ path, before }) => this.read(path) !== before);
-        if (stale !== undefined)
-            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`${stale.path} has changed in the meantime. Nothing was written. Run ${this.command} again.`);
-        const staged = [];
-        try {
-            this.#forEach(edits, ({ path, after }, temporary) => {
-                const mode = this.stat(path)?.mode;
-                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(temporary), { recursive: true });
-                staged.push(temporary);
-                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.writeFileSync)(temporary, after, { flag: 'wx', mode });
-                if (mode !== undefined)
-                    (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.chmodSync)(temporary, mode);
-            });
-            this.#forEach(edits, ({ path }, temporary) => (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.renameSync)(temporary, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path)));
-        }
-        finally {
-            for (const temporary of staged)
-                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.rmSync)(temporary, { force: true });
-        }
-    }
-    #forEach(edits, work) {
-        for (const edit of edits) {
-            try {
-                work(edit, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(edit.path), `.${(0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(edit.path)}.${process.pid}`));
-            }
-            catch (error) {
-                throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`Cannot write ${edit.path}: ${(0,_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .messageOf */ .bD)(error)}. Fix that and run ${this.command} again.`);
-            }
-        }
-    }
-}
-
-
-/***/ }),
-
 /***/ 76172:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -884,7 +760,7 @@ function topologyOf({ clusters }, withJoinUrls = true) {
 /* harmony export */ });
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69869);
+/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55606);
 /* harmony import */ var _commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37436);
 /* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16067);

@@ -15,6 +15,7 @@ await import('./own-words.mjs');
 run('tsc', '--removeComments');
 // ncc's cache outlives the clone and can inject code from another commit that was built at the same path.
 run('ncc', 'build', 'lib/index.js', '--no-cache', '-o', 'dist');
+run('ncc', 'build', 'lib/action/post.js', '--no-cache', '-o', 'dist/post');
 writeLicenses();
 for (const file of globSync('src/**/*.{sh,yml,conf,txt}')) cpSync(file, file.replace('src', 'dist'));
 // The example's Dockerfile needs the script beside it. A symbolic link would be left out of the npm package.

@@ -4,17 +4,11 @@ import { actionFilesUrl, releaseFilesUrl, workflowUrls } from '../github/urls.js
 import { setManualRoot } from '../messages/manual.js';
 import { APPLY_RUN, type CurrentWorkflow, setWorkflow } from '../messages/workflow-form.js';
 import { changesHosts, MODES } from '../operations/command-properties.js';
-import { cleanUp } from './post.js';
 import { STATE, saveState } from './state.js';
 
-/** Runs the Action's main step, or its post step if the main step has already run. Returns the exit code. */
+/** Runs the Action's main step. Returns the exit code. */
 export async function runAction(): Promise<number> {
   await loadToolkit();
-  if (core.getState(STATE.mainRan) !== '') {
-    await cleanUp();
-    return 0;
-  }
-  saveState(STATE.mainRan, 'true');
   setManualRoot(actionFilesUrl(process.env) ?? releaseFilesUrl() ?? '');
   setWorkflow(readWorkflow());
   const secretFiles: string[] = [];

@@ -1,13 +1,17 @@
+// The entry point of the post step. The runner also starts that step if the main step was cancelled before it could save
+// any state, so it has a bundle of its own, which contains no command.
+
 import * as core from '@actions/core';
 import { closeAbandonedCheckRun } from '../github/check-run.js';
 import { maskSecret, processLogger } from '../github/logger.js';
+import { loadToolkit } from '../github/toolkit.js';
 import { messageOf } from '../messages/errors.js';
 import { listSecretInputs } from '../settings/settings.js';
 import { removeDirectory } from '../system/remove-directory.js';
 import { STATE } from './state.js';
 
 /** Removes key files and closes the check run in case the main step was killed. Never fails the job. */
-export async function cleanUp(): Promise<void> {
+async function cleanUp(): Promise<void> {
   for (const secret of listSecretInputs(core.getInput)) maskSecret(secret);
   const logger = processLogger();
   for (const path of JSON.parse(core.getState(STATE.secretFiles) || '[]') as string[]) {
@@ -22,3 +26,8 @@ export async function cleanUp(): Promise<void> {
   const { connectGitHub } = await import('../github/client.js');
   await closeAbandonedCheckRun(connectGitHub(core.getInput('token'), { logger }), JSON.parse(checkRun), logger);
 }
+
+// A lost runner closes these pipes, and the key files must still be removed.
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
+await loadToolkit();
+await cleanUp();

@@ -1,7 +1,7 @@
 import * as core from '@actions/core';
 
 /** Keys of the state that the runner passes from the main step to the post step. */
-export const STATE = { mainRan: 'main-ran', secretFiles: 'secret-files', checkRun: 'check-run' } as const;
+export const STATE = { secretFiles: 'secret-files', checkRun: 'check-run' } as const;
 
 /** Does nothing outside a runner, where `@actions/core` would print the value. */
 export function saveState(name: string, value: string): void {

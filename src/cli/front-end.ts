@@ -7,6 +7,7 @@ import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import type { Options } from './arguments.js';
+import { readOutcomesWithGh } from './check-runs.js';
 import type { Output } from './output.js';
 import { readPassword } from './passwords.js';
 import { absolutePath, resolvePaths } from './paths.js';
@@ -54,6 +55,8 @@ export async function prepareFrontEnd(
   const isInteractive = !isWorkflow && process.stdin.isTTY === true;
   let operator: Operator = { isInteractive, vaultPasswordFile: vault.file };
   if (ssh.workstation !== undefined) operator = { ...operator, workstation: ssh.workstation };
+  if (isInteractive)
+    operator = { ...operator, findApplyOutcome: readOutcomesWithGh(readInput('repository') || null, logger) };
   // A destructive command asks for confirmation even with --yes.
   const asksToConfirm = !options.yes || commandNamed(options.mode)?.isDestructive;
   if (isInteractive && asksToConfirm) operator = { ...operator, confirm };

@@ -8,14 +8,14 @@
 
 import { explainHost } from '../fleet/explain.js';
 import type { RunReport } from '../report/run-report.js';
-import { planOffline } from './plan.js';
 import type { CommandContext } from './shared/context.js';
+import { planMerge } from './shared/plan-merge.js';
 import { requireHost } from './shared/select-clusters.js';
 
-export function explain(context: CommandContext): RunReport {
+export async function explain(context: CommandContext): Promise<RunReport> {
   requireHost(context);
   const { fleets, settings } = context;
   const explanation = fleets.inventory && explainHost(fleets.head, fleets.inventory, settings.host ?? '');
   if (explanation === null) throw new Error(`${settings.host} is in the fleet but has no explanation`);
-  return { ...planOffline(context), explanation };
+  return { ...(await planMerge(context)), explanation };
 }

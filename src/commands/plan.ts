@@ -1,5 +1,5 @@
 // `fleet-role plan` shows what an apply would change, and changes nothing. By default it is offline: it assumes healthy
-// hosts that match the base commit. With `observe`, if the event permits contacting hosts, it instead:
+// hosts that match the last applied commit. With `observe`, if the event permits contacting hosts, it instead:
 //
 // 1. observes every cluster;
 // 2. rates each host's fitness for the server role;
@@ -7,7 +7,6 @@
 //
 // `planApply` decides the steps, as for an apply. `makePlan` simulates them to get the whole plan.
 
-import { planApplyAndUpgrade } from '../plan/apply-and-upgrade.js';
 import { joinPlans } from '../plan/outline/join-plans.js';
 import type { ClusterPlan } from '../plan/plan.js';
 import type { Assessment } from '../reconcile/assess/assess.js';
@@ -15,30 +14,22 @@ import type { Clients } from '../reconcile/clients.js';
 import { planUpgradeWithPreflight, planWithPreflight } from '../reconcile/preflight/run-checks.js';
 import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
-import { type CommandContext, createReport } from './shared/context.js';
+import type { CommandContext } from './shared/context.js';
 import { measureAndPlan } from './shared/measure-and-plan.js';
-import { findUnappliedChange } from './shared/unapplied-change.js';
+import { planMerge, readMerge } from './shared/plan-merge.js';
 
 export async function plan(context: CommandContext): Promise<RunReport> {
-  if (!context.event.contactsHosts) {
-    const report = planOffline(context);
-    return { ...report, unapplied: await findUnappliedChange(context, report) };
-  }
-  return context.io.during('Checking the hosts', () =>
+  if (!context.event.contactsHosts) return planMerge(context);
+  const report = await context.io.during('Checking the hosts', () =>
     withClients(context, async (access) => {
       const assessments = await access.assessAll();
       return measureAndPlan(context, access, assessments, planObserved);
     }),
   );
+  return { ...report, merge: await readMerge(context) };
 }
 
 async function planObserved(assessment: Assessment, clients: Clients): Promise<ClusterPlan> {
   const apply = await planWithPreflight(assessment, clients);
   return joinPlans(apply, await planUpgradeWithPreflight(assessment, apply, clients));
-}
-
-/** Plans from the inventory alone. */
-export function planOffline(context: CommandContext): RunReport {
-  const plans = context.inputs.map((input) => planApplyAndUpgrade(input, context.intent));
-  return { ...createReport(context, plans), isFinished: true };
 }

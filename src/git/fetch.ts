@@ -19,7 +19,10 @@ const RETRY_DELAYS = [500, 3_000, 10_000];
 
 const MISSING_REF = /not our ref|couldn't find remote ref|no such remote ref|unadvertised object|invalid refspec/;
 
-/** Errors that a retry cannot fix. HTTP 408 and 429 are transient. */
+/** GitHub hides a repository from a token without access, but also, for some seconds, from a token that is new. */
+const NOT_FOUND = /repository '.*' not found|(?:returned error:|HTTP) 404/;
+
+/** Errors that point to a wrong name or to missing access. HTTP 408 and 429 do not. */
 const NO_ACCESS = [
   /could not read (?:Username|Password)|Authentication failed|Permission denied|Host key verification failed/,
   /repository (?:'.*' )?not found|does not appear to be a git repository|transport '.*' not allowed/i,
@@ -27,7 +30,7 @@ const NO_ACCESS = [
 ];
 
 /**
- * Runs `fetch`, and retries it after network and server errors.
+ * Runs `fetch`, and retries it after network and server errors, and after HTTP 404.
  * @throws GitError if the remote does not have the ref, and FetchError for any other failure.
  */
 export async function retryFetch<T>(
@@ -43,8 +46,10 @@ export async function retryFetch<T>(
       const problem = `Cannot fetch from ${name}: ${messageOf(error)}.`;
       if (!(error instanceof GitError)) throw new FetchError(problem);
       if (MISSING_REF.test(error.stderr)) throw error;
-      if (NO_ACCESS.some((pattern) => pattern.test(error.stderr))) throw new FetchError(`${problem} ${advice}.`);
       const delay = retryDelays[attempt - 1];
+      const mayPass = delay !== undefined && NOT_FOUND.test(error.stderr);
+      if (!mayPass && NO_ACCESS.some((pattern) => pattern.test(error.stderr)))
+        throw new FetchError(`${problem} ${advice}.`);
       if (delay === undefined) {
         throw new FetchError(
           `${problem} All ${attempt} attempts failed. Check the server and the network, then retry.`,

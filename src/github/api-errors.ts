@@ -15,3 +15,10 @@ export function describeApiError(error: unknown, permission: string): string {
   }
   return `${detail}.`;
 }
+
+/** For the `catch` of a request that needs this permission. It throws the description. */
+export function needing(permission: string): (error: unknown) => never {
+  return (error) => {
+    throw new Error(describeApiError(error, permission));
+  };
+}

@@ -3,7 +3,6 @@
 
 import type { Mode } from '../operations/command-properties.js';
 import type { Settings } from '../settings/settings.js';
-import type { GitHub } from './client.js';
 import { digest } from './hashes.js';
 
 /**
@@ -27,20 +26,40 @@ export function defaultCheckName(mode: Mode, { inventory }: Pick<Settings, 'inve
   return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
 }
 
-export async function findApplyOutcome(
-  github: GitHub,
-  target: { readonly owner: string; readonly repo: string; readonly ref: string },
-  { inventory }: Pick<Settings, 'inventory'>,
-): Promise<ApplyOutcome> {
-  const runs = await github.paginate(github.rest.checks.listForRef, { ...target, filter: 'all', per_page: 100 });
-  const inputs = { inventory, dryRun: false };
-  const conclusionsOf = (mode: Mode): readonly (string | null)[] =>
-    runs
+/** The fields of the REST API. */
+export interface ListedCheckRun {
+  readonly external_id: string | null;
+  readonly name: string;
+  readonly conclusion: string | null;
+  readonly completed_at: string | null;
+}
+
+interface OutcomeQuery {
+  /** The inventory's path, for a reader that does not have the workflow's inputs. */
+  readonly inventory?: string | null;
+  /** A time in ISO format. Only the runs that had ended by then count. */
+  readonly before?: string;
+}
+
+/** Gives null if the commit's check runs cannot be read. */
+export type FindApplyOutcome = (commit: string, query?: OutcomeQuery) => Promise<ApplyOutcome | null>;
+
+/** @param inventories the values that the workflow's input `inventory` may have. */
+export function readApplyOutcome(
+  runs: readonly ListedCheckRun[],
+  inventories: readonly (string | null)[],
+  before?: string,
+): ApplyOutcome {
+  const ended = runs.filter(
+    ({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before),
+  );
+  const isRunOf = (mode: Mode, { external_id: id, name }: ListedCheckRun): boolean =>
+    inventories.some((inventory) =>
       // Earlier releases set no ID.
-      .filter(({ external_id: id, name }) =>
-        id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs),
-      )
-      .map(({ conclusion }) => conclusion);
+      id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }),
+    );
+  const conclusionsOf = (mode: Mode): readonly (string | null)[] =>
+    ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
   const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
   // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
   if ([...applies, ...driftChecks].includes('success')) return 'applied';

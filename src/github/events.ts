@@ -33,7 +33,7 @@ export interface Payload {
   readonly deleted?: boolean;
   readonly head_commit?: { readonly id: string } | null;
   readonly repository?: { readonly default_branch?: string };
-  readonly merge_group?: { readonly base_sha: string };
+  readonly merge_group?: { readonly base_sha: string; readonly base_ref?: string };
   readonly pull_request?: {
     readonly number: number;
     /** The repository is null once the fork is deleted. */
@@ -64,6 +64,8 @@ export interface RunContext {
   /** A SHA or ref in the fleet repository. Null selects the working tree, including uncommitted changes. */
   readonly head: string | null;
   readonly base: BaseSpec;
+  /** For a pull request or a merge queue of the fleet repository: the branch that gets the merge, and the fleet branch. */
+  readonly mergeTarget?: { readonly branch: string; readonly fleetBranch: string } | undefined;
   /** The commit in the workflow's repository that receives the check run. Null outside a workflow. */
   readonly checkCommit: string | null;
 }
@@ -71,7 +73,7 @@ export interface RunContext {
 /** Describes how to find the commit that the head is compared with. */
 export type BaseSpec =
   /** A SHA or ref name. */
-  | { readonly kind: 'ref'; readonly ref: string }
+  | { readonly kind: 'ref'; readonly ref: string; readonly isMergeQueue?: true }
   /** The merge base of the local branch and the default branch. */
   | { readonly kind: 'fork' }
   | PullRequestBase
@@ -134,8 +136,14 @@ export function readEvent(env: Environment, payload: Payload, inputs: EventInput
     isOwnRepository,
     head: inputs.ref ?? head,
     base: inputs.baseRef === null ? base : { kind: 'ref', ref: inputs.baseRef },
+    mergeTarget: isOwnRepository ? findMergeTarget(payload, fleetRef) : undefined,
     checkCommit: commit,
   };
+}
+
+function findMergeTarget(payload: Payload, fleetRef: string | null): RunContext['mergeTarget'] {
+  const ref = payload.pull_request?.base.ref ?? payload.merge_group?.base_ref;
+  return ref === undefined ? undefined : { branch: branchName(ref), fleetBranch: branchName(fleetRef ?? ref) };
 }
 
 /** The full ref of the fleet branch; null if neither the inputs nor the event name it. */
@@ -239,7 +247,7 @@ function chooseBase(env: Environment, payload: Payload, mode: Mode): BaseSpec {
     const testMerges = [`refs/pull/${pull.number}/merge`, ...(env.GITHUB_SHA ? [env.GITHUB_SHA] : [])];
     return { kind: 'pull-request', branch: pull.base.ref, tip: pull.base.sha, testMerges };
   }
-  if (group !== undefined) return { kind: 'ref', ref: group.base_sha };
+  if (group !== undefined) return { kind: 'ref', ref: group.base_sha, isMergeQueue: true };
   // For a new branch, `before` is all zeros.
   if (before === undefined || /^0+$/.test(before)) return RECORD;
   return COMMANDS[mode].inventory === 'edit' ? { kind: 'ref', ref: before } : { kind: 'record', before };

@@ -107,7 +107,7 @@ async function publishCheckRun(
   let output = checkRunOutput(report, docs);
   // The apply after the merge reads this record, to see which changes were reviewed.
   if (reportKind === 'proposal' && pullRequest !== undefined)
-    output = { ...output, text: recordPlan(report.plan, pullRequest) };
+    output = { ...output, text: recordPlan(report, pullRequest) };
   await checkRun?.close({ output, annotations, conclusion });
   const url = checkRun?.url ?? null;
   if (url === null && isOnRunner()) annotateLines(logger, annotations);

@@ -1,19 +1,16 @@
-// Whether the merge of a pull request would start the workflow that plans it, according to `on.push.paths`.
+// Evaluates the filters under `on.push` of a workflow, as GitHub does.
 
-import { isSeq, parseDocument } from 'yaml';
-import type { CommitFiles } from '../git/repository.js';
-import type { Environment } from './events.js';
+export type PushFilter = Readonly<Record<string, unknown>>;
 
-/** True unless the workflow's filter is known to exclude every changed path. Another workflow may do the applying. */
-export async function startsOnPush(env: Environment, files: CommitFiles, changed: readonly string[]): Promise<boolean> {
-  const path = /\.github\/workflows\/[^@]+/.exec(env.GITHUB_WORKFLOW_REF ?? '')?.[0] ?? '';
-  const workflow = parseDocument(new TextDecoder().decode((await files.read([path])).get(path)));
-  const [paths, ignored] = ['paths', 'paths-ignore'].map((key) => {
-    const list = workflow.getIn(['on', 'push', key]);
-    return isSeq(list) ? list.items.map(String) : null;
-  });
-  if (paths) return changed.some((each) => isSelected(each, paths));
-  return !ignored || changed.some((each) => !isSelected(each, ignored));
+/** Whether the filter of this kind, if there is one, admits any of the names. */
+export function passesFilter(push: PushFilter, kind: 'paths' | 'branches', names: readonly string[]): boolean {
+  const [selected, ignored] = [push[kind], push[`${kind}-ignore`]].map((list) =>
+    list ? [list].flat().map(String) : null,
+  );
+  if (selected) return names.some((each) => isSelected(each, selected));
+  if (ignored) return names.some((each) => !isSelected(each, ignored));
+  // A workflow that filters only tags does not start for any branch.
+  return kind === 'paths' || !(push.tags || push['tags-ignore']);
 }
 
 /** The last pattern that matches decides, and one that starts with `!` excludes the path. */

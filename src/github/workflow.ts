@@ -10,7 +10,7 @@ import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
 import type { Settings } from '../settings/settings.js';
 import { describeApiError } from './api-errors.js';
-import { type ApplyOutcome, checkRunId, defaultCheckName, findApplyOutcome } from './apply-outcome.js';
+import { checkRunId, defaultCheckName, type FindApplyOutcome, readApplyOutcome } from './apply-outcome.js';
 import { CheckRun, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
 import { type Drift, type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from './drift-issue.js';
@@ -29,8 +29,7 @@ export interface Workflow {
   readonly checkRun: CheckRun | null;
   /** What the pull request showed that brought in the first of these commits. The others follow it, up to the head. */
   readonly findReview: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
-  /** Null if the commit's check runs cannot be read. */
-  readonly findApplyOutcome: (commit: string) => Promise<ApplyOutcome | null>;
+  readonly findApplyOutcome: FindApplyOutcome;
   /** Opens, updates or closes the drift issue after a drift check. */
   updateDriftIssue(report: RunReport): Promise<void>;
   /** Updates or closes the open drift issues after a repair. `check` runs a drift check, and gives null if cancelled. */
@@ -86,18 +85,26 @@ export function connectWorkflow(
     commentFailure: ({ cause }: Failure) =>
       comment(() => escapeProse(`The latest commit could not be planned. ${cause}`), false),
     findReview(commits, inventory) {
-      const query = { ...context.repo, commits, branch: branchName(context.ref), inventory };
+      const query = { ...context.repo, commits, branch: branchName(context.ref), inventory, logger, signal };
       const review = reviews.get(commits[0]) ?? findReview(github, { ...query, appId: checkRun?.appId ?? null });
       reviews.set(commits[0], review);
       return review;
     },
-    findApplyOutcome: (ref) =>
-      findApplyOutcome(github, { ...context.repo, ref }, settings).catch((error: unknown) => {
+    async findApplyOutcome(ref, { before } = {}) {
+      try {
+        const request = { ...context.repo, ref, filter: 'all', per_page: 100 } as const;
+        return readApplyOutcome(
+          await github.paginate(github.rest.checks.listForRef, request),
+          [settings.inventory],
+          before,
+        );
+      } catch (error) {
         logger.notice(
-          `Cannot tell whether the base branch has been applied. ${describeApiError(error, 'checks: write')}`,
+          `Cannot tell whether commit ${ref.slice(0, 12)} has been applied. ${describeApiError(error, 'checks: write')}`,
         );
         return null;
-      }),
+      }
+    },
     async updateDriftIssue(report) {
       if (isTrialCheck(settings, event)) return;
       await syncDriftIssue({ github, logger, ...locateDriftIssue(settings, report), drift: describeDrift(report) });

@@ -2,10 +2,11 @@
 //
 // The head and the base depend on each other. The base tells discovery which inventory to prefer in the head. The head
 // may then show that discovery chose the wrong inventory or groups in the base. The base is therefore read first, then
-// the head, and then the base is revised.
+// the head, and then the base is revised, as is every commit that is read later.
 
 import { withoutDoubtedHosts } from '../fleet/diff/doubted-hosts.js';
-import { hasEnabledCluster } from '../fleet/fleet.js';
+import { readPins } from '../fleet/discovery/pins.js';
+import { type Fleet, hasEnabledCluster } from '../fleet/fleet.js';
 import { type FindInputs, type ReadFleet, readFleet } from '../fleet/read-fleet.js';
 import type { CommitFiles, Repository } from '../git/repository.js';
 import { rememberPassword } from '../hosts/remote/redact-secrets.js';
@@ -32,6 +33,7 @@ export class FleetReader {
   readonly #earlierCommits = new Map<string, Promise<FleetAtCommit>>();
   /** Set by `readHead`, if the settings name no inventory and the one that was discovered enables fleet-role. */
   #headInventory: string | null = null;
+  #head: FleetAtCommit | null = null;
 
   constructor(
     repository: Repository,
@@ -71,7 +73,10 @@ export class FleetReader {
   readEarlierCommit(commit: string): Promise<FleetAtCommit> {
     let reading = this.#earlierCommits.get(commit);
     if (reading === undefined) {
-      reading = this.#repository.files(commit).then((files) => this.#readEarlierFiles(files));
+      reading = this.#repository
+        .files(commit)
+        .then((files) => this.#readEarlierFiles(files))
+        .then((read) => this.#revise(read));
       this.#earlierCommits.set(commit, reading);
     }
     return reading;
@@ -84,39 +89,40 @@ export class FleetReader {
     const enabledBefore = base !== null && hasEnabledCluster(base.fleet) ? baseInventory : null;
     const head = await this.read(files, baseInventory, { ...this.#settings, enabledBefore }, isEdited);
     if (this.#settings.inventory === null && hasEnabledCluster(head.fleet)) this.#headInventory = head.fleet.inventory;
+    this.#head = head;
+    if (base !== null) this.#earlierCommits.set(base.files.commit, this.#revise(base));
     return head;
   }
 
-  /** Corrects the cached reading of the base with what the head has shown. */
-  async reviseBase(commit: string, base: FleetAtCommit, head: FleetAtCommit): Promise<void> {
-    if (this.#isAboutOtherInventory(base)) this.#earlierCommits.set(commit, this.#readEarlierFiles(base.files));
+  /** Corrects the reading of an earlier commit with what the head has shown. */
+  async #revise(first: FleetAtCommit): Promise<FleetAtCommit> {
+    const head = this.#head;
+    if (head === null) return first;
+    let reading = first;
+    if (this.#isAboutOtherInventory(first)) {
+      const ofHeadInventory = await this.read(first.files, null, { ...this.#settings, inventory: this.#headInventory });
+      if (ofHeadInventory.inventory !== null) reading = ofHeadInventory;
+    }
 
-    // An edit may do no more than pin groups that discovery cannot find. Their hosts were a cluster in the base too, so
-    // they must not count as new.
-    const clusterGroups = head.fleet.clusters.filter((each) => each.hasExplicitGroups).map(({ name }) => name);
-    const baseHasNoCluster = base.fleet.clusters.every(({ problems }) => problems[0]?.code === 'no-cluster');
-    if (baseHasNoCluster && clusterGroups.length > 0) {
-      const withGroups = await this.read(base.files, head.fleet.inventory, { ...this.#settings, clusterGroups });
-      const isFound = withGroups.fleet.clusters.some(({ valid }) => valid);
-      if (isFound) this.#earlierCommits.set(commit, Promise.resolve(withGroups));
+    // The head may be the first commit to pin groups that discovery does not find. Their hosts were in the cluster
+    // before, so they must not count as new.
+    const defaultPins = head.inventory && readPins(head.inventory);
+    if (defaultPins !== null && !reading.fleet.clusters.some((each) => each.isEnabled || each.hasExplicitGroups)) {
+      const pinned = await this.read(first.files, head.fleet.inventory, { ...this.#settings, defaultPins });
+      if (hasOtherNodes(pinned.fleet, reading.fleet)) return pinned;
     }
 
     // Discovery may have guessed that a host is an agent, which the head's first pin leaves out. It was never a node.
-    const revised = await this.readEarlierCommit(commit);
-    this.#earlierCommits.set(commit, Promise.resolve({ ...revised, fleet: withoutDoubtedHosts(revised.fleet, head) }));
+    return { ...reading, fleet: withoutDoubtedHosts(reading.fleet, head) };
   }
 
   async #readEarlierFiles(files: CommitFiles): Promise<FleetAtCommit> {
-    let reading = await this.read(files, null);
+    const reading = await this.read(files, null);
     // The settings describe the head. The inventory file and its groups may have had other names in this commit.
     const isNothingFound = reading.fleet.clusters.every(({ problems }) =>
       problems.some(({ code }) => NOT_FOUND_CODES.includes(code)),
     );
-    if (isNothingFound) reading = await this.read(files, null, { ...this.#settings, ...AUTO_DISCOVERY });
-    if (!this.#isAboutOtherInventory(reading)) return reading;
-
-    const ofHeadInventory = await this.read(files, null, { ...this.#settings, inventory: this.#headInventory });
-    return ofHeadInventory.inventory === null ? reading : ofHeadInventory;
+    return isNothingFound ? this.read(files, null, { ...this.#settings, ...AUTO_DISCOVERY }) : reading;
   }
 
   /**
@@ -126,6 +132,14 @@ export class FleetReader {
   #isAboutOtherInventory({ fleet }: FleetAtCommit): boolean {
     return this.#headInventory !== null && fleet.inventory !== this.#headInventory && !hasEnabledCluster(fleet);
   }
+}
+
+/** Whether the valid clusters of one reading have a host, or a role of a host, that those of the other lack. */
+function hasOtherNodes(one: Fleet, other: Fleet): boolean {
+  const nodesOf = ({ clusters }: Fleet): readonly string[] =>
+    clusters.filter(({ valid }) => valid).flatMap(({ hosts }) => hosts.map(({ name, role }) => `${role} ${name}`));
+  const known = new Set(nodesOf(other));
+  return nodesOf(one).some((node) => !known.has(node));
 }
 
 /** Those of `paths` whose content differs between two trees, sorted. */

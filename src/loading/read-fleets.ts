@@ -47,8 +47,8 @@ export interface Fleets {
   readonly at: (commit: string) => Promise<Base>;
   /** The tip of the fleet branch as it is now, if that has superseded the head. A clone may have several. */
   readonly newerCommits: () => Promise<readonly string[]>;
-  /** The inventory and variables files that differ between the head and another commit. */
-  readonly changedFilesAt: (commit: string) => Promise<readonly string[]>;
+  /** The inventory and variables files that differ between a commit and another one, by default the head. */
+  readonly changedFilesAt: (commit: string, other?: string | null) => Promise<readonly string[]>;
 }
 
 /**
@@ -72,14 +72,14 @@ export async function readFleets(
   const { commit, unreadable, pullRequest } = await resolveBase(repository, base, requested.commit, settings.branch);
   const files = pullRequest?.testMerge ? await repository.files(pullRequest.testMerge) : requested;
   // Advice is worded as it is built, so the lack of a workflow that applies has to be known before the inventory is read.
-  if (pullRequest !== undefined && (await findMergeEffect(files, settings.inventory)) === 'none') markAsOnlyPlanning();
+  const plansMerge = pullRequest !== undefined || 'isMergeQueue' in base;
+  if (plansMerge && (await findMergeEffect(files, settings.inventory)) === 'none') markAsOnlyPlanning();
 
   // The base is read before the head, and revised after it. `FleetReader` explains why.
   let before: Base = commit === null ? { ...NO_BASE, unreadable } : await at(commit);
   let atBase = before.commit === null ? null : await reader.readEarlierCommit(before.commit);
   const atHead = await reader.readHead(files, atBase);
-  if (before.commit !== null && atBase !== null) {
-    await reader.reviseBase(before.commit, atBase, atHead);
+  if (before.commit !== null) {
     atBase = await reader.readEarlierCommit(before.commit);
     before = await at(before.commit);
   }
@@ -103,7 +103,8 @@ export async function readFleets(
     base: before,
     at,
     newerCommits: () => findNewerCommits(repository, files.commit, base, settings),
-    changedFilesAt: async (other) => listEditedFiles(await reader.readEarlierCommit(other), atHead),
+    changedFilesAt: async (one, other) =>
+      listEditedFiles(await reader.readEarlierCommit(one), other ? await reader.readEarlierCommit(other) : atHead),
     sameInventory: atBase !== null && changed.length === 0,
     changedFiles: changed,
     uncommitted: () => listUncommittedFiles(repository, reader, atHead, settings),

@@ -181,9 +181,12 @@ function describeComparison(report: RunReport): string {
   if (observed) return comparison;
   if (report.unapplied === 'unknown')
     return `${comparison} GitHub did not say whether that commit has been applied. If it has not, the merge applies it too.`;
+  const assumed = report.skippedBase
+    ? `that commit, because the later commit ${shortenCommit(report.skippedBase)} is not known to be applied`
+    : 'the base commit';
   return (
     `${comparison} This plan is offline: hosts were not contacted, ` +
-    'and are assumed to be healthy and to match the base commit.'
+    `and are assumed to be healthy and to match ${assumed}.`
   );
 }
 

@@ -38,6 +38,10 @@ export interface RunReport {
   readonly testMerge?: TestMerge | null;
   /** Set if the inventory has changed on a pull request's base branch after the plan's base. */
   readonly movedBase: MovedBase | null;
+  /** What the merge of a planned edit starts. Only a pull request has a `branch`, which is its base branch. */
+  readonly merge?: { readonly effect: MergeEffect | null; readonly branch?: string } | undefined;
+  /** The base of the edit, if an offline plan starts from an earlier commit because this one has not been applied. */
+  readonly skippedBase?: string | null;
   /** An unapplied change that this pull request's merge would retry or revert; `unknown` if GitHub did not answer. */
   readonly unapplied?: UnappliedChange | 'unknown' | null;
   /** By cluster name, for the clusters that were assessed. */
@@ -50,11 +54,18 @@ export interface RunReport {
   readonly legend?: Legend;
 }
 
+/** With `none`, the merge goes into the fleet branch, but starts no apply. */
+export type MergeEffect = 'applies' | 'none' | 'other-branch';
+
 export interface UnappliedChange {
   /** The newest commit of the base branch whose apply has not succeeded. Null if no apply has run. */
   readonly failedCommit: string | null;
   /** The clusters in which the merge retries it, each planned from the last applied commit. Empty for a revert. */
   readonly retried: readonly ClusterPlan[];
+  /** The plans of the pull request's own edit. */
+  readonly own: readonly ClusterPlan[];
+  /** The plans from later commits, which the hosts may have reached, if they do something that the report's does not. */
+  readonly alternatives: readonly ClusterPlan[];
 }
 
 /** A failed step or run. Its `cause` is one line. */

@@ -39,7 +39,9 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   const { mode } = report.plan;
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   if (!cluster.valid) return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
-  if (refusals.length > 0) return 'refused';
+  // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
+  if (refusals.length > 0)
+    return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
   if (steps.length === 0) return notes.some(isUnapplied) ? 'drifted' : 'unchanged';
   if (COMMANDS[mode].report === 'drift') return 'drifted';
   if (!executesSteps(report)) return 'planned';
@@ -51,7 +53,8 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
 function toleratesInventoryErrors(report: RunReport, { cluster }: ClusterPlan): boolean {
   if (!report.sameInventory) return false;
   if (COMMANDS[report.plan.mode].report === 'proposal') return report.isPullRequest === true;
-  return cluster.isEnabled === false;
+  // A file that cannot be parsed may be the one that enables fleet-role.
+  return cluster.isEnabled === false && !cluster.problems.some(({ code }) => code === 'bad-syntax');
 }
 
 /** Whether the run executes its steps, instead of only showing them. */

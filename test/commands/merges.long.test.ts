@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { OnGitHub } from '../docs/on-github.js';
+import { type Job, OnGitHub } from '../docs/on-github.js';
 import { adopted, MACS, unadopted } from '../docs/samples/samples.js';
-import { type ActionEvent, plainEvent, pullRequestEvent } from '../helpers/events.js';
+import { type ActionEvent, mergeGroupEvent, plainEvent, pullRequestEvent } from '../helpers/events.js';
 import { MERGE_METHODS } from '../helpers/merges.js';
-import { powerOff, reconnect } from '../model/events.js';
+import { crashLoop, powerOff, reconnect } from '../model/events.js';
 
 // A merge does what its check showed, in whatever order pull requests are merged and their jobs start. The Macs get
 // their roles from the order of hosts, so git merges two moves of one server without a conflict.
@@ -23,6 +23,8 @@ const updateWorkflow = (on: OnGitHub) =>
 function servers({ session }: OnGitHub): string[] {
   return Object.keys(session.state.machines).filter((name) => session.state.machines[name].server === 'runs');
 }
+
+const roleDiff = ({ check }: Job) => check.summary.match(/^! .*/gm);
 
 /** Merges a reviewed move of mini3 to mini4 while mini4 is asleep, and wakes mini4. */
 async function refuseMove(on: OnGitHub): Promise<void> {
@@ -189,6 +191,41 @@ describe('after the apply of a reviewed move was refused', () => {
     expect(await titleOf('again', updateWorkflow(on))).toMatch(/^Nothing to do/);
   });
 
+  test('a merge whose check is older does not retry it, but the manual run that it names does', SLOW, async () => {
+    const on = await macs();
+    await on.propose('update', updateWorkflow(on));
+    await refuseMove(on);
+    const { check } = await on.merge('update');
+    expect(check.summary).toMatch(/101 did not show this change\. The change is from commit .*mode: apply/);
+    expect(servers(on)).toEqual(AS_ADOPTED);
+    await on.manual({ mode: 'apply' });
+    expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+  });
+
+  test('a green run on an invalid commit, as earlier releases left, does not hide it', SLOW, async () => {
+    const on = await macs();
+    await refuseMove(on);
+    on.session.shell('echo "packages: [git" >>group_vars/all.yml; git commit -qam Typo');
+    (await on.push()).check.conclusion = 'success';
+    expect((await on.propose('repair', shell(on, 'git revert -n main'))).check.title).toMatch(
+      /^Merging retries.*mini4/,
+    );
+  });
+
+  test('another replacement is planned from the applied commit, with and without the hosts', SLOW, async () => {
+    const on = await macs();
+    await refuseMove(on);
+    const offline = await on.propose('other', move(on, 'mini4 mini5'));
+    const observed = await on.pullRequest('other', { inputs: { observe: 'true' } });
+    for (const job of [offline, observed]) {
+      expect(roleDiff(job)).toEqual(['! mini3  server → agent', '! mini5  agent → server']);
+      expect(job.check.summary).toContain(`compared with \`${on.sha('main^').slice(0, 12)}`);
+    }
+    expect(offline.check.summary).toMatch(/If the hosts have already got to .*demote mini4/);
+    await on.pullRequest('other');
+    expect(roleDiff(await on.merge('other'))).toEqual(roleDiff(offline));
+  });
+
   test('require-reviewed-plan: true permits the retry after a later commit, but no direct push', SLOW, async () => {
     const on = await macs();
     const inputs = { 'require-reviewed-plan': 'true' };
@@ -242,4 +279,135 @@ test('a job that starts late changes nothing if the inventory has changed since,
   on.session.commit();
   expect((await on.start(late)).check.conclusion).toBe('success');
   expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+});
+
+test('the job that supersedes another one applies both merges, although its check is older', SLOW, async () => {
+  const on = await macs();
+  await on.propose('move', move(on, 'mini3 mini4'));
+  await on.propose('comment', shell(on, 'echo "# Macs" >>group_vars/all.yml'));
+  const [first, second] = [on.mergeWithoutJob('move'), on.mergeWithoutJob('comment')];
+  expect((await on.start(first)).check.title).toContain('has superseded');
+  await on.start(second);
+  expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+});
+
+test.each(MERGE_METHODS)('a late index neither stops a reviewed %s nor admits another one', SLOW, async (method) => {
+  const on = await macs();
+  on.github.indexLag = 3;
+  for (const host of ['mini4', 'mini5']) {
+    await on.propose(host, async () => {
+      await move(on, `mini3 ${host}`)();
+      on.session.shell(`git commit -qam Move; echo text >${host}.md`);
+    });
+  }
+  const reviewed = await on.merge('mini4', method, { inputs: { 'require-reviewed-plan': 'true' } });
+  expect(reviewed.check.conclusion).toBe('success');
+  expect((await on.merge('mini5', method)).check.summary).toContain('pull request 102 did not show this change');
+  expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+});
+
+describe('a pull request whose base was never applied', () => {
+  test('repairs a typo without an adoption, and may move a server too, as on a terminal', SLOW, async () => {
+    const on = await macs();
+    on.session.shell('echo "packages: [git" >>group_vars/all.yml; git commit -qam Typo');
+    await on.push();
+    updateWorkflow(on)();
+    on.session.commit();
+    const unrelated = await on.push();
+    expect(unrelated.check.conclusion).toBe('failure');
+    const repair = shell(on, 'echo " ]" >>group_vars/all.yml');
+    const { check } = await on.propose('repair', async () => {
+      repair();
+      expect(await on.session.run('plan')).toContain('Nothing to do');
+    });
+    expect(check.title).toContain(
+      `Nothing to do: every host, role and address is as in commit ${on.sha('main~2').slice(0, 12)}`,
+    );
+
+    const title = 'Promote mini4 to server and demote mini3 to agent.';
+    const job = await on.propose('move', async () => {
+      repair();
+      expect(await move(on, 'mini3 mini4')()).toContain(title);
+      expect(await on.session.run('plan')).toContain(title);
+    });
+    expect(job.check).toMatchObject({ conclusion: 'success', title });
+    expect(roleDiff(await on.merge('move'))).toEqual(roleDiff(job));
+    expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
+  });
+
+  test('cannot turn fleet-role off on top of a failed move, until that is reverted', SLOW, async () => {
+    const on = await macs();
+    on.session.state = crashLoop(on.session.state, 'mini4', 'server');
+    await on.propose('move', move(on, 'mini3 mini4'));
+    await on.merge('move');
+    const turnOff = shell(
+      on,
+      'git show main:group_vars/all.yml | sed "s/enabled: true/enabled: false/" >group_vars/all.yml',
+    );
+    const { check } = await on.propose('off', turnOff);
+    expect(check.conclusion).toBe('failure');
+    expect(check.summary).toMatch(/would be refused.*Revert that change.*running-role/s);
+
+    await on.propose('revert', shell(on, 'git revert -n -m1 main'));
+    await on.merge('revert');
+    expect((await on.pullRequest('off')).check.title).toMatch(/^Stop managing/);
+    expect((await on.merge('off')).check.conclusion).toBe('success');
+  });
+
+  test('cannot move a server after a failed adoption, but can repair the workflow', SLOW, async () => {
+    const on = await OnGitHub.of(await unadopted());
+    await on.propose('adopt', () => on.session.run('init --no-workflow --no-observe'));
+    expect((await on.merge('adopt', 'merge', { inject: () => 'fail' })).check.conclusion).toBe('failure');
+    expect((await on.propose('update', updateWorkflow(on))).check.title).toMatch(/^Merging retries.*Start managing/);
+    expect((await on.propose('move', move(on, 'node3 node4'))).check.conclusion).toBe('failure');
+    expect((await on.merge('move')).check.conclusion).toBe('failure');
+    expect((await on.pullRequest('update')).check).toMatchObject({
+      conclusion: 'success',
+      title: expect.stringMatching(/^Refused/),
+    });
+  });
+});
+
+test('a check says so if its merge starts no apply, and shows the plan all the same', SLOW, async () => {
+  const on = await macs();
+  await on.push();
+  await on.propose('lower', move(on, 'mini3 mini4'));
+  on.session.shell('git switch -qc upper lower');
+  await move(on, 'mini2 mini5')();
+  on.session.commit();
+  const stacked = await on.run(
+    pullRequestEvent({ baseBranch: 'lower', baseSha: on.sha('lower'), headSha: on.sha() }),
+    {},
+  );
+  expect(stacked.check).toMatchObject({ conclusion: 'success', title: 'Merging into lower changes no host.' });
+  expect(roleDiff(stacked)).toEqual(['! mini2  server → agent', '! mini5  agent → server']);
+  expect(stacked.check.summary).not.toMatch(/merge to apply|unapplied/i);
+
+  const useWorkflow = (events: string) => {
+    const text = `{on: ${events}, jobs: {all: {steps: [{uses: octo/fleet-role@v1}]}}}`;
+    on.session.shell(
+      `git switch -q lower; mkdir -p .github/workflows; echo '${text}' >.github/workflows/fleet-role.yml`,
+    );
+    on.session.commit();
+  };
+  useWorkflow('{push: {paths: [hosts.yml]}}');
+  expect((await on.pullRequest('lower')).check.summary).toContain(
+    'Merge, and run the workflow (`mode: apply`). The merge alone',
+  );
+  useWorkflow('merge_group');
+  expect((await on.run(mergeGroupEvent(on.sha(), on.sha('main')), {})).check.summary).toContain('Merge, pull, and run');
+  expect(await on.session.run('plan')).toContain('Merge, pull, and run "fleet-role apply".');
+});
+
+test.each([
+  ['attic', 'cellar'],
+  ['server', 'cellar'],
+])('the first pull request shows the adoption of the groups %s and %s', SLOW, async (first, second) => {
+  const inventory = `${first}:\n  hosts:\n    node[1:3]:\n${second}:\n  hosts:\n    node[4:5]:\n`;
+  const on = await OnGitHub.of(await unadopted({ inventory }));
+  const init = `init --no-workflow --no-observe --server-groups ${first} --agent-groups ${second}`;
+  const { check } = await on.propose('adopt', () => on.session.run(init));
+  expect(check.title).toMatch(/^Start managing/);
+  expect(check.summary).not.toMatch(/base-unreadable|Add node4/i);
+  expect((await on.merge('adopt')).check.conclusion).toBe('success');
 });

@@ -445,7 +445,7 @@ test('the uncordon of a node whose promotion is committed is followed only by th
   expect(voters(session)).toEqual(['n1', 'n2', 'n4']);
 });
 
-test('a plan whose base is invalid does not say that there is nothing to do', async () => {
+test('a plan whose base is invalid starts from the last valid commit, unless that base was named', async () => {
   const session = await adopted();
   const [valid, invalid] = [
     '  vars: { fleet_role_enabled: true }',
@@ -454,7 +454,8 @@ test('a plan whose base is invalid does not say that there is nothing to do', as
   session.edit(`-${valid}\n+${invalid}\n`);
   session.commit();
   session.edit(`-${invalid}\n+${valid}\n`);
-  const screen = flat(await session.run('plan'));
+  expect(flat(await session.run('plan'))).toContain('Nothing to do: every host, role and address is as in commit');
+  const screen = flat(await session.run('plan --base-ref HEAD'));
   expect(screen).toMatch(
     /The changes are unknown because the base inventory is invalid.* "fleet-role apply --dry-run"/,
   );

@@ -96,7 +96,16 @@ export class OnGitHub {
     this.session.shell(mergeCommands(number, branch, method));
     const after = this.sha('main');
     const commits = this.session.shell(`git rev-list ${before}..${after}`).split('\n');
-    this.github.pulls.push({ number, base: 'main', head, mergeCommit: after, commits });
+    const ownCommits = this.session.shell(`git rev-list --reverse ${before}..${head}`).trim().split('\n');
+    const log = this.session.shell(`git log --format='%H %aI %s' ${head} ${after} ^${before}`);
+    const authorship = Object.fromEntries(
+      [...log.matchAll(/^(\S+) (\S+) (.*)$/gm)].map(([, oid, authoredDate, messageHeadline]) => [
+        oid,
+        { authoredDate, messageHeadline },
+      ]),
+    );
+    const merge = { mergeCommit: after, commits, mergedAt: this.github.tick() };
+    this.github.pulls.push({ number, base: 'main', head, ownCommits, authorship, ...merge });
     return pushEvent({ before, after });
   }
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
 import { command, tryCommand } from '../helpers/command.js';
-import { plainEvent } from '../helpers/events.js';
+import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';
 import { readmeWorkflows } from '../helpers/readme-workflows.js';
 import { Sshd } from '../helpers/sshd.js';
 import { TestUser } from '../helpers/test-user.js';
-import { UnreachableFleet } from '../helpers/unreachable-fleet.js';
+import { KNOWN_HOSTS, UnreachableFleet } from '../helpers/unreachable-fleet.js';
 import { type Reply, unwrapped, Workstation } from '../helpers/workstation.js';
 
 // The set-up that init does on a terminal, with the real gh and sshd, but without a cluster. A run of the access test
@@ -332,4 +332,34 @@ test('init changes nothing without the action, write access or a login, and --ye
   await rm(join(user.home, '.config/gh/hosts.yml'));
   expect(await init(PUBLIC, [['Write these', '\r']], 1)).toContain('gh auth login');
   await expectNoChange();
+});
+
+test('after a failed apply, plan and move read its check run through gh, and agree with the check', async () => {
+  const commit = async (servers: string, agents: string, isEnabled = true) => {
+    const text = `[server] ${servers} [agent] ${agents} [all:vars] fleet_role_enabled=${isEnabled} `;
+    await user.commit({
+      'hosts.ini': text.replaceAll(' ', '\n'),
+      [WORKFLOW_PATH]: readmeWorkflows()[0].replace('inventory.yml', 'hosts.ini'),
+    });
+    await user.git('push', '--quiet', 'origin', 'HEAD');
+    return user.git('rev-parse', 'HEAD');
+  };
+  const run = async (words: string) => unwrapped((await user.terminal(words.split(' '), [])).output);
+  const [before, after] = [await commit('a b c', 'd e'), await commit('a b d', 'c e')];
+  // The fetch fails, so the job contacts no host.
+  origin.git.onNext(/info/, { status: 403 });
+  await origin.run(pushEvent({ before, after }), { inputs: KNOWN_HOSTS });
+
+  await user.git('switch', '--create', 'other');
+  const moved = await run('move d e');
+  await origin.run(pullRequestEvent({ baseSha: after, headSha: await commit('a b e', 'c d') }));
+  const { title } = origin.github.checkRuns.at(-1);
+  expect(title).toMatch(/^Merging retries .*Promote e to server and demote c to agent/);
+  for (const screen of [moved, await run('plan')]) expect(screen).toContain(title);
+
+  await commit('a b d', 'c e', false);
+  const [, option] = /would be refused.* add "?(--base-ref \w+)/.exec(await run('plan'));
+  expect(await run(`plan ${option}`)).toContain('Stop managing');
+  github.onRequest = () => new Promise(() => {});
+  expect(await run('plan')).toContain('Stop managing');
 });

@@ -158,6 +158,7 @@ export class ManagedFleet {
     const before = await this.git('rev-parse', 'main');
     await this.shell(mergeCommands(number, branch, 'squash'));
     const [head, after] = [await this.git('rev-parse', branch), await this.git('rev-parse', 'main')];
+    this.github.indexLag = 1;
     this.github.pulls.push({ number, base: 'main', head, mergeCommit: after });
     return this.run(pushEvent({ before, after }), options);
   }

@@ -41,6 +41,8 @@ export async function expectMergesToMatchChecks(
     return pushEvent({ before, after });
   };
 
+  // GitHub lists no pull request for any of these merges, as in the first minute after each.
+  managed.github.indexLag = Infinity;
   expectResult(await check(), 'unchanged');
   const { sha: swapped } = await merge(8, 'swap');
   const stopped = await managed.run(await merge(9, 'unpin'), { inputs: REVIEWED });
@@ -63,4 +65,5 @@ export async function expectMergesToMatchChecks(
   expect(late.outputs['failure-reason']).toContain(`${(await tip()).slice(0, 12)} has superseded`);
   await managed.git('reset', '--hard', start);
   managed.github.pulls.length = 0;
+  managed.github.indexLag = 0;
 }

@@ -232,16 +232,22 @@ describe('a failed fetch', () => {
     expect(log.join('\n')).toMatch(/too slow.*Retrying/i);
   });
 
-  it.each([{ status: 502 }, { status: 429 }, 'reset'] as const)('is retried after %j', async (behaviour) => {
-    server.onNext(/info/, behaviour);
-    server.onNext(/\/git-upload-pack/, behaviour);
-    expect(await open().mergeBase(sha.side, sha.two)).toBe(sha.root);
-  });
+  it.each([{ status: 502 }, { status: 429 }, { status: 404 }, 'reset'] as const)(
+    'is retried after %j',
+    async (behaviour) => {
+      server.onNext(/info/, behaviour);
+      server.onNext(/\/git-upload-pack/, behaviour);
+      expect(await open().mergeBase(sha.side, sha.two)).toBe(sha.root);
+    },
+  );
 
-  it.each([403, 404])('is not retried after HTTP %i', async (status) => {
-    server.onNext(/info/, { status });
+  it.each([
+    [403, 1],
+    [404, 3],
+  ])('blames permissions for HTTP %i after attempt %i', async (status, attempts) => {
+    for (let count = 0; count < attempts; count++) server.onNext(/info/, { status });
     await expect(open().files(sha.two)).rejects.toThrow(/contents: read/);
-    expect(server.requests).toHaveLength(1);
+    expect(server.requests).toHaveLength(attempts);
   });
 
   it.each<[string, (repository: Repository) => Promise<unknown>]>([

@@ -82,6 +82,12 @@ describe.concurrent('the bundle', () => {
     context.expect(result.log).toMatch(/Cannot update the check run.*rate limit was exceeded/);
   });
 
+  test('runs no command in the post step of a job that was cancelled at its start', async (context) => {
+    const { fleet, pullRequest } = await setUp(context);
+    await fleet.run(pullRequest, { killWhen: () => true, signal: 'SIGINT' });
+    context.expect([...fleet.git.requests, ...fleet.github.requests]).toEqual([]);
+  });
+
   test('applies the branch input of another repository, on GitHub and outside it', async (context) => {
     const { fleet, base } = await setUp(context);
     const other = await fleet.git.createRepository('octo/hosts');

@@ -24,3 +24,26 @@ test.each([
   const files = commitOf(Object.fromEntries(texts.map((text, index) => [`.github/workflows/${index}.yml`, text])));
   expect(await findMergeEffect(files, 'hosts.ini')).toBe(effect);
 });
+
+const own = (push: string, step = 'uses: octo/fleet-role@v1') =>
+  `{on: {push: ${push}}, jobs: {all: {steps: [{${step}}]}}}`;
+
+test.each([
+  ['main', 'applies', 'on: [push, pull_request]'],
+  ['main', 'applies', 'on: {push: '],
+  ['main', 'applies', ''],
+  ['main', 'none', own('{paths: [other.ini]}')],
+  ['main', 'none', own('{branches: [master]}')],
+  ['main', 'none', own('{branches-ignore: ma*}')],
+  ['main', 'none', own('{tags: [v*]}')],
+  ['develop', 'other-branch', generated('public')],
+  ['develop', 'other-branch', generated('terminal')],
+  ['develop', 'other-branch', own('{branches: [main, develop]}')],
+  ['fleet/prod', 'applies', own('null', 'uses: octo/fleet-role@v1, with: {branch: fleet/prod}')],
+  ['main', 'other-branch', own('null', 'uses: octo/fleet-role@v1, with: {branch: fleet/prod}')],
+  ['fleet/prod', 'applies', own('{branches: [fleet/*]}', 'run: make apply')],
+])('the effect of a merge into %s is %s: workflow %#', async (branch, effect, text) => {
+  const workflow = '.github/workflows/hosts.yml';
+  const merge = { branch, fleetBranch: 'main', changedPaths: ['hosts.ini'], workflow };
+  expect(await findMergeEffect(commitOf({ [workflow]: text }), 'hosts.ini', merge)).toBe(effect);
+});

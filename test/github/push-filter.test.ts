@@ -1,11 +1,5 @@
 import { expect, test } from 'vitest';
-import { startsOnPush } from '../../src/github/push-filter.js';
-
-const PATH = '.github/workflows/fleet.yml';
-const ENV = { GITHUB_WORKFLOW_REF: `octo/fleet/${PATH}@refs/pull/7/merge` };
-
-const starts = (workflow: string, ...changed: string[]) =>
-  startsOnPush(ENV, { read: async () => new Map([[PATH, Buffer.from(workflow)]]) }, changed);
+import { passesFilter } from '../../src/github/push-filter.js';
 
 test.each([
   [['hosts.yml'], 'hosts.yml', true],
@@ -19,13 +13,7 @@ test.each([
   [['hosts.ya?ml'], 'hosts.yml', true],
   [['n[0-9]+.yml'], 'n12.yml', true],
   [['lab \\[1]/a\\+b'], 'lab [1]/a+b', true],
-])('the patterns %j select %s: %s', async (patterns, path, isSelected) => {
-  const list = JSON.stringify(patterns);
-  expect(await starts(`on: {push: {paths: ${list}}}`, path)).toBe(isSelected);
-  expect(await starts(`on: {push: {paths-ignore: ${list}}}`, path)).toBe(!isSelected);
+])('the patterns %j select %s: %s', (patterns, path, isSelected) => {
+  expect(passesFilter({ paths: patterns }, 'paths', [path])).toBe(isSelected);
+  expect(passesFilter({ 'paths-ignore': patterns }, 'paths', [path])).toBe(!isSelected);
 });
-
-test.each(['on: [push, pull_request]', 'on: pull_request', 'on: {push: ', ''])(
-  'the workflow %j has no filter, so any merge may be applied',
-  async (workflow) => expect(await starts(workflow, 'README.md')).toBe(true),
-);

@@ -1,12 +1,14 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { connectGitHub } from '../../src/github/client.js';
 import { findReview } from '../../src/github/reviewed-plan.js';
+import * as waitModule from '../../src/system/wait.js';
 import { GitHubServer } from '../helpers/github-server.js';
 import { RecordingLogger } from '../helpers/recording-logger.js';
 
 // Which pull request counts as the review of a commit. contract/apply-inputs.test.ts covers the plan that it recorded.
 
-const [MERGE, HEAD, OTHER] = ['a', 'b', 'c'].map((digit) => digit.repeat(40));
+const [MERGE, HEAD, OTHER, PUSHED] = ['a', 'b', 'c', 'd'].map((digit) => digit.repeat(40));
+const DIRECT = /is not the merge of a pull request/;
 const FOUND = /^Pull request 7 has no recorded plan/;
 
 describe.each([
@@ -22,6 +24,7 @@ describe.each([
     const query = { owner: 'octo', repo: 'fleet', branch: 'main', inventory: 'hosts', appId: null };
     return {
       server,
+      find: (...commits: string[]) => findReview(github, { ...query, commits }),
       reasonFor: async (commit: string) => (await findReview(github, { ...query, commits: [commit] })).reason,
     };
   }
@@ -33,6 +36,31 @@ describe.each([
       { number: 9, base: 'main', head: MERGE, mergeCommit: OTHER },
     );
     expect(await reasonFor(MERGE)).toMatch(FOUND);
+  });
+
+  test.each([
+    ['a merge commit', 'Merge', [MERGE], Infinity, 0, FOUND],
+    ['a push after a merge', 'Merge', [PUSHED], Infinity, 0, DIRECT],
+    ['a push before a squash', 'Squash', [PUSHED, MERGE], Infinity, 0, DIRECT],
+    ['a push before a rebase', HEAD, [PUSHED, OTHER, MERGE], Infinity, 0, DIRECT],
+    ['an earlier commit of a rebase', HEAD, [OTHER, MERGE], 13, 60, FOUND],
+    ['one that is never listed', HEAD, [OTHER, MERGE], Infinity, 180, /did not confirm .* pull request 7/],
+  ])('with a late index, %s is told apart', async (_, messageHeadline, commits, indexLag, seconds, reason) => {
+    const { server, find } = await setUp();
+    server.indexLag = indexLag;
+    const authorship = { [MERGE]: { messageHeadline } };
+    Object.assign(server.pulls[0], { commits: [OTHER, MERGE], ownCommits: ['first', HEAD], authorship });
+    // More pull requests than fit on a page were opened later, but merged earlier.
+    for (let number = 8; number < 120; number++)
+      server.pulls.unshift({ number, base: 'main', head: 'h', mergeCommit: 'm' });
+    let waited = 0;
+    const sleep = vi.spyOn(waitModule, 'realSleep').mockReturnValue(async (milliseconds) => {
+      waited += milliseconds / 1000;
+    });
+    onTestFinished(() => sleep.mockRestore());
+    const review = await find(...commits);
+    expect(review.reason).toMatch(reason);
+    expect([review.isDirectPush ?? false, waited]).toEqual([reason === DIRECT, seconds]);
   });
 
   test('a commit of a merged pull request is not its merge', async () => {

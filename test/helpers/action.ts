@@ -71,11 +71,11 @@ export async function runAction(options: RunActionOptions): Promise<ActionResult
       ...(await inputsOf(options)),
       ...(options.event === undefined ? {} : await eventOf(options, options.event, file('event.json'))),
     };
-    const main = await runBundle(environment, base, options);
+    const main = await runBundle('main', environment, base, options);
     if (options.post ?? options.killWhen !== undefined) {
       const state = parseCommandFile(await readFile(file('GITHUB_STATE'), 'utf8'));
       const saved = Object.fromEntries(Object.entries(state).map(([name, value]) => [`STATE_${name}`, value]));
-      const post = await runBundle({ ...environment, ...saved }, base);
+      const post = await runBundle('post', { ...environment, ...saved }, base);
       if (post.exitCode !== 0) throw new Error(`the post step failed: ${post.log}`);
     }
     return {
@@ -116,11 +116,13 @@ async function eventOf(options: RunActionOptions, event: ActionEvent, path: stri
 }
 
 async function runBundle(
+  step: 'main' | 'post',
   env: Record<string, string>,
   cwd: string,
   { killWhen, onOutput, signal = 'SIGKILL' }: RunActionOptions = {},
 ): Promise<Pick<ActionResult, 'exitCode' | 'log'>> {
-  const child = spawn(process.execPath, [join(ROOT, 'dist/index.js')], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const { runs } = parse(await readFile(join(ROOT, 'action.yml'), 'utf8'));
+  const child = spawn(process.execPath, [join(ROOT, runs[step])], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   let log = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => {

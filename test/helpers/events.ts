@@ -32,6 +32,7 @@ export function pullRequestEvent(given: {
   readonly baseSha: string;
   /** GitHub's test merge of the two. */
   readonly mergeSha?: string;
+  readonly baseBranch?: string;
   readonly number?: number;
   readonly headRepository?: string | null;
   readonly action?: string;
@@ -42,7 +43,7 @@ export function pullRequestEvent(given: {
   const pull = {
     number,
     head: { sha: headSha, repo: headRepository === null ? null : { full_name: headRepository } },
-    base: { sha: baseSha, ref: 'main', repo: { full_name: 'octo/fleet' } },
+    base: { sha: baseSha, ref: given.baseBranch ?? 'main', repo: { full_name: 'octo/fleet' } },
   };
   // GITHUB_SHA is the merge commit that GitHub creates for the run.
   return { name, payload: { action, pull_request: pull, repository }, sha: mergeSha, ref: `refs/pull/${number}/merge` };
@@ -50,7 +51,12 @@ export function pullRequestEvent(given: {
 
 export function mergeGroupEvent(headSha: string, baseSha: string): ActionEvent {
   const ref = `refs/heads/gh-readonly-queue/main/pr-7-${baseSha}`;
-  return { name: 'merge_group', payload: { merge_group: { base_sha: baseSha }, repository }, sha: headSha, ref };
+  return {
+    name: 'merge_group',
+    payload: { merge_group: { base_sha: baseSha, base_ref: 'refs/heads/main' }, repository },
+    sha: headSha,
+    ref,
+  };
 }
 
 /** An event without a specific payload, such as a manual dispatch. */

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { answerGraphql, type GraphqlRequest } from './github-graphql.js';
+import { answerGraphql, type GraphqlRequest, mergedAtOf } from './github-graphql.js';
 
 // A stand-in for the GitHub endpoints that fleet-role uses. It enforces GitHub's limits and permissions, and leaves the
 // shape of requests to Octokit's types. Its responses have only fields that REST API versions 2022-11-28 and 2026-03-10
@@ -26,6 +26,11 @@ export interface PullRequest {
   readonly mergeCommit: string | null;
   /** The commits that the merge put on the base branch, which are several after a rebase. */
   readonly commits?: readonly string[];
+  /** The commits of its own branch. By default, only `head`. */
+  readonly ownCommits?: readonly string[];
+  /** By commit. By default, no two commits are alike. */
+  readonly authorship?: Readonly<Record<string, { readonly authoredDate: string; readonly messageHeadline: string }>>;
+  readonly mergedAt?: string;
 }
 
 interface Annotation {
@@ -67,6 +72,7 @@ export interface CheckRun {
   readonly startedAt: string;
   status: string | undefined;
   conclusion: string | null;
+  completedAt?: string;
   title: string;
   summary: string;
   app: typeof ACTIONS_APP;
@@ -111,6 +117,9 @@ export class GitHubServer {
   readonly withheld = new Set<Permission>();
   /** Requests that GitHub would have rejected. */
   readonly violations: string[] = [];
+  /** GitHub indexes a merge some seconds late. So many look-ups of each of its new commits find no pull request. */
+  indexLag = 0;
+  #seconds = 0;
   #faults: { readonly method: string; readonly answer: Answer; left: number }[] = [];
   #isEnterprise = false;
   readonly #server = createServer(async (request, response) => {
@@ -129,7 +138,7 @@ export class GitHubServer {
       (token === undefined ? BAD : this.#route(method, path, method === 'GET' ? query : body, token.writes));
     response
       .writeHead(answer.status, { 'content-type': 'application/json', ...answer.headers })
-      .end(JSON.stringify(answer.body));
+      .end(JSON.stringify(await answer.body));
   });
 
   /** `isEnterprise` selects the paths of GitHub Enterprise Server. */
@@ -147,6 +156,11 @@ export class GitHubServer {
 
   get #restPrefix(): string {
     return this.#isEnterprise ? '/api/v3' : '';
+  }
+
+  /** The time of an event, which is later than that of every earlier one. */
+  tick(): string {
+    return new Date(Date.UTC(2026, 1, 1, 0, 0, ++this.#seconds)).toISOString().replace('.000', '');
   }
 
   /** The next `times` requests with this method get this response and have no effect. */
@@ -167,6 +181,7 @@ export class GitHubServer {
     for (const list of [this.requests, this.checkRuns, this.pulls, this.issues, this.comments, this.violations])
       list.length = 0;
     this.withheld.clear();
+    this.indexLag = 0;
     this.#faults = [];
   }
 
@@ -200,18 +215,25 @@ export class GitHubServer {
     if (path === '/user') return this.login.endsWith('[bot]') ? DENIED : { status: 200, body: { login: this.login } };
     const [, commit, list] = /^\/repos\/[^/]+\/[^/]+\/commits\/(\w+)\/(pulls|check-runs)$/.exec(path) ?? [];
     if (list === 'pulls') {
+      const isIndexed = this.requests.filter((each) => each.path.endsWith(path)).length > this.indexLag;
       const pulls = this.pulls
-        .filter(({ head, mergeCommit, commits = [] }) => [head, mergeCommit, ...commits].includes(commit))
-        .map(({ number, base, head, mergeCommit }) => {
-          const mergedAt = mergeCommit === null ? null : '2026-01-01T00:00:00Z';
-          return { number, merged_at: mergedAt, base: { ref: base }, head: { sha: head } };
-        });
+        .filter(
+          ({ head, mergeCommit, commits = [] }) =>
+            head === commit || (isIndexed && [mergeCommit, ...commits].includes(commit)),
+        )
+        .map((pull) => ({
+          number: pull.number,
+          merged_at: mergedAtOf(pull),
+          base: { ref: pull.base },
+          head: { sha: pull.head },
+        }));
       return this.#page(path, body, pulls);
     }
     if (list === 'check-runs') {
       const runs = this.checkRuns
         .filter(({ headSha }) => headSha === commit)
-        .map(({ id, name, app, status, conclusion, history, startedAt }) => ({
+        .map(({ id, name, app, status, conclusion, history, startedAt, completedAt = null }) => ({
+          completed_at: completedAt,
           started_at: startedAt,
           id,
           name,
@@ -302,6 +324,7 @@ export class GitHubServer {
   #update(run: CheckRun, body: CheckRunBody): void {
     const { status, conclusion, output } = body;
     run.history.push(body);
+    if (conclusion !== undefined) run.completedAt = this.tick();
     run.status = status ?? run.status;
     run.conclusion = conclusion ?? run.conclusion;
     Object.assign(run, { title: output.title, summary: output.summary });

@@ -91,23 +91,34 @@ function ignoreStatus<T>(statuses: readonly number[], fallback: T): (error: Erro
 }
 
 /** The values that the jq expression `select` finds in the response. */
-async function api<T>(
+export async function api<T>(
   server: string,
   path: string,
   flags: readonly string[] = [],
   select = '.',
   body = '',
+  signal?: AbortSignal,
 ): Promise<readonly T[]> {
-  const output = await gh(server, ['api', path, '--hostname', server, ...flags, '--jq', `${select} | @json`], body);
+  const output = await gh(
+    server,
+    ['api', path, '--hostname', server, ...flags, '--jq', `${select} | @json`],
+    body,
+    signal,
+  );
   return output.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as T]));
 }
 
-async function gh(server: string, args: readonly string[], input: string): Promise<string> {
+async function gh(
+  server: string,
+  args: readonly string[],
+  input: string,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<string> {
   // gh shares the terminal's process group, so Ctrl-C ends it too.
   const { code, stdout, stderr, timedOut } = await execute(['gh', ...args], {
     input: Buffer.from(input),
     seconds: TIMEOUT_SECONDS,
-    signal: new AbortController().signal,
+    signal,
     cwd: undefined,
     inheritsEnvironment: true,
   });

@@ -2,10 +2,10 @@
 // contacts no host: the roles change when the edit is committed and applied.
 
 import { join } from 'shlex';
-import { planOffline } from '../../commands/plan.js';
 import { createContext } from '../../commands/shared/context.js';
 import type { FrontEnd } from '../../commands/shared/invoke.js';
 import { audienceOf } from '../../commands/shared/io.js';
+import { planMerge } from '../../commands/shared/plan-merge.js';
 import { localRun } from '../../github/events.js';
 import { Confidential } from '../../loading/secrets/confidential.js';
 import { UserError } from '../../messages/errors.js';
@@ -88,7 +88,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
   const report = await planDraft(session, draft);
   const verdict = computeVerdict(report);
   const planBlocks = frontEnd.terminal?.blocksOf(report) ?? withCodeReference(buildDocument(report));
-  if (isRefusedAsAdoption(report) && settings.baseRef === null) {
+  if (isRefusedAsAdoption(report) && settings.baseRef === null && !report.skippedBase) {
     showMasked(withCodeReference(text(...ADOPT_FIRST)));
     return 1;
   }
@@ -149,7 +149,7 @@ async function planDraft({ settings, io, repository }: Workspace, draft: Draft):
   const run = localRun({ ...settings, baseRef: settings.baseRef ?? 'HEAD' });
   const edited = withWorkTree(repository, draft.after.files);
   const context = await createContext({ ...settings, inventory: draft.before.inputs.inventory }, run, io, edited);
-  return context.fleets.confidential.hide({ ...planOffline(context), isDraft: true });
+  return context.fleets.confidential.hide({ ...(await planMerge(context)), isDraft: true });
 }
 
 function isRefusedAsAdoption({ plan }: RunReport): boolean {

@@ -78,7 +78,10 @@ function openHosts({ settings, event, io, intent }: CommandContext, { timeAsleep
 
 function createAccess(context: CommandContext, hosts: Hosts, waiting: WaitOptions): FleetAccess {
   const { settings, event, io, intent, repository, fleets } = context;
-  const usesLastAppliedBase = event.base.kind === 'record' || COMMANDS[event.mode].inventory === 'present';
+  // The observed plan of a merge starts where its apply will.
+  const plansMerge = event.mergeTarget !== undefined && settings.baseRef === null;
+  const usesLastAppliedBase =
+    event.base.kind === 'record' || plansMerge || COMMANDS[event.mode].inventory === 'present';
   const history = { repository, fleets, intent, usesLastAppliedBase, ...context.commitRules };
   const access: FleetAccess = {
     clients: (onWait = io.logger.debug) => ({

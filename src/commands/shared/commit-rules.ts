@@ -22,5 +22,6 @@ export function chooseCommitRules(settings: Settings, event: RunContext, io: Io,
   const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
   if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded };
   const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
-  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest } };
+  const findApplyOutcome = io.env.GITHUB_EVENT_NAME === 'push' ? io.findApplyOutcome : undefined;
+  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, findApplyOutcome } };
 }

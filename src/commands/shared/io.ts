@@ -22,9 +22,8 @@ export interface Io extends Operator {
   readonly mask: (secret: string) => void;
   /** Called with secret files before they are created, and with temporary directories, for cleanup in the post step. */
   readonly onSecretFiles: (paths: readonly string[]) => void;
-  /** These read earlier check runs, and are absent outside a workflow of the fleet repository. */
+  /** Absent outside a workflow of the fleet repository. */
   readonly findReview?: Workflow['findReview'];
-  readonly findApplyOutcome?: Workflow['findApplyOutcome'];
   /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
   /** Shows what the work of `during` is waiting for, in a command that has no report yet. */
@@ -41,6 +40,8 @@ export interface Operator {
   readonly vaultPasswordFile?: string | undefined;
   /** The command was started from a terminal. */
   readonly isInteractive?: boolean;
+  /** Set on a terminal, and in a workflow of the fleet repository. */
+  readonly findApplyOutcome?: Workflow['findApplyOutcome'];
   /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
   readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
 }

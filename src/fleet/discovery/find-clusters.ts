@@ -16,19 +16,21 @@ import { type DiscoveredCluster, describeRoles, inGroups, missingGroup } from '.
 import { findRoleGroups } from './find-role-groups.js';
 import { isClusterName, parseRoleGroupName } from './group-names.js';
 import { pinnedClusters } from './pinned-clusters.js';
-import { readPins } from './pins.js';
+import { type Pins, readPins } from './pins.js';
 
 /** Inputs that override discovery. */
 export interface GroupInputs extends NamedGroups {
   /** The deprecated input `layout`, which `byFixedLayout` applies. Absent means `auto`. */
   readonly layout?: 'auto' | 'ordered' | 'groups';
+  /** Used if the inventory has no pins of its own. */
+  readonly defaultPins?: Pins;
 }
 
 /** An inventory's clusters: from the inputs that assign roles, or else from its pins, or else by discovery. */
 export function findClusters(inventory: Inventory, inputs: GroupInputs): readonly DiscoveredCluster[] {
   const { clusterGroups, serverGroups, agentGroups, layout = 'auto' } = inputs;
   const doInputsAssignRoles = serverGroups.length > 0 || agentGroups.length > 0 || layout !== 'auto';
-  const pins = doInputsAssignRoles ? null : readPins(inventory);
+  const pins = doInputsAssignRoles ? null : (readPins(inventory) ?? inputs.defaultPins ?? null);
   if (pins === null) return discover(inventory, inputs);
   return pinnedClusters(inventory, pins, clusterGroups, discoverWithoutPins) ?? discover(inventory, inputs);
 }

@@ -27,7 +27,7 @@ function checkReviewed(facts: Facts, host: HostFacts): Refusal | null {
   const cause = `${describeChange(host)}${reliesOnLoss ? ' as a lost machine' : ''}. ${review.reason}`;
   const refusal = { code: 'plan-differs', hosts: [host.name] } as const;
   if (review.exemptsManualRuns) {
-    const message = `${cause} To accept this plan, run ${quoteCommands(APPLY)}. Otherwise, correct the inventory or revert the merge.`;
+    const message = `${cause} To accept this plan, run ${quoteCommands(APPLY)}. Otherwise, correct the inventory or revert the merge that declared it.`;
     return { ...refusal, message, remedy: remedyOf(APPLY) };
   }
   const message = `${cause} Apply the merge of a pull request whose plan shows this change, or run once with ${optionValue('require-reviewed-plan', false)}.`;

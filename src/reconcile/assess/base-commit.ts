@@ -68,7 +68,12 @@ async function inputForStatus(declared: PlanInput, commit: string, fleets: Fleet
 }
 
 /** Compares the head with an earlier commit. */
-async function readEditSince(commit: string, declared: PlanInput, fleets: Fleets): Promise<PlanInput> {
+export async function readEditSince(
+  commit: string,
+  declared: PlanInput,
+  fleets: Fleets,
+  options: { readonly preview?: boolean } = {},
+): Promise<PlanInput> {
   const { name } = declared.desired.cluster;
   const applied = await fleets.at(commit);
   // The edit since that commit may include one that was refused, or that no plan has seen, so it is validated again.
@@ -76,7 +81,11 @@ async function readEditSince(commit: string, declared: PlanInput, fleets: Fleets
   const validated = validatedHead.clusters.find((cluster) => cluster.name === name);
   // All clusters are compared, so that a host that moves between clusters is still detected.
   const clusters = fleets.head.clusters.map((cluster) => (cluster.name === name ? (validated ?? cluster) : cluster));
-  const inputs = planInputs({ ...fleets.head, clusters }, (cluster) => (cluster === name ? applied : fleets.base));
+  const inputs = planInputs(
+    { ...fleets.head, clusters },
+    (cluster) => (cluster === name ? applied : fleets.base),
+    options,
+  );
   return selectSameCluster(declared, inputs);
 }
 

@@ -3,10 +3,12 @@
 // pull request that brought in that commit must have shown the change.
 //
 // For example, the merge of pull request 7 promotes n4, and its apply is refused because n4 is asleep. The merge of pull
-// request 8 changes no role, but its apply promotes n4. That is reviewed, because the plan of 7 showed it.
+// request 8 changes no role, but its apply promotes n4. That is reviewed, because the plan of 7 showed it. The
+// check of 8 must also have announced that retry, which it has not if it ran before 7 was merged.
 
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host, Role } from '../../fleet/fleet.js';
+import type { FindApplyOutcome } from '../../github/apply-outcome.js';
 import type { PullRequestReview } from '../../github/reviewed-plan.js';
 import { UserError } from '../../messages/errors.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
@@ -19,6 +21,13 @@ export interface ReviewRequirement {
   readonly isOnlyForMerges: boolean;
   /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
   readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
+  /** Absent in a manual run, which the operator starts in order to retry. */
+  readonly findApplyOutcome?: FindApplyOutcome | undefined;
+}
+
+interface OriginReview extends PullRequestReview {
+  /** The origin, followed by the later commits. */
+  readonly commits: readonly string[];
 }
 
 interface Search extends History, Pick<ReviewRequirement, 'findPullRequest'> {
@@ -36,7 +45,7 @@ const declaredAddress: Declaration = (cluster, host) => hostIn(cluster, host)?.c
 export async function findReviewedChanges(
   input: PlanInput,
   record: LastAppliedRecord | null,
-  { isOnlyForMerges, findPullRequest }: ReviewRequirement,
+  { isOnlyForMerges, findPullRequest, findApplyOutcome }: ReviewRequirement,
   { fleets, repository }: History,
 ): Promise<Review> {
   const { cluster, hosts } = input.desired;
@@ -48,6 +57,17 @@ export async function findReviewedChanges(
   const accepted = new Set<string>();
   const reasons = new Set<string>();
 
+  // If merges follow each other closely, the last job applies them all. That is no retry, so a job that was superseded or
+  // still running at the time of this merge does not count.
+  const hadFailed = async (commits: readonly string[]): Promise<boolean> => {
+    if (findApplyOutcome === undefined || ofHead.mergedAt === undefined) return false;
+    for (const commit of commits.filter((each) => each !== head)) {
+      const outcome = await findApplyOutcome(commit, { before: ofHead.mergedAt });
+      if (outcome !== 'none') return outcome !== 'applied';
+    }
+    return false;
+  };
+
   const check = async (host: string, change: Role | 'nobody' | 'lost', declarations: readonly Declaration[]) => {
     const comparisons = declarations.map((read) => compareWithHead(cluster, (each) => read(each, host), fleets));
     const ofOrigin = await findReviewOfEdit(comparisons, search);
@@ -56,8 +76,15 @@ export async function findReviewedChanges(
     const isShown = [review, ofHead].some((each) => each.includes(cluster.name, host, change));
     // An earlier apply has demoted or added this host, and could not reach it.
     const wasDeferred = ofOrigin === null && change === 'agent' && deferred.includes(host);
-    if (isShown || wasDeferred || (isOnlyForMerges && review.isDirectPush)) accepted.add(`${change} ${host}`);
-    else if (ofOrigin !== null) reasons.add(ofOrigin.reason);
+    const isReviewed = isShown || wasDeferred || (isOnlyForMerges && review.isDirectPush);
+    const isExpected = ofHead.includes(cluster.name, host, change) || ofHead.announces?.(cluster.name, host, change);
+    if (!isReviewed) {
+      if (ofOrigin !== null) reasons.add(ofOrigin.reason);
+    } else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin.commits))) {
+      reasons.add(
+        `${ofHead.reason} The change is from commit ${ofOrigin.commits[0]?.slice(0, 12)}, whose apply has not succeeded.`,
+      );
+    } else accepted.add(`${change} ${host}`);
   };
 
   try {
@@ -79,10 +106,7 @@ export async function findReviewedChanges(
 }
 
 /** Traces the first of the declarations that an earlier commit does not share with the head. Null if there is none. */
-async function findReviewOfEdit(
-  comparisons: readonly MatchesHead[],
-  search: Search,
-): Promise<PullRequestReview | null> {
+async function findReviewOfEdit(comparisons: readonly MatchesHead[], search: Search): Promise<OriginReview | null> {
   for (const matchesHead of comparisons) {
     for (const since of search.earlier) {
       if (await matchesHead(since)) continue;
@@ -98,12 +122,13 @@ async function findReviewOfOrigin(
   since: string,
   matchesHead: MatchesHead,
   search: Search,
-): Promise<PullRequestReview | null> {
+): Promise<OriginReview | null> {
   const commits = await findOrigin(tip, since, matchesHead, search);
   const [origin] = commits;
   if (origin === undefined) return null;
   // A plan is recorded under the path that the inventory had then.
-  const review = await search.findPullRequest(commits, (await search.fleets.at(origin)).fleet?.inventory ?? null);
+  const inventory = (await search.fleets.at(origin)).fleet?.inventory ?? null;
+  const review = { ...(await search.findPullRequest(commits, inventory)), commits };
   if (!review.isDirectPush) return review;
   // After `git pull` and a push, the former commits of the fleet branch are behind the second parent of a merge.
   const [, merged] = await search.repository.parents(origin);

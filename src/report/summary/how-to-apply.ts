@@ -6,7 +6,7 @@ import type { Cluster } from '../../fleet/fleet.js';
 import { addAgents, adviseIfServerDown } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { byFrontEnd, commandFor } from '../../messages/option-names.js';
-import { currentWorkflow } from '../../messages/workflow-form.js';
+import { isManualRun } from '../../messages/workflow-form.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -20,11 +20,13 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): string
   if (reportKind === 'drift') return `Nothing was written. To correct the drift, run ${commandFor('apply')}.`;
   const duration = describeDuration(plan);
   if (plan.refusals.length > 0) return `The other changes can be applied. ${duration}`;
+  // A notice above says that this merge applies nothing.
+  if (report.merge?.effect === 'other-branch') return duration;
 
   // fleet-role does not install k3s, and an offline plan cannot see whether a new host has it.
   const added = plan.changes.filter(({ kind }) => kind === 'added');
   if (reportKind === 'proposal' && !report.plan.observed && added.length > 0) {
-    if (canInstallFromThisBranch(plan, added)) return `${adviseInstallation(plan.cluster, added)} ${duration}`;
+    if (canInstallFromThisBranch(plan, added)) return `${adviseInstallation(report, plan.cluster, added)} ${duration}`;
     return adviseSeparatePullRequest(plan.cluster, added);
   }
 
@@ -33,14 +35,15 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): string
   if (plan.preview || (report.isDraft && prerequisite === null)) return duration;
   if (reportKind !== 'proposal') return `${NOTHING_CHANGED} ${duration}`;
   const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
-  const toApply = byFrontEnd({ action: describeAfterMerge(), cli: ' to apply, or commit and run "fleet-role apply".' });
-  return `${merge}${toApply} ${duration}`;
+  return `${merge}${describeAfterMerge(report)} ${duration}`;
 }
 
-/** What follows the word "merge" in a check run. */
-function describeAfterMerge(): string {
-  if (!currentWorkflow()?.onlyPlans) return ' to apply.';
-  return `, pull, and run ${commandFor('apply')}. The merge alone changes no host.`;
+/** What follows the word "merge". */
+function describeAfterMerge({ merge }: RunReport): string {
+  if (merge?.effect !== 'none')
+    return byFrontEnd({ action: ' to apply.', cli: ' to apply, or commit and run "fleet-role apply".' });
+  const pull = isManualRun(['fleet-role', 'apply']) ? '' : ' pull,';
+  return `,${pull} and run ${commandFor('apply')}. The merge alone changes no host.`;
 }
 
 function describeDuration({ steps }: ClusterPlan): string {
@@ -62,12 +65,12 @@ function canInstallFromThisBranch({ cluster, changes }: ClusterPlan, added: read
   return otherChanges.every(({ role }) => (role.from === 'server') === (role.to === 'server'));
 }
 
-function adviseInstallation(cluster: Cluster, added: readonly Change[]): string {
+function adviseInstallation(report: RunReport, cluster: Cluster, added: readonly Change[]): string {
   const addedNames = new Set(added.map(({ host }) => host));
   const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
   const how = `${install} ${adviseIfServerDown()}`;
   return byFrontEnd({
-    action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge()}`,
+    action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge(report)}`,
     cli: `Install k3s with the edited inventory. ${how} Then commit and run "fleet-role apply", or merge if you use the GitHub workflow.`,
   });
 }

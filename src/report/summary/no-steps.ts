@@ -4,7 +4,6 @@
 import type { Cluster, VersionChange } from '../../fleet/fleet.js';
 import { isOlderThan, parseK3sVersion } from '../../fleet/k3s-version.js';
 import { commandFor, flagOf, optionValue } from '../../messages/option-names.js';
-import { currentWorkflow } from '../../messages/workflow-form.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
@@ -103,10 +102,11 @@ function describeVersionChanges({ settings }: Cluster, changes: readonly Version
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;
 }
 
-function explainPossibleAdoption(_report: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {
+function explainPossibleAdoption({ merge }: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {
   if (!mayAdopt) return null;
+  const isAppliedLater = merge?.effect === 'none' || merge?.effect === 'other-branch';
   return (
-    `No role changes. Unless an apply has run before, the ${currentWorkflow()?.onlyPlans ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
+    `No role changes. Unless an apply has run before, the ${isAppliedLater ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
     'it installs the guards, and restarts nothing.'
   );
 }
@@ -135,7 +135,10 @@ function explainMatchingHosts(report: RunReport, plan: ClusterPlan): string | nu
 /** Without an observation of the hosts, the reason lies in the edit from the base commit to the head commit. */
 function explainByEdit(report: RunReport, plan: ClusterPlan): string {
   const { cluster, base, changes } = plan;
-  if (report.sameInventory) return describeNothingToDo(report, plan, describeSameInventory(report, plan));
+  if (report.skippedBase && changes.length === 0 && !hasUnreadableBase(plan))
+    return describeNothingToDo(report, plan, `every host, role and address is as in commit ${base?.slice(0, 12)}`);
+  if (report.sameInventory && !report.skippedBase)
+    return describeNothingToDo(report, plan, describeSameInventory(report, plan));
   if (hasUnreadableBase(plan) && (base === null || changes.length === 0)) {
     const why = base === null ? 'cannot be read' : 'is invalid, and was never applied';
     return `The changes are unknown because the base inventory ${why}. ${describeTopology(cluster)}`;
@@ -154,7 +157,7 @@ function describeSameInventory({ plan: { inventory, head } }: RunReport, { base 
 /** `why` is a clause without a full stop. */
 function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string, result = 'Nothing to do:'): string {
   // A notice above says what the merge does.
-  if (report.unapplied && report.unapplied !== 'unknown') return `This pull request adds no change of its own: ${why}.`;
+  if (report.unapplied && report.unapplied !== 'unknown') return `Otherwise there is nothing to do: ${why}.`;
   const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;
   return `${lead} ${why}. ${describeTopology(plan.cluster)}`;
 }

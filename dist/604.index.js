@@ -1,6 +1,230 @@
-export const id = 205;
-export const ids = [205];
+export const id = 604;
+export const ids = [604];
 export const modules = {
+
+/***/ 96081:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FH: () => (/* binding */ api),
+/* harmony export */   hY: () => (/* binding */ locateOrigin),
+/* harmony export */   so: () => (/* binding */ GitHubRepository)
+/* harmony export */ });
+/* harmony import */ var _hosts_ssh_failures_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80599);
+/* harmony import */ var _hosts_ssh_process_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70823);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14853);
+
+
+
+const TIMEOUT_SECONDS = 60;
+const NOT_LOGGED_IN = 4;
+class GitHubRepository {
+    server;
+    name;
+    isPrivate;
+    isInOrganization;
+    constructor(server, details) {
+        this.server = server;
+        this.name = details.full_name;
+        this.isPrivate = details.private;
+        this.isInOrganization = details.owner?.type === 'Organization';
+    }
+    static async open(checkout) {
+        const origin = locateOrigin(checkout);
+        const path = `repos/${origin.name}`;
+        const [details] = await api(origin.server, path).catch(ignoreStatus([404], []));
+        if (details?.permissions?.push)
+            return new GitHubRepository(origin.server, details);
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`Your gh login cannot write to ${origin.name}. Ask for write access, or change the account with "gh auth login".`);
+    }
+    list(path, key = '') {
+        return api(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
+    }
+    async send(method, path, body) {
+        const flags = ['--method', method, ...(body === undefined ? [] : ['--input', '-'])];
+        const [response] = await api(this.server, `repos/${this.name}/${path}`, flags, '.', JSON.stringify(body));
+        return response;
+    }
+    async setSecret(name, value, environment) {
+        const scope = environment === null ? [] : [`--env=${environment}`];
+        await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
+    }
+    async lacksAction(action) {
+        if (this.server !== 'github.com')
+            return false;
+        const [path = '', ref] = action.split('@');
+        const commit = `repos/${path.split('/', 2).join('/')}/commits/${ref}`;
+        return api(this.server, commit, [], '.sha').then(() => false, ignoreStatus([404, 409, 422], true));
+    }
+    async hasRunner(wanted) {
+        const runners = await this.list('actions/runners', 'runners').catch(ignoreStatus([403, 404], []));
+        const hasLabels = ({ labels }) => wanted.every((label) => labels.some(({ name }) => name.toLowerCase() === label.toLowerCase()));
+        return runners.some((runner) => runner.status === 'online' && hasLabels(runner));
+    }
+}
+function locateOrigin(checkout) {
+    const parts = checkout.originName()?.split('/');
+    if (parts === undefined)
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo('This clone has no remote origin on GitHub. Add one, and push to it.');
+    return { server: parts.at(-3) ?? 'github.com', name: parts.slice(-2).join('/') };
+}
+function ignoreStatus(statuses, fallback) {
+    return (error) => {
+        if (statuses.some((status) => error.message.includes(`HTTP ${status}`)))
+            return fallback;
+        throw error;
+    };
+}
+async function api(server, path, flags = [], select = '.', body = '', signal) {
+    const output = await gh(server, ['api', path, '--hostname', server, ...flags, '--jq', `${select} | @json`], body, signal);
+    return output.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+}
+async function gh(server, args, input, signal = new AbortController().signal) {
+    const { code, stdout, stderr, timedOut } = await (0,_hosts_ssh_process_js__WEBPACK_IMPORTED_MODULE_1__/* .execute */ .g)(['gh', ...args], {
+        input: Buffer.from(input),
+        seconds: TIMEOUT_SECONDS,
+        signal,
+        cwd: undefined,
+        inheritsEnvironment: true,
+    });
+    if (code === 0)
+        return stdout;
+    const logIn = server === 'github.com' ? '"gh auth login"' : `"gh auth login --hostname ${server}"`;
+    if (code === null && !timedOut)
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`The GitHub CLI gh could not be run. Install it from https://cli.github.com, and run ${logIn}.`);
+    if (code === NOT_LOGGED_IN || stderr.includes('HTTP 401'))
+        throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`gh is not logged in. Run ${logIn}.`);
+    const fix = stderr.includes('HTTP 403') ? "Check the permissions of gh's token, and run" : 'Run';
+    const cause = timedOut ? 'GitHub did not answer' : (0,_hosts_ssh_failures_js__WEBPACK_IMPORTED_MODULE_0__/* .oneLine */ .TN)(stderr).replace(/^gh: |\.$/g, '');
+    throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`"gh ${args.slice(0, 2).join(' ')}" failed: ${cause}. ${fix} this again.`);
+}
+
+
+/***/ }),
+
+/***/ 77957:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: () => (/* binding */ Checkout)
+/* harmony export */ });
+/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76760);
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95637);
+/* harmony import */ var _inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55383);
+/* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
+
+
+
+
+
+
+const REMOTE_URL = /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)(?::\d+\/|:\/?|(?<=:\/\/.*)\/)([\w.-]+\/[\w.-]+?)(?:\.git)?\/?$/;
+class Checkout {
+    root;
+    command;
+    constructor(root, command = 'init') {
+        this.command = command;
+        this.root = root;
+    }
+    git(...args) {
+        const { status, stdout } = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawnSync)('git', ['-c', 'core.fsmonitor=false', ...args], {
+            cwd: this.root,
+            encoding: 'utf8',
+            maxBuffer: Number.POSITIVE_INFINITY,
+        });
+        return status === 0 ? stdout.trim() : null;
+    }
+    get containsWorkingDirectory() {
+        return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(this.root, process.cwd()).startsWith('..');
+    }
+    gitCommand(...args) {
+        return (0,shlex__WEBPACK_IMPORTED_MODULE_3__/* .join */ .fj)(['git', ...(this.containsWorkingDirectory ? [] : ['-C', this.root]), ...args]);
+    }
+    defaultBranch() {
+        const remote = this.git('symbolic-ref', '--short', 'refs/remotes/origin/HEAD');
+        const usual = ['origin/main', 'origin/master', 'main', 'master'];
+        const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
+        return name?.replace(/^origin\//, '') ?? this.currentBranch();
+    }
+    currentBranch() {
+        return this.git('symbolic-ref', '--short', 'HEAD');
+    }
+    isIgnored(path) {
+        return this.git('check-ignore', '--', path) !== null;
+    }
+    ignoredAnsibleFiles() {
+        const patterns = ['**/ansible.cfg', '**/group_vars/**', '**/host_vars/**'].map((each) => `:(glob)${each}`);
+        const list = this.git('ls-files', '--others', '--ignored', '--exclude-standard', '-z', '--', ...patterns);
+        return list?.split('\0').filter((path) => path !== '') ?? [];
+    }
+    originName() {
+        const url = this.git('config', '--get', 'remote.origin.url') ?? '';
+        const [, host = '', name] = REMOTE_URL.exec(url) ?? [];
+        if (name === undefined)
+            return null;
+        const isGitHub = !host.includes('.') || /(?:^|\.)github\.com(?:$|-)/.test(host);
+        return isGitHub ? name : `${host}/${name}`;
+    }
+    uncommitted() {
+        const edited = this.git('diff', '--name-only', '-z', 'HEAD', '--');
+        const added = this.git('ls-files', '--others', '--exclude-standard', '-z');
+        return new Set([edited, added].flatMap((list) => list?.split('\0') ?? []));
+    }
+    stat(path) {
+        const isReachable = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path) === '.' || this.stat((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path))?.isDirectory();
+        return isReachable ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.lstatSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), { throwIfNoEntry: false }) : undefined;
+    }
+    isEditable(path) {
+        for (let parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(path); parent !== '.'; parent = (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(parent)) {
+            if (this.stat(parent)?.isDirectory() === false)
+                return false;
+        }
+        return this.stat(path)?.isFile() !== false && !this.isIgnored(path);
+    }
+    isPlainText(path) {
+        const text = this.read(path) ?? '';
+        return this.isEditable(path) && !(0,_inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_4__/* .isEncrypted */ .p)(text) && !text.includes('\uFFFD');
+    }
+    read(path) {
+        return this.stat(path)?.isFile() ? (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.readFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path), 'utf8') : null;
+    }
+    write(edits) {
+        const stale = edits.find(({ path, before }) => this.read(path) !== before);
+        if (stale !== undefined)
+            throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`${stale.path} has changed in the meantime. Nothing was written. Run ${this.command} again.`);
+        const staged = [];
+        try {
+            this.#forEach(edits, ({ path, after }, temporary) => {
+                const mode = this.stat(path)?.mode;
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(temporary), { recursive: true });
+                staged.push(temporary);
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.writeFileSync)(temporary, after, { flag: 'wx', mode });
+                if (mode !== undefined)
+                    (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.chmodSync)(temporary, mode);
+            });
+            this.#forEach(edits, ({ path }, temporary) => (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.renameSync)(temporary, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, path)));
+        }
+        finally {
+            for (const temporary of staged)
+                (0,node_fs__WEBPACK_IMPORTED_MODULE_1__.rmSync)(temporary, { force: true });
+        }
+    }
+    #forEach(edits, work) {
+        for (const edit of edits) {
+            try {
+                work(edit, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.join)(this.root, (0,node_path__WEBPACK_IMPORTED_MODULE_2__.dirname)(edit.path), `.${(0,node_path__WEBPACK_IMPORTED_MODULE_2__.basename)(edit.path)}.${process.pid}`));
+            }
+            catch (error) {
+                throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .UserError */ .yo(`Cannot write ${edit.path}: ${(0,_messages_errors_js__WEBPACK_IMPORTED_MODULE_5__/* .messageOf */ .bD)(error)}. Fix that and run ${this.command} again.`);
+            }
+        }
+    }
+}
+
+
+/***/ }),
 
 /***/ 28256:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
@@ -441,7 +665,7 @@ async function askPassword(label, fileOption) {
 
 /***/ }),
 
-/***/ 52205:
+/***/ 80604:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -517,8 +741,41 @@ function git(repository, ...args) {
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/cli/ansible-config.js
 var ansible_config = __webpack_require__(52337);
+// EXTERNAL MODULE: ./lib/git/location.js
+var git_location = __webpack_require__(9185);
+// EXTERNAL MODULE: ./lib/github/apply-outcome.js
+var apply_outcome = __webpack_require__(1450);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/cli/init/github-cli.js
+var github_cli = __webpack_require__(96081);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/checkout.js
+var checkout = __webpack_require__(77957);
+;// CONCATENATED MODULE: ./lib/cli/check-runs.js
+
+
+
+
+
+
+const LIMIT_SECONDS = 5;
+function readOutcomesWithGh(repository, logger) {
+    let deadline;
+    return async (commit, { inventory = null } = {}) => {
+        deadline ??= AbortSignal.timeout(LIMIT_SECONDS * 1000);
+        try {
+            const { server, name } = (0,github_cli/* locateOrigin */.hY)(new checkout/* Checkout */.R((0,external_node_path_.dirname)((0,git_location/* locate */.x)(repository, process.env).at)));
+            const path = `repos/${name}/commits/${commit}/check-runs?filter=all&per_page=100`;
+            const runs = await (0,github_cli/* api */.FH)(server, path, ['--paginate'], '.check_runs[]', '', deadline);
+            return (0,apply_outcome/* readApplyOutcome */.LH)(runs, [inventory, null]);
+        }
+        catch (error) {
+            logger.debug(`Cannot read the check runs of ${commit}: ${(0,errors/* messageOf */.bD)(error)}`);
+            return null;
+        }
+    };
+}
+
 // EXTERNAL MODULE: ./lib/cli/paths.js
 var paths = __webpack_require__(79866);
 // EXTERNAL MODULE: ./lib/cli/prompt.js
@@ -583,6 +840,7 @@ var ssh_settings = __webpack_require__(57200);
 
 
 
+
 const SECRET_VARIABLES = {
     token: 'FLEET_ROLE_TOKEN',
     'vault-password': 'FLEET_ROLE_VAULT_PASSWORD',
@@ -608,6 +866,8 @@ async function prepareFrontEnd(options, usesShortOption, confirm, logger) {
     let operator = { isInteractive, vaultPasswordFile: vault.file };
     if (ssh.workstation !== undefined)
         operator = { ...operator, workstation: ssh.workstation };
+    if (isInteractive)
+        operator = { ...operator, findApplyOutcome: readOutcomesWithGh(readInput('repository') || null, logger) };
     const asksToConfirm = !options.yes || (0,command_properties/* commandNamed */.v)(options.mode)?.isDestructive;
     if (isInteractive && asksToConfirm)
         operator = { ...operator, confirm };
@@ -649,7 +909,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(681)]).then(__webpack_require__.bind(__webpack_require__, 94681));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(819)]).then(__webpack_require__.bind(__webpack_require__, 92819));
             return runInit(options, context, logger);
         }
         case 'export': {
@@ -757,6 +1017,37 @@ function readDefaultPort(config) {
 }
 function describeInvalid({ source, value }, accepted) {
     return `${source} is ${JSON.stringify(value)}. Set it to ${accepted}.`;
+}
+
+
+/***/ }),
+
+/***/ 1450:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LH: () => (/* binding */ readApplyOutcome),
+/* harmony export */   LJ: () => (/* binding */ defaultCheckName),
+/* harmony export */   np: () => (/* binding */ checkRunId)
+/* harmony export */ });
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23619);
+
+function checkRunId(mode, { inventory, dryRun }) {
+    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,_hashes_js__WEBPACK_IMPORTED_MODULE_0__/* .digest */ .b)(inventory)}`;
+}
+function defaultCheckName(mode, { inventory }) {
+    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
+}
+function readApplyOutcome(runs, inventories, before) {
+    const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
+    const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
+    const conclusionsOf = (mode) => ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
+    const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
+    if ([...applies, ...driftChecks].includes('success'))
+        return 'applied';
+    if (applies.length > 0)
+        return 'unfinished';
+    return driftChecks.length > 0 ? 'drifted' : 'none';
 }
 
 

@@ -1,295 +1,73 @@
-export const id = 295;
-export const ids = [295,636];
+export const id = 159;
+export const ids = [159];
 export const modules = {
 
-/***/ 20770:
-/***/ ((module, __unused_webpack_exports, __webpack_require__) => {
-
-module.exports = __webpack_require__(20218);
-
-
-/***/ }),
-
-/***/ 20218:
-/***/ ((__unused_webpack_module, exports, __webpack_require__) => {
-
-
-
-var net = __webpack_require__(69278);
-var tls = __webpack_require__(64756);
-var http = __webpack_require__(58611);
-var https = __webpack_require__(65692);
-var events = __webpack_require__(24434);
-var assert = __webpack_require__(42613);
-var util = __webpack_require__(39023);
-
-
-exports.httpOverHttp = httpOverHttp;
-exports.httpsOverHttp = httpsOverHttp;
-exports.httpOverHttps = httpOverHttps;
-exports.httpsOverHttps = httpsOverHttps;
-
-
-function httpOverHttp(options) {
-  var agent = new TunnelingAgent(options);
-  agent.request = http.request;
-  return agent;
-}
-
-function httpsOverHttp(options) {
-  var agent = new TunnelingAgent(options);
-  agent.request = http.request;
-  agent.createSocket = createSecureSocket;
-  agent.defaultPort = 443;
-  return agent;
-}
-
-function httpOverHttps(options) {
-  var agent = new TunnelingAgent(options);
-  agent.request = https.request;
-  return agent;
-}
-
-function httpsOverHttps(options) {
-  var agent = new TunnelingAgent(options);
-  agent.request = https.request;
-  agent.createSocket = createSecureSocket;
-  agent.defaultPort = 443;
-  return agent;
-}
-
-
-function TunnelingAgent(options) {
-  var self = this;
-  self.options = options || {};
-  self.proxyOptions = self.options.proxy || {};
-  self.maxSockets = self.options.maxSockets || http.Agent.defaultMaxSockets;
-  self.requests = [];
-  self.sockets = [];
-
-  self.on('free', function onFree(socket, host, port, localAddress) {
-    var options = toOptions(host, port, localAddress);
-    for (var i = 0, len = self.requests.length; i < len; ++i) {
-      var pending = self.requests[i];
-      if (pending.host === options.host && pending.port === options.port) {
-        // Detect the request to connect same origin server,
-        // reuse the connection.
-        self.requests.splice(i, 1);
-        pending.request.onSocket(socket);
-        return;
-      }
-    }
-    socket.destroy();
-    self.removeSocket(socket);
-  });
-}
-util.inherits(TunnelingAgent, events.EventEmitter);
-
-TunnelingAgent.prototype.addRequest = function addRequest(req, host, port, localAddress) {
-  var self = this;
-  var options = mergeOptions({request: req}, self.options, toOptions(host, port, localAddress));
-
-  if (self.sockets.length >= this.maxSockets) {
-    // We are over limit so we'll add it to the queue.
-    self.requests.push(options);
-    return;
-  }
-
-  // If we are under maxSockets create a new one.
-  self.createSocket(options, function(socket) {
-    socket.on('free', onFree);
-    socket.on('close', onCloseOrRemove);
-    socket.on('agentRemove', onCloseOrRemove);
-    req.onSocket(socket);
-
-    function onFree() {
-      self.emit('free', socket, options);
-    }
-
-    function onCloseOrRemove(err) {
-      self.removeSocket(socket);
-      socket.removeListener('free', onFree);
-      socket.removeListener('close', onCloseOrRemove);
-      socket.removeListener('agentRemove', onCloseOrRemove);
-    }
-  });
-};
-
-TunnelingAgent.prototype.createSocket = function createSocket(options, cb) {
-  var self = this;
-  var placeholder = {};
-  self.sockets.push(placeholder);
-
-  var connectOptions = mergeOptions({}, self.proxyOptions, {
-    method: 'CONNECT',
-    path: options.host + ':' + options.port,
-    agent: false,
-    headers: {
-      host: options.host + ':' + options.port
-    }
-  });
-  if (options.localAddress) {
-    connectOptions.localAddress = options.localAddress;
-  }
-  if (connectOptions.proxyAuth) {
-    connectOptions.headers = connectOptions.headers || {};
-    connectOptions.headers['Proxy-Authorization'] = 'Basic ' +
-        new Buffer(connectOptions.proxyAuth).toString('base64');
-  }
-
-  debug('making CONNECT request');
-  var connectReq = self.request(connectOptions);
-  connectReq.useChunkedEncodingByDefault = false; // for v0.6
-  connectReq.once('response', onResponse); // for v0.6
-  connectReq.once('upgrade', onUpgrade);   // for v0.6
-  connectReq.once('connect', onConnect);   // for v0.7 or later
-  connectReq.once('error', onError);
-  connectReq.end();
-
-  function onResponse(res) {
-    // Very hacky. This is necessary to avoid http-parser leaks.
-    res.upgrade = true;
-  }
-
-  function onUpgrade(res, socket, head) {
-    // Hacky.
-    process.nextTick(function() {
-      onConnect(res, socket, head);
-    });
-  }
-
-  function onConnect(res, socket, head) {
-    connectReq.removeAllListeners();
-    socket.removeAllListeners();
-
-    if (res.statusCode !== 200) {
-      debug('tunneling socket could not be established, statusCode=%d',
-        res.statusCode);
-      socket.destroy();
-      var error = new Error('tunneling socket could not be established, ' +
-        'statusCode=' + res.statusCode);
-      error.code = 'ECONNRESET';
-      options.request.emit('error', error);
-      self.removeSocket(placeholder);
-      return;
-    }
-    if (head.length > 0) {
-      debug('got illegal response body from proxy');
-      socket.destroy();
-      var error = new Error('got illegal response body from proxy');
-      error.code = 'ECONNRESET';
-      options.request.emit('error', error);
-      self.removeSocket(placeholder);
-      return;
-    }
-    debug('tunneling connection has established');
-    self.sockets[self.sockets.indexOf(placeholder)] = socket;
-    return cb(socket);
-  }
-
-  function onError(cause) {
-    connectReq.removeAllListeners();
-
-    debug('tunneling socket could not be established, cause=%s\n',
-          cause.message, cause.stack);
-    var error = new Error('tunneling socket could not be established, ' +
-                          'cause=' + cause.message);
-    error.code = 'ECONNRESET';
-    options.request.emit('error', error);
-    self.removeSocket(placeholder);
-  }
-};
-
-TunnelingAgent.prototype.removeSocket = function removeSocket(socket) {
-  var pos = this.sockets.indexOf(socket)
-  if (pos === -1) {
-    return;
-  }
-  this.sockets.splice(pos, 1);
-
-  var pending = this.requests.shift();
-  if (pending) {
-    // If we have pending requests and a socket gets closed a new one
-    // needs to be created to take over in the pool for the one that closed.
-    this.createSocket(pending, function(socket) {
-      pending.request.onSocket(socket);
-    });
-  }
-};
-
-function createSecureSocket(options, cb) {
-  var self = this;
-  TunnelingAgent.prototype.createSocket.call(self, options, function(socket) {
-    var hostHeader = options.request.getHeader('host');
-    var tlsOptions = mergeOptions({}, self.options, {
-      socket: socket,
-      servername: hostHeader ? hostHeader.replace(/:.*$/, '') : options.host
-    });
-
-    // 0 is dummy port for v0.6
-    var secureSocket = tls.connect(0, tlsOptions);
-    self.sockets[self.sockets.indexOf(socket)] = secureSocket;
-    cb(secureSocket);
-  });
-}
-
-
-function toOptions(host, port, localAddress) {
-  if (typeof host === 'string') { // since v0.10
-    return {
-      host: host,
-      port: port,
-      localAddress: localAddress
-    };
-  }
-  return host; // for v0.11 or later
-}
-
-function mergeOptions(target) {
-  for (var i = 1, len = arguments.length; i < len; ++i) {
-    var overrides = arguments[i];
-    if (typeof overrides === 'object') {
-      var keys = Object.keys(overrides);
-      for (var j = 0, keyLen = keys.length; j < keyLen; ++j) {
-        var k = keys[j];
-        if (overrides[k] !== undefined) {
-          target[k] = overrides[k];
-        }
-      }
-    }
-  }
-  return target;
-}
-
-
-var debug;
-if (process.env.NODE_DEBUG && /\btunnel\b/.test(process.env.NODE_DEBUG)) {
-  debug = function() {
-    var args = Array.prototype.slice.call(arguments);
-    if (typeof args[0] === 'string') {
-      args[0] = 'TUNNEL: ' + args[0];
-    } else {
-      args.unshift('TUNNEL:');
-    }
-    console.error.apply(console, args);
-  }
-} else {
-  debug = function() {};
-}
-exports.debug = debug; // for test
-
-
-/***/ }),
-
-/***/ 56255:
+/***/ 1450:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: () => (/* binding */ CheckRun),
-/* harmony export */   _: () => (/* binding */ closeAbandonedCheckRun)
+/* harmony export */   LH: () => (/* binding */ readApplyOutcome),
+/* harmony export */   LJ: () => (/* binding */ defaultCheckName),
+/* harmony export */   np: () => (/* binding */ checkRunId)
 /* harmony export */ });
-/* harmony import */ var _api_errors_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95291);
-/* harmony import */ var _lost_runs_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73996);
+/* harmony import */ var _hashes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(23619);
+
+function checkRunId(mode, { inventory, dryRun }) {
+    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,_hashes_js__WEBPACK_IMPORTED_MODULE_0__/* .digest */ .b)(inventory)}`;
+}
+function defaultCheckName(mode, { inventory }) {
+    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
+}
+function readApplyOutcome(runs, inventories, before) {
+    const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
+    const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
+    const conclusionsOf = (mode) => ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
+    const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
+    if ([...applies, ...driftChecks].includes('success'))
+        return 'applied';
+    if (applies.length > 0)
+        return 'unfinished';
+    return driftChecks.length > 0 ? 'drifted' : 'none';
+}
+
+
+/***/ }),
+
+/***/ 20159:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+// ESM COMPAT FLAG
+__webpack_require__.r(__webpack_exports__);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  connectWorkflow: () => (/* binding */ connectWorkflow),
+  readPayload: () => (/* binding */ readPayload)
+});
+
+// EXTERNAL MODULE: ./node_modules/@actions/github/lib/github.js + 21 modules
+var lib_github = __webpack_require__(11758);
+// EXTERNAL MODULE: ./lib/git/refs.js
+var refs = __webpack_require__(78816);
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/operations/command-properties.js
+var command_properties = __webpack_require__(18297);
+// EXTERNAL MODULE: ./lib/report/commands/drift.js
+var drift = __webpack_require__(68694);
+// EXTERNAL MODULE: ./lib/report/formats/escape.js
+var formats_escape = __webpack_require__(98662);
+// EXTERNAL MODULE: ./lib/report/select-findings.js
+var select_findings = __webpack_require__(66835);
+// EXTERNAL MODULE: ./lib/github/api-errors.js
+var api_errors = __webpack_require__(95291);
+// EXTERNAL MODULE: ./lib/github/apply-outcome.js
+var apply_outcome = __webpack_require__(1450);
+// EXTERNAL MODULE: ./lib/github/lost-runs.js
+var lost_runs = __webpack_require__(73996);
+;// CONCATENATED MODULE: ./lib/github/check-run.js
 
 
 const ANNOTATIONS_PER_REQUEST = 50;
@@ -338,7 +116,7 @@ class CheckRun {
         }
     }
     #listMarkedRuns() {
-        return (0,_lost_runs_js__WEBPACK_IMPORTED_MODULE_1__/* .listMarkedRuns */ .Lc)(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
+        return (0,lost_runs/* listMarkedRuns */.Lc)(this.#github, { ...this.#target, appId: this.appId }, this.#logger);
     }
     progress(render) {
         if (this.#id === null)
@@ -399,9 +177,9 @@ class CheckRun {
             return true;
         }
         catch (error) {
-            this.#creationDenied = this.#id === null && (0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .isDenied */ .G)(error);
+            this.#creationDenied = this.#id === null && (0,api_errors/* isDenied */.GZ)(error);
             const problem = this.#id === null ? 'Cannot create the check run' : 'Cannot update the check run';
-            this.#logger.notice(`${problem}. See the job summary for the report. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .g)(error, 'checks: write')}`);
+            this.#logger.notice(`${problem}. See the job summary for the report. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);
             return false;
         }
     }
@@ -419,7 +197,7 @@ async function completeCheckRun(github, { owner, repo, id }, conclusion, output,
         await github.rest.checks.update({ owner, repo, check_run_id: id, ...body });
     }
     catch (error) {
-        logger.notice(`Cannot close check run ${id}. ${(0,_api_errors_js__WEBPACK_IMPORTED_MODULE_0__/* .describeApiError */ .g)(error, 'checks: write')}`);
+        logger.notice(`Cannot close check run ${id}. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);
     }
 }
 function toApiOutput(output, annotations = []) {
@@ -431,19 +209,13 @@ function toApiOutput(output, annotations = []) {
     };
 }
 
-
-/***/ }),
-
-/***/ 70636:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   connectGitHub: () => (/* binding */ connectGitHub)
-/* harmony export */ });
-/* harmony import */ var _actions_github__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(11758);
-/* harmony import */ var _octokit_plugin_retry__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49735);
-/* harmony import */ var _octokit_plugin_throttling__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86856);
-/* harmony import */ var _rate_limit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88435);
+// EXTERNAL MODULE: ./node_modules/@octokit/plugin-retry/dist-bundle/index.js
+var dist_bundle = __webpack_require__(49735);
+// EXTERNAL MODULE: ./node_modules/@octokit/plugin-throttling/dist-bundle/index.js
+var plugin_throttling_dist_bundle = __webpack_require__(86856);
+// EXTERNAL MODULE: ./lib/github/rate-limit.js
+var rate_limit = __webpack_require__(88435);
+;// CONCATENATED MODULE: ./lib/github/client.js
 
 
 
@@ -458,9 +230,9 @@ const GRAPHQL_STATUS = new Map([
     ['RATE_LIMITED', 429],
 ]);
 function connectGitHub(token, { baseUrl, logger, signal, throttle = true } = {}) {
-    const gate = new _rate_limit_js__WEBPACK_IMPORTED_MODULE_1__/* .RateLimitGate */ .F(logger, signal);
+    const gate = new rate_limit/* RateLimitGate */.F(logger, signal);
     const onLimit = (seconds) => gate.closeFor(seconds);
-    return (0,_actions_github__WEBPACK_IMPORTED_MODULE_0__/* .getOctokit */ .Q)(token, {
+    return (0,lib_github/* getOctokit */.Q)(token, {
         ...(baseUrl !== undefined && { baseUrl }),
         throttle: throttle ? { onRateLimit: onLimit, onSecondaryRateLimit: onLimit } : { enabled: false },
         retry: { doNotRetry: NOT_TRANSIENT },
@@ -469,7 +241,7 @@ function connectGitHub(token, { baseUrl, logger, signal, throttle = true } = {})
             Object.assign(request, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
         });
         octokit.hook.after('request', throwGraphqlError);
-    }, _octokit_plugin_throttling__WEBPACK_IMPORTED_MODULE_2__/* .throttling */ .A, (octokit) => octokit.hook.wrap('request', (request, options) => gate.send(() => request(options))), _octokit_plugin_retry__WEBPACK_IMPORTED_MODULE_3__/* .retry */ .L);
+    }, plugin_throttling_dist_bundle/* throttling */.A, (octokit) => octokit.hook.wrap('request', (request, options) => gate.send(() => request(options))), dist_bundle/* retry */.L);
 }
 function throwGraphqlError(response, request) {
     for (const { type, message } of response.data?.errors ?? []) {
@@ -479,71 +251,12 @@ function throwGraphqlError(response, request) {
     }
 }
 
-
-/***/ }),
-
-/***/ 50996:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
-
-// ESM COMPAT FLAG
-__webpack_require__.r(__webpack_exports__);
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  connectWorkflow: () => (/* binding */ connectWorkflow),
-  readPayload: () => (/* binding */ readPayload)
-});
-
-// EXTERNAL MODULE: ./node_modules/@actions/github/lib/github.js + 21 modules
-var lib_github = __webpack_require__(11758);
-// EXTERNAL MODULE: ./lib/git/refs.js
-var refs = __webpack_require__(78816);
-// EXTERNAL MODULE: ./lib/messages/manual.js
-var manual = __webpack_require__(16812);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/operations/command-properties.js
-var command_properties = __webpack_require__(18297);
-// EXTERNAL MODULE: ./lib/report/commands/drift.js
-var drift = __webpack_require__(68694);
-// EXTERNAL MODULE: ./lib/report/formats/escape.js
-var formats_escape = __webpack_require__(98662);
-// EXTERNAL MODULE: ./lib/report/select-findings.js
-var select_findings = __webpack_require__(66835);
-// EXTERNAL MODULE: ./lib/github/api-errors.js
-var api_errors = __webpack_require__(95291);
-// EXTERNAL MODULE: ./lib/github/hashes.js
-var hashes = __webpack_require__(23619);
-;// CONCATENATED MODULE: ./lib/github/apply-outcome.js
-
-function checkRunId(mode, { inventory, dryRun }) {
-    return `fleet-role ${mode}${dryRun ? ' preview' : ''} ${(0,hashes/* digest */.b)(inventory)}`;
-}
-function defaultCheckName(mode, { inventory }) {
-    return ['fleet-role', mode, inventory ?? ''].join(' ').trim();
-}
-async function findApplyOutcome(github, target, { inventory }) {
-    const runs = await github.paginate(github.rest.checks.listForRef, { ...target, filter: 'all', per_page: 100 });
-    const inputs = { inventory, dryRun: false };
-    const conclusionsOf = (mode) => runs
-        .filter(({ external_id: id, name }) => id ? id === checkRunId(mode, inputs) : name === defaultCheckName(mode, inputs))
-        .map(({ conclusion }) => conclusion);
-    const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
-    if ([...applies, ...driftChecks].includes('success'))
-        return 'applied';
-    if (applies.length > 0)
-        return 'unfinished';
-    return driftChecks.length > 0 ? 'drifted' : 'none';
-}
-
-// EXTERNAL MODULE: ./lib/github/check-run.js
-var check_run = __webpack_require__(56255);
-// EXTERNAL MODULE: ./lib/github/client.js
-var client = __webpack_require__(70636);
 // EXTERNAL MODULE: ./lib/diagnosis/views/drift.js
 var views_drift = __webpack_require__(38199);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
+// EXTERNAL MODULE: ./lib/github/hashes.js
+var hashes = __webpack_require__(23619);
 ;// CONCATENATED MODULE: ./lib/github/drift-issue.js
 
 
@@ -640,7 +353,7 @@ async function reviewDriftIssues(options, check) {
 function logFailure(logger, error) {
     const reason = error.status === 410
         ? `Issues are disabled in this repository. Enable them, or set ${(0,option_names/* optionValue */.TN)('drift-issue', false)}.`
-        : (0,api_errors/* describeApiError */.g)(error, 'issues: write');
+        : (0,api_errors/* describeApiError */.gg)(error, 'issues: write');
     logger.notice(`Cannot update the drift issue. ${reason}`);
 }
 function listOpenIssues({ github, owner, repo }) {
@@ -717,7 +430,7 @@ async function syncPlanComment(options) {
         }
     }
     catch (error) {
-        logger.warning(`Cannot comment on the pull request. ${(0,api_errors/* describeApiError */.g)(error, 'pull-requests: write')} The plan is in the job summary.`);
+        logger.warning(`Cannot comment on the pull request. ${(0,api_errors/* describeApiError */.gg)(error, 'pull-requests: write')} The plan is in the job summary.`);
     }
 }
 async function ownLogin(github) {
@@ -730,7 +443,7 @@ async function ownLogin(github) {
             return await lookup();
         }
         catch (error) {
-            if (!(0,api_errors/* isDenied */.G)(error))
+            if (!(0,api_errors/* isDenied */.GZ)(error))
                 throw error;
         }
     }
@@ -739,8 +452,8 @@ async function ownLogin(github) {
 
 // EXTERNAL MODULE: ./lib/github/publish.js + 4 modules
 var publish = __webpack_require__(55617);
-// EXTERNAL MODULE: ./lib/github/reviewed-plan.js
-var reviewed_plan = __webpack_require__(41040);
+// EXTERNAL MODULE: ./lib/github/reviewed-plan.js + 1 modules
+var reviewed_plan = __webpack_require__(82003);
 // EXTERNAL MODULE: ./lib/github/urls.js
 var urls = __webpack_require__(72401);
 ;// CONCATENATED MODULE: ./lib/github/workflow.js
@@ -769,11 +482,11 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
     const { token, checkName, repository } = settings;
     if (token === null || event.checkCommit === null)
         return null;
-    const github = (0,client.connectGitHub)(token, { logger, signal });
-    const name = checkName ?? defaultCheckName(event.mode, settings);
-    const externalId = checkRunId(event.mode, settings);
+    const github = connectGitHub(token, { logger, signal });
+    const name = checkName ?? (0,apply_outcome/* defaultCheckName */.LJ)(event.mode, settings);
+    const externalId = (0,apply_outcome/* checkRunId */.np)(event.mode, settings);
     const target = { name, headSha: event.checkCommit, externalId, detailsUrl: (0,urls/* runUrl */.Vp)(process.env) };
-    const checkRun = settings.checkRun ? new check_run/* CheckRun */.E(github, { ...lib_github/* context */._.repo, ...target }, logger, onCheckRun) : null;
+    const checkRun = settings.checkRun ? new CheckRun(github, { ...lib_github/* context */._.repo, ...target }, logger, onCheckRun) : null;
     const comment = async (render, isRelevant) => {
         const pullRequest = lib_github/* context */._.payload.pull_request?.number;
         if (!settings.comment || command_properties/* COMMANDS */.Lo[event.mode].report !== 'proposal' || pullRequest === undefined)
@@ -793,15 +506,21 @@ function connectWorkflow(settings, event, logger, signal, onCheckRun) {
         },
         commentFailure: ({ cause }) => comment(() => (0,formats_escape/* escapeProse */.fd)(`The latest commit could not be planned. ${cause}`), false),
         findReview(commits, inventory) {
-            const query = { ...lib_github/* context */._.repo, commits, branch: (0,refs/* branchName */.at)(lib_github/* context */._.ref), inventory };
+            const query = { ...lib_github/* context */._.repo, commits, branch: (0,refs/* branchName */.at)(lib_github/* context */._.ref), inventory, logger, signal };
             const review = reviews.get(commits[0]) ?? (0,reviewed_plan/* findReview */.IE)(github, { ...query, appId: checkRun?.appId ?? null });
             reviews.set(commits[0], review);
             return review;
         },
-        findApplyOutcome: (ref) => findApplyOutcome(github, { ...lib_github/* context */._.repo, ref }, settings).catch((error) => {
-            logger.notice(`Cannot tell whether the base branch has been applied. ${(0,api_errors/* describeApiError */.g)(error, 'checks: write')}`);
-            return null;
-        }),
+        async findApplyOutcome(ref, { before } = {}) {
+            try {
+                const request = { ...lib_github/* context */._.repo, ref, filter: 'all', per_page: 100 };
+                return (0,apply_outcome/* readApplyOutcome */.LH)(await github.paginate(github.rest.checks.listForRef, request), [settings.inventory], before);
+            }
+            catch (error) {
+                logger.notice(`Cannot tell whether commit ${ref.slice(0, 12)} has been applied. ${(0,api_errors/* describeApiError */.gg)(error, 'checks: write')}`);
+                return null;
+            }
+        },
         async updateDriftIssue(report) {
             if (isTrialCheck(settings, event))
                 return;

@@ -1,8 +1,8 @@
-export const id = 681;
-export const ids = [681];
+export const id = 819;
+export const ids = [819];
 export const modules = {
 
-/***/ 94681:
+/***/ 92819:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1071,8 +1071,8 @@ async function hostsToLeaveOut(project, questions) {
     return doubted;
 }
 
-// EXTERNAL MODULE: ./lib/github/merge-effect.js
-var merge_effect = __webpack_require__(18961);
+// EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
+var merge_effect = __webpack_require__(47260);
 // EXTERNAL MODULE: external "node:child_process"
 var external_node_child_process_ = __webpack_require__(31421);
 // EXTERNAL MODULE: external "node:os"
@@ -1264,97 +1264,8 @@ function draftNightly({ checkout }, { network }, names) {
     return exists || network === 'terminal' ? [] : [{ path, before: null, after: renderNightly(names) }];
 }
 
-// EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
-var failures = __webpack_require__(80599);
-// EXTERNAL MODULE: ./lib/hosts/ssh/process.js
-var ssh_process = __webpack_require__(70823);
-;// CONCATENATED MODULE: ./lib/cli/init/github-cli.js
-
-
-
-const TIMEOUT_SECONDS = 60;
-const NOT_LOGGED_IN = 4;
-class GitHubRepository {
-    server;
-    name;
-    isPrivate;
-    isInOrganization;
-    constructor(server, details) {
-        this.server = server;
-        this.name = details.full_name;
-        this.isPrivate = details.private;
-        this.isInOrganization = details.owner?.type === 'Organization';
-    }
-    static async open(checkout) {
-        const origin = locateOrigin(checkout);
-        const path = `repos/${origin.name}`;
-        const [details] = await api(origin.server, path).catch(ignoreStatus([404], []));
-        if (details?.permissions?.push)
-            return new GitHubRepository(origin.server, details);
-        throw new errors/* UserError */.yo(`Your gh login cannot write to ${origin.name}. Ask for write access, or change the account with "gh auth login".`);
-    }
-    list(path, key = '') {
-        return api(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
-    }
-    async send(method, path, body) {
-        const flags = ['--method', method, ...(body === undefined ? [] : ['--input', '-'])];
-        const [response] = await api(this.server, `repos/${this.name}/${path}`, flags, '.', JSON.stringify(body));
-        return response;
-    }
-    async setSecret(name, value, environment) {
-        const scope = environment === null ? [] : [`--env=${environment}`];
-        await gh(this.server, ['secret', 'set', name, '--repo', `${this.server}/${this.name}`, ...scope], value);
-    }
-    async lacksAction(action) {
-        if (this.server !== 'github.com')
-            return false;
-        const [path = '', ref] = action.split('@');
-        const commit = `repos/${path.split('/', 2).join('/')}/commits/${ref}`;
-        return api(this.server, commit, [], '.sha').then(() => false, ignoreStatus([404, 409, 422], true));
-    }
-    async hasRunner(wanted) {
-        const runners = await this.list('actions/runners', 'runners').catch(ignoreStatus([403, 404], []));
-        const hasLabels = ({ labels }) => wanted.every((label) => labels.some(({ name }) => name.toLowerCase() === label.toLowerCase()));
-        return runners.some((runner) => runner.status === 'online' && hasLabels(runner));
-    }
-}
-function locateOrigin(checkout) {
-    const parts = checkout.originName()?.split('/');
-    if (parts === undefined)
-        throw new errors/* UserError */.yo('This clone has no remote origin on GitHub. Add one, and push to it.');
-    return { server: parts.at(-3) ?? 'github.com', name: parts.slice(-2).join('/') };
-}
-function ignoreStatus(statuses, fallback) {
-    return (error) => {
-        if (statuses.some((status) => error.message.includes(`HTTP ${status}`)))
-            return fallback;
-        throw error;
-    };
-}
-async function api(server, path, flags = [], select = '.', body = '') {
-    const output = await gh(server, ['api', path, '--hostname', server, ...flags, '--jq', `${select} | @json`], body);
-    return output.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
-}
-async function gh(server, args, input) {
-    const { code, stdout, stderr, timedOut } = await (0,ssh_process/* execute */.g)(['gh', ...args], {
-        input: Buffer.from(input),
-        seconds: TIMEOUT_SECONDS,
-        signal: new AbortController().signal,
-        cwd: undefined,
-        inheritsEnvironment: true,
-    });
-    if (code === 0)
-        return stdout;
-    const logIn = server === 'github.com' ? '"gh auth login"' : `"gh auth login --hostname ${server}"`;
-    if (code === null && !timedOut)
-        throw new errors/* UserError */.yo(`The GitHub CLI gh could not be run. Install it from https://cli.github.com, and run ${logIn}.`);
-    if (code === NOT_LOGGED_IN || stderr.includes('HTTP 401'))
-        throw new errors/* UserError */.yo(`gh is not logged in. Run ${logIn}.`);
-    const fix = stderr.includes('HTTP 403') ? "Check the permissions of gh's token, and run" : 'Run';
-    const cause = timedOut ? 'GitHub did not answer' : (0,failures/* oneLine */.TN)(stderr).replace(/^gh: |\.$/g, '');
-    throw new errors/* UserError */.yo(`"gh ${args.slice(0, 2).join(' ')}" failed: ${cause}. ${fix} this again.`);
-}
-
+// EXTERNAL MODULE: ./lib/cli/init/github-cli.js
+var github_cli = __webpack_require__(96081);
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: external "node:net"
@@ -2185,6 +2096,8 @@ async function askFor({ prompt, source, isVariable }) {
     }
 }
 
+// EXTERNAL MODULE: ./lib/hosts/ssh/failures.js
+var failures = __webpack_require__(80599);
 ;// CONCATENATED MODULE: ./lib/cli/init/pull-request.js
 
 
@@ -2317,7 +2230,7 @@ async function removeSetUp(session, project, github) {
         throw new errors/* UserError */.yo(`This repository has several inventories, and no workflow here shows which key is that of ${project.source.path}. Nothing was changed. Check out a commit that has its workflow, and run this again.`);
     const { sshUser, network = 'terminal' } = choicesIn(workflow);
     const { logins } = await planAccess(project.fleet, io, settings.sshUser ?? sshUser ?? null);
-    const repository = github?.name ?? locateOrigin(checkout).name;
+    const repository = github?.name ?? (0,github_cli/* locateOrigin */.hY)(checkout).name;
     const tag = keyTag(names, repository);
     const store = github && (await progress.during(`Reading ${repository}`, () => new SecretStore(github, workflow, names).load()));
     const pulls = (github ? await listPullRequests(github) : []).filter(({ head }) => isInitBranch(head.ref, names));
@@ -2991,7 +2904,7 @@ async function setUpRepository(initial) {
 }
 async function openGitHub({ checkout, progress }, fallback) {
     try {
-        return await progress.during('Contacting GitHub', () => GitHubRepository.open(checkout));
+        return await progress.during('Contacting GitHub', () => github_cli/* GitHubRepository */.so.open(checkout));
     }
     catch (error) {
         if (!(error instanceof errors/* UserError */.yo))

@@ -58,11 +58,19 @@ fi
 exec runc "$@"
 `;
 
+/**
+ * On a kernel with IPv6, Docker sets a sysctl for each container's interface, but a machine has /proc/sys read-only.
+ * The directory `net` holds only the settings of the reader's own network namespace.
+ */
+const MOUNT_NETWORK_SYSCTLS =
+  'mountpoint -q /proc/sys/net || mount --bind /proc/sys/net /proc/sys/net; mount -o remount,bind,rw /proc/sys/net';
+
 const service = (flags: string): string => `[Service]
 Type=notify
 EnvironmentFile=/etc/environment
 ExecStartPre=/usr/sbin/groupadd -f docker
 ExecStartPre=/usr/sbin/usermod -aG docker fleet
+ExecStartPre=/bin/sh -c '${MOUNT_NETWORK_SYSCTLS}'
 ExecStart=/usr/bin/env dockerd --iptables=false --ip-masq=false ${flags}
 Delegate=yes
 KillMode=process

@@ -21,10 +21,12 @@ function defaultCheckName(mode, { inventory }) {
 function readApplyOutcome(runs, inventories, before) {
     const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
     const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
-    const conclusionsOf = (mode) => ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
-    const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
-    if ([...applies, ...driftChecks].includes('success'))
+    const applies = ended.filter((run) => isRunOf('apply', run));
+    const driftChecks = ended.filter((run) => isRunOf('drift', run));
+    if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success'))
         return 'applied';
+    if (applies.some(({ output }) => output.summary?.includes('plan-differs')))
+        return 'stopped';
     if (applies.length > 0)
         return 'unfinished';
     return driftChecks.length > 0 ? 'drifted' : 'none';

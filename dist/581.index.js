@@ -112,7 +112,7 @@ function notAServerError(project, { from, to, isLost }, cluster) {
         return unknownHostError(project, from, 'server', cluster);
     if (!cluster.servers.includes(to)) {
         const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
-        return new errors/* UserError */.yo(`${from} is an agent. ${describeChoices([cluster], 'server')}${isLost ? ifReplaced : ''}`);
+        return new errors/* UserError */.yo(`In the inventory, ${from} is an agent. ${describeChoices([cluster], 'server')}${isLost ? ifReplaced : ''}`);
     }
     const swapped = (0,remedy/* quoteCommands */.PH)({ kind: 'move', host: to, to: from, lost: isLost });
     const condition = isLost ? `A lost agent needs no move. Only if ${to} is the lost one` : `To replace ${to}`;

@@ -414,6 +414,7 @@ function interruptionBlocks(report, host, retry) {
 
 
 const MAX_NAMED_HOSTS = 10;
+const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because gh could not read its check run.';
 function buildTerminalReport(report, options) {
     const { clusters } = report.plan;
     if (report.status !== undefined)
@@ -423,6 +424,7 @@ function buildTerminalReport(report, options) {
     const { sections, unchanged } = (0,report_document/* buildClusterSections */.FH)(clusters, (plan) => buildSection(report, plan, options));
     const introduction = (0,block/* textBlocks */.IH)([
         ...(0,merge_notices/* listMergeNotices */.Q)(report).flat(),
+        ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
         ...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged),
     ]);
     const ending = (0,unfinished_run/* isInterrupted */.fT)(report) ? interruptionBlocks(report, options.host, options.retry) : [];
@@ -1041,10 +1043,12 @@ function defaultCheckName(mode, { inventory }) {
 function readApplyOutcome(runs, inventories, before) {
     const ended = runs.filter(({ completed_at: end }) => before === undefined || Date.parse(end ?? '') < Date.parse(before));
     const isRunOf = (mode, { external_id: id, name }) => inventories.some((inventory) => id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }));
-    const conclusionsOf = (mode) => ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
-    const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
-    if ([...applies, ...driftChecks].includes('success'))
+    const applies = ended.filter((run) => isRunOf('apply', run));
+    const driftChecks = ended.filter((run) => isRunOf('drift', run));
+    if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success'))
         return 'applied';
+    if (applies.some(({ output }) => output.summary?.includes('plan-differs')))
+        return 'stopped';
     if (applies.length > 0)
         return 'unfinished';
     return driftChecks.length > 0 ? 'drifted' : 'none';

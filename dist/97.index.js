@@ -8996,8 +8996,8 @@ var ssh_connection = __webpack_require__(25726);
 var private_key = __webpack_require__(59271);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
-// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 5 modules
-var assess = __webpack_require__(85180);
+// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
+var assess = __webpack_require__(15409);
 // EXTERNAL MODULE: ./lib/reconcile/lost-hosts/replacements.js
 var replacements = __webpack_require__(79796);
 // EXTERNAL MODULE: ./lib/state/desired.js
@@ -10425,8 +10425,8 @@ function toFailure(failure, advice) {
 
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan_plan = __webpack_require__(41729);
-// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 5 modules
-var assess = __webpack_require__(85180);
+// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
+var assess = __webpack_require__(15409);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
 var advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
@@ -14383,12 +14383,18 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
 var merge_effect = __webpack_require__(47260);
+// EXTERNAL MODULE: ./lib/github/reviewed-plan.js + 1 modules
+var reviewed_plan = __webpack_require__(82003);
 // EXTERNAL MODULE: ./lib/loading/fleet-reader.js + 1 modules
 var fleet_reader = __webpack_require__(14548);
 // EXTERNAL MODULE: ./lib/plan/apply-and-upgrade.js + 1 modules
 var apply_and_upgrade = __webpack_require__(38205);
+// EXTERNAL MODULE: ./lib/plan/outline/goals.js
+var goals = __webpack_require__(76250);
 // EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(32894);
+// EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
+var origin = __webpack_require__(81693);
 // EXTERNAL MODULE: ./lib/plan/inputs/plan-inputs.js + 2 modules
 var plan_inputs = __webpack_require__(32009);
 ;// CONCATENATED MODULE: ./lib/commands/shared/applied-commit.js
@@ -14401,22 +14407,25 @@ async function findLastApplies({ repository, fleets, io }, tip) {
         return null;
     const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
     const unfinished = [];
+    const stopped = [];
     let withoutCheck = 0;
     for (const commit of commits.slice(0, MAX_COMMITS)) {
         const outcome = await io.findApplyOutcome(commit, { inventory: fleets.head.inventory });
         if (outcome === null)
             return 'unknown';
         if (outcome === 'applied' && (await isApplicable(fleets, commit)))
-            return { applied: commit, unfinished };
-        if (outcome === 'unfinished')
+            return { applied: commit, unfinished, stopped };
+        if (outcome === 'unfinished' || outcome === 'stopped')
             unfinished.push(commit);
+        if (outcome === 'stopped')
+            stopped.push(commit);
         withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
         if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK)
             break;
     }
     const oldest = unfinished.at(-1);
     const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
-    return parent === undefined ? null : { applied: parent, unfinished };
+    return parent === undefined ? null : { applied: parent, unfinished, stopped };
 }
 async function isApplicable({ at, head }, commit) {
     const { fleet } = await at(commit);
@@ -14442,6 +14451,9 @@ async function findLastValid({ repository, fleets }, cluster, tip) {
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 ;// CONCATENATED MODULE: ./lib/commands/shared/plan-merge.js
+
+
+
 
 
 
@@ -14487,7 +14499,7 @@ async function rebase(context, input, commit) {
     const start = await findLastValid(context, cluster, commit);
     return start === fleets.base.commit ? input : (0,base_commit/* readEditSince */.Fg)(start, input, fleets, { preview: true });
 }
-async function planSinceApplied(context, own, { applied, unfinished }) {
+async function planSinceApplied(context, own, { applied, unfinished, stopped }) {
     const { fleets } = context;
     const isBaseApplied = (await fleets.changedFilesAt(applied, fleets.base.commit)).length === 0;
     const sinceApplied = isBaseApplied ? own : await planFrom(context, applied);
@@ -14507,7 +14519,20 @@ async function planSinceApplied(context, own, { applied, unfinished }) {
     const retried = plans.filter((plan) => hasOtherWork(plan, own));
     if (retried.length === 0 && alternatives.length === 0)
         return { plans, unapplied: null };
-    return { plans, unapplied: { failedCommit: unfinished[0] ?? null, own, retried, alternatives } };
+    const base = fleets.base.commit ?? applied;
+    const matchesBase = async (commit) => haveSameWork(await planFrom(context, commit), own);
+    const sinceOrigin = await (0,origin/* findOrigin */.U)(base, applied, matchesBase, context);
+    const wasStopped = sinceOrigin.some((commit) => stopped.includes(commit));
+    const unapplied = {
+        origin: sinceOrigin[0] ?? base,
+        wasTried: sinceOrigin.some((commit) => unfinished.includes(commit)),
+        awaitsReview: wasStopped && !(0,reviewed_plan/* countsAsReview */.z7)(own) && retried.some(({ purpose }) => purpose.some(goals/* changesRoles */.pZ)),
+        isBaseValid: own.every((plan) => plan.base === base),
+    };
+    return { plans, unapplied: { ...unapplied, own, retried, alternatives } };
+}
+function haveSameWork(plans, others) {
+    return !plans.some((plan) => hasOtherWork(plan, others)) && !others.some((plan) => hasOtherWork(plan, plans));
 }
 function hasOtherWork(plan, others) {
     const known = new Set(others.flatMap(listWork));
@@ -26050,6 +26075,7 @@ class RateLimitGate {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  z7: () => (/* binding */ countsAsReview),
   IE: () => (/* binding */ findReview),
   BJ: () => (/* binding */ recordPlan),
   tj: () => (/* binding */ unreviewed)
@@ -26148,9 +26174,9 @@ async function readPullRequest(github, { owner, repo }, number, fields) {
 
 const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w,]*) -->$/;
 function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
-    const { own = clusters, alternatives = [] } = (unapplied !== 'unknown' && unapplied) || {};
-    const isReview = own.some((plan) => !plan.cluster.valid || listRoleChanges(plan).length > 0);
-    const shown = [...clusters, ...alternatives].flatMap(listRoleChanges);
+    const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
+    const isReview = countsAsReview(own);
+    const shown = awaitsReview ? [] : [...clusters, ...alternatives].flatMap(listRoleChanges);
     const digests = [
         ...shown.map((change) => (isReview ? (0,hashes/* digest */.b)(...change) : (0,hashes/* digest */.b)(...change, 'retry'))),
         ...clusters
@@ -26158,6 +26184,9 @@ function recordPlan({ plan: { inventory, clusters }, unapplied }, pullRequest) {
             .flatMap(({ cluster }) => (cluster.lostHosts ?? []).map((host) => (0,hashes/* digest */.b)(cluster.name, host, 'lost'))),
     ];
     return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${(0,hashes/* digest */.b)(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
+}
+function countsAsReview(own) {
+    return own.some((plan) => !plan.cluster.valid || listRoleChanges(plan).length > 0);
 }
 function hasKnownChanges({ base, steps }) {
     return base !== null || steps.length > 0;
@@ -40020,7 +40049,7 @@ function checkCgroups(scope, probes) {
 
 /***/ }),
 
-/***/ 85180:
+/***/ 15409:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -40129,34 +40158,8 @@ async function relateHead(repository, head, commit) {
 
 // EXTERNAL MODULE: ./lib/reconcile/assess/base-commit.js
 var base_commit = __webpack_require__(32894);
-;// CONCATENATED MODULE: ./lib/reconcile/assess/origin.js
-
-function compareWithHead(cluster, read, fleets) {
-    return async (commit) => {
-        const { fleet } = await fleets.at(commit);
-        const before = (0,plan_inputs/* findClusterAtBase */.KC)(fleet, cluster, fleets.head);
-        if (fleet === null || before?.readable === false)
-            return null;
-        return before !== null && read(before) === read(cluster);
-    };
-}
-async function findOrigin(tip, since, matchesHead, { repository }) {
-    const commits = await repository.firstParents(tip, since);
-    const matches = async (index) => {
-        const commit = commits[index];
-        return commit !== undefined && ((await matchesHead(commit)) ?? matches(index + 1));
-    };
-    let [matching, differing] = [0, commits.length];
-    for (let stride = 1; differing - matching > 1; stride *= 2) {
-        const index = Math.min(matching + stride, Math.floor((matching + differing) / 2));
-        if (await matches(index))
-            matching = index;
-        else
-            differing = index;
-    }
-    return commits.slice(0, differing).toReversed();
-}
-
+// EXTERNAL MODULE: ./lib/reconcile/assess/origin.js
+var assess_origin = __webpack_require__(81693);
 ;// CONCATENATED MODULE: ./lib/reconcile/assess/review.js
 
 
@@ -40184,7 +40187,7 @@ async function findReviewedChanges(input, record, { isOnlyForMerges, findPullReq
         return false;
     };
     const check = async (host, change, declarations) => {
-        const comparisons = declarations.map((read) => compareWithHead(cluster, (each) => read(each, host), fleets));
+        const comparisons = declarations.map((read) => (0,assess_origin/* compareWithHead */.i)(cluster, (each) => read(each, host), fleets));
         const ofOrigin = await findReviewOfEdit(comparisons, search);
         const review = ofOrigin ?? ofHead;
         const isShown = [review, ofHead].some((each) => each.includes(cluster.name, host, change));
@@ -40232,7 +40235,7 @@ async function findReviewOfEdit(comparisons, search) {
     return null;
 }
 async function findReviewOfOrigin(tip, since, matchesHead, search) {
-    const commits = await findOrigin(tip, since, matchesHead, search);
+    const commits = await (0,assess_origin/* findOrigin */.U)(tip, since, matchesHead, search);
     const [origin] = commits;
     if (origin === undefined)
         return null;
@@ -40455,6 +40458,44 @@ function selectSameCluster(declared, inputs) {
 }
 function withUnreadableNote(input, message) {
     return { ...input, notes: [...input.notes, { code: 'base-unreadable', message, hosts: [] }] };
+}
+
+
+/***/ }),
+
+/***/ 81693:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   U: () => (/* binding */ findOrigin),
+/* harmony export */   i: () => (/* binding */ compareWithHead)
+/* harmony export */ });
+/* harmony import */ var _plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32009);
+
+function compareWithHead(cluster, read, fleets) {
+    return async (commit) => {
+        const { fleet } = await fleets.at(commit);
+        const before = (0,_plan_inputs_plan_inputs_js__WEBPACK_IMPORTED_MODULE_0__/* .findClusterAtBase */ .KC)(fleet, cluster, fleets.head);
+        if (fleet === null || before?.readable === false)
+            return null;
+        return before !== null && read(before) === read(cluster);
+    };
+}
+async function findOrigin(tip, since, matchesHead, { repository }) {
+    const commits = await repository.firstParents(tip, since);
+    const matches = async (index) => {
+        const commit = commits[index];
+        return commit !== undefined && ((await matchesHead(commit)) ?? matches(index + 1));
+    };
+    let [matching, differing] = [0, commits.length];
+    for (let stride = 1; differing - matching > 1; stride *= 2) {
+        const index = Math.min(matching + stride, Math.floor((matching + differing) / 2));
+        if (await matches(index))
+            matching = index;
+        else
+            differing = index;
+    }
+    return commits.slice(0, differing).toReversed();
 }
 
 
@@ -42179,8 +42220,8 @@ function checkOlderData({ host: { name } }, uses, { leftovers }) {
     });
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 5 modules
-var assess = __webpack_require__(85180);
+// EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
+var assess = __webpack_require__(15409);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/certificate-names.js + 1 modules
 var certificate_names = __webpack_require__(94110);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/reachability.js
@@ -43608,7 +43649,8 @@ function describeHowToApply(report, plan) {
     const duration = describeDuration(plan);
     if (plan.refusals.length > 0)
         return `The other changes can be applied. ${duration}`;
-    if (report.merge?.effect === 'other-branch')
+    const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
+    if (report.merge?.effect === 'other-branch' || awaitsReview)
         return duration;
     const added = plan.changes.filter(({ kind }) => kind === 'added');
     if (reportKind === 'proposal' && !report.plan.observed && added.length > 0) {
@@ -44561,7 +44603,8 @@ function describeMainCluster(report) {
     const [notice] = (0,merge_notices/* listMergeNotices */.Q)(report);
     if (notice !== undefined && refused === undefined)
         return notice[0];
-    const result = (0,summary_summary/* describeResult */.dy)(report, chosen);
+    const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
+    const result = `${isInherited ? 'Already on the base branch: ' : ''}${(0,summary_summary/* describeResult */.dy)(report, chosen)}`;
     if (changed.length <= 1)
         return result;
     return `${chosen.cluster.name}: ${result} The report covers ${(0,text_sentences/* count */.U9)(changed.length - 1, 'more cluster')}.`;
@@ -45831,10 +45874,9 @@ function describeMovedBase({ movedBase }) {
 function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
     if (!unapplied || unapplied === 'unknown')
         return null;
-    const { retried, alternatives, failedCommit } = unapplied;
-    const cause = failedCommit === null
-        ? 'No run on GitHub has applied the latest inventory of the base branch.'
-        : `The apply of commit ${failedCommit.slice(0, 12)} has not succeeded.`;
+    const { retried, alternatives, origin, wasTried, awaitsReview, isBaseValid } = unapplied;
+    const state = wasTried ? 'whose apply has not succeeded' : 'whose apply has not started on GitHub';
+    const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
     if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
         const again = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({
             action: 'Then run this check again.',
@@ -45842,7 +45884,13 @@ function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
         });
         return [
             'The apply of this merge would be refused, because it includes an unapplied change.',
-            `${cause} Revert that change, or finish it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}. ${again}`,
+            `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
+        ];
+    }
+    if (awaitsReview) {
+        return [
+            `Merging does not apply a change that awaits review: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S).join(' ')}`,
+            `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)} after the merge. Otherwise, revert that commit.`,
         ];
     }
     const otherwise = alternatives
@@ -45855,14 +45903,24 @@ function describeUnapplied({ unapplied, skippedBase, plan: { clusters }, }) {
             `${cause}${otherwise}`,
         ];
     }
+    const [headline, ...advice] = describeRetry(unapplied);
+    return [headline, `${[cause, ...advice].join(' ')}${otherwise}`];
+}
+function describeRetry({ own, retried, isBaseValid }) {
+    const purpose = retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S).join(' ');
     const upgrades = retried.some(({ parts }) => parts !== undefined);
-    const exception = upgrades
-        ? ' An upgrade that has failed on a node is not retried: follow the report of that apply.'
-        : '';
-    return [
-        `Merging ${upgrades ? 'may retry' : 'retries'} an unapplied change: ${retried.map(_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S).join(' ')}`,
-        `${cause}${exception} To apply that change by itself, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}. If it is no longer wanted, revert it before you merge this edit.${otherwise}`,
-    ];
+    const advice = upgrades
+        ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
+        : [];
+    if (own.some(({ steps }) => steps.length > 0))
+        return [`Merging applies this edit together with an unapplied change: ${purpose}`, ...advice];
+    if (isBaseValid)
+        advice.push(`To apply it by itself, run ${applyWithoutEdit()}.`);
+    advice.push(`If it is no longer wanted, revert that commit ${isBaseValid ? 'first' : 'on this branch'}.`);
+    return [`Merging ${upgrades ? 'may retry' : 'retries'} an unapplied change: ${purpose}`, ...advice];
+}
+function applyWithoutEdit() {
+    return `${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ)}${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({ action: '', cli: ' on the fleet branch, without this edit' })}`;
 }
 
 

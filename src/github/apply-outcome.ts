@@ -7,9 +7,10 @@ import { digest } from './hashes.js';
 
 /**
  * - `unfinished`: each apply has failed, was refused or cancelled, or is still running.
+ * - `stopped`: the same, and one of them was refused for lack of a reviewed plan.
  * - `drifted`: there was no apply, and a drift check has found something, which may be an unapplied commit.
  */
-export type ApplyOutcome = 'applied' | 'unfinished' | 'drifted' | 'none';
+export type ApplyOutcome = 'applied' | 'unfinished' | 'stopped' | 'drifted' | 'none';
 
 type FleetInputs = Pick<Settings, 'inventory' | 'dryRun'>;
 
@@ -32,6 +33,7 @@ export interface ListedCheckRun {
   readonly name: string;
   readonly conclusion: string | null;
   readonly completed_at: string | null;
+  readonly output: { readonly summary: string | null };
 }
 
 interface OutcomeQuery {
@@ -58,11 +60,11 @@ export function readApplyOutcome(
       // Earlier releases set no ID.
       id ? id === checkRunId(mode, { inventory, dryRun: false }) : name === defaultCheckName(mode, { inventory }),
     );
-  const conclusionsOf = (mode: Mode): readonly (string | null)[] =>
-    ended.filter((run) => isRunOf(mode, run)).map(({ conclusion }) => conclusion);
-  const [applies, driftChecks] = [conclusionsOf('apply'), conclusionsOf('drift')];
+  const applies = ended.filter((run) => isRunOf('apply', run));
+  const driftChecks = ended.filter((run) => isRunOf('drift', run));
   // The commit may have been applied from a terminal. A drift check fails as long as a commit is unapplied.
-  if ([...applies, ...driftChecks].includes('success')) return 'applied';
+  if ([...applies, ...driftChecks].some(({ conclusion }) => conclusion === 'success')) return 'applied';
+  if (applies.some(({ output }) => output.summary?.includes('plan-differs'))) return 'stopped';
   if (applies.length > 0) return 'unfinished';
   return driftChecks.length > 0 ? 'drifted' : 'none';
 }

@@ -18,11 +18,9 @@ const RECORD = /^<!-- fleet-role plan v1 pull=(\d+) inventory=(\w+) changes=([\w
 
 /** The record of the role and membership changes that a pull request's plan shows. */
 export function recordPlan({ plan: { inventory, clusters }, unapplied }: RunReport, pullRequest: number): string {
-  const { own = clusters, alternatives = [] } = (unapplied !== 'unknown' && unapplied) || {};
-  // A pull request without a role change of its own may be a bot's, which nobody reads. It announces that an earlier
-  // change is retried, but cannot be the review of that change.
-  const isReview = own.some((plan) => !plan.cluster.valid || listRoleChanges(plan).length > 0);
-  const shown = [...clusters, ...alternatives].flatMap(listRoleChanges);
+  const { own = clusters, alternatives = [], awaitsReview = false } = (unapplied !== 'unknown' && unapplied) || {};
+  const isReview = countsAsReview(own);
+  const shown = awaitsReview ? [] : [...clusters, ...alternatives].flatMap(listRoleChanges);
   const digests = [
     ...shown.map((change) => (isReview ? digest(...change) : digest(...change, 'retry'))),
     ...clusters
@@ -30,6 +28,14 @@ export function recordPlan({ plan: { inventory, clusters }, unapplied }: RunRepo
       .flatMap(({ cluster }) => (cluster.lostHosts ?? []).map((host) => digest(cluster.name, host, 'lost'))),
   ];
   return `<!-- fleet-role plan v1 pull=${pullRequest} inventory=${digest(inventory)} changes=${[...new Set(digests)].join(',')} -->`;
+}
+
+/**
+ * A pull request without a role change of its own may be a bot's, which nobody reads. It announces that an earlier
+ * change is retried, but cannot be the review of that change.
+ */
+export function countsAsReview(own: readonly ClusterPlan[]): boolean {
+  return own.some((plan) => !plan.cluster.valid || listRoleChanges(plan).length > 0);
 }
 
 /** Without a readable base, every host counts as added, and the report says that the changes are unknown. */

@@ -62,7 +62,9 @@ function describeMainCluster(report: RunReport): string {
   if (chosen === undefined) return 'No cluster was found.';
   const [notice] = listMergeNotices(report);
   if (notice !== undefined && refused === undefined) return notice[0];
-  const result = describeResult(report, chosen);
+  // Such a check is green, although its title is an error.
+  const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
+  const result = `${isInherited ? 'Already on the base branch: ' : ''}${describeResult(report, chosen)}`;
   if (changed.length <= 1) return result;
   return `${chosen.cluster.name}: ${result} The report covers ${count(changed.length - 1, 'more cluster')}.`;
 }

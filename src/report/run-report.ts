@@ -58,8 +58,14 @@ export interface RunReport {
 export type MergeEffect = 'applies' | 'none' | 'other-branch';
 
 export interface UnappliedChange {
-  /** The newest commit of the base branch whose apply has not succeeded. Null if no apply has run. */
-  readonly failedCommit: string | null;
+  /** The commit that declared it. If there are several changes, this is the origin of the newest. */
+  readonly origin: string;
+  /** An apply on GitHub has begun since that commit. */
+  readonly wasTried: boolean;
+  /** Such an apply lacked a reviewed plan, and so will that of this merge. */
+  readonly awaitsReview: boolean;
+  /** If it is not, the change cannot be applied without this edit. */
+  readonly isBaseValid: boolean;
   /** The clusters in which the merge retries it, each planned from the last applied commit. Empty for a revert. */
   readonly retried: readonly ClusterPlan[];
   /** The plans of the pull request's own edit. */

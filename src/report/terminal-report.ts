@@ -58,6 +58,8 @@ interface FindingBlocks {
 /** If a prompt concerns every host and there are more than this, it counts them instead of naming them. */
 const MAX_NAMED_HOSTS = 10;
 
+const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because gh could not read its check run.';
+
 /** Builds the report of a run that has ended, or the plan that precedes a run. */
 export function buildTerminalReport(report: RunReport, options: TerminalReportOptions): readonly Block[] {
   const { clusters } = report.plan;
@@ -66,6 +68,7 @@ export function buildTerminalReport(report: RunReport, options: TerminalReportOp
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
   const introduction = textBlocks([
     ...listMergeNotices(report).flat(),
+    ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
     ...describeUnchangedClusters(report, unchanged),
   ]);
   const ending = isInterrupted(report) ? interruptionBlocks(report, options.host, options.retry) : [];

@@ -107,6 +107,7 @@ class Sequence {
       changes.filter((change) => !shown.includes(change)),
       story,
     ).toEqual([]);
+    if (isCurrent && last.check.title.startsWith('Merging does not apply')) expect(changes, story).toEqual([]);
     if (check.summary.includes('plan-differs')) {
       expect(steps, story).toBe(0);
       // Stopping every merge would satisfy the rule too. A current, green check is stopped only for an earlier change.

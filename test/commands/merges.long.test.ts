@@ -111,7 +111,9 @@ describe('a merge whose role changes no pull request showed', () => {
     expect(check.summary).toMatch(/pull request 102 did not show this change\. To accept this plan, .*apply/);
     expect(check.summary).toContain('! mini2  server → agent');
 
-    await on.propose('update', updateWorkflow(on));
+    const update = await on.propose('update', updateWorkflow(on));
+    expect(update.check.title).toMatch(/^Merging does not apply a change that awaits review.*demote mini2/);
+    expect(update.check.summary).not.toContain('Merge to apply');
     expect((await on.merge('update')).check.title).toBe(check.title);
     on.session.shell('echo "}" >>inventory.yml; git commit -qam Typo');
     await on.propose('correct', shell(on, 'git revert -n main'));
@@ -197,25 +199,37 @@ describe('after the apply of a reviewed move was refused', () => {
     await refuseMove(on);
     const { check } = await on.merge('update');
     expect(check.summary).toMatch(/101 did not show this change\. The change is from commit .*mode: apply/);
+    expect((await on.propose('next', updateWorkflow(on))).check.title).toMatch(/^Merging does not apply/);
+    await on.merge('next');
     expect(servers(on)).toEqual(AS_ADOPTED);
     await on.manual({ mode: 'apply' });
     expect(servers(on)).toEqual(['mini1', 'mini2', 'mini4']);
   });
 
-  test('a green run on an invalid commit, as earlier releases left, does not hide it', SLOW, async () => {
+  test('the repair of a later typo names the commit of the move, whose revert drops it', SLOW, async () => {
     const on = await macs();
     await refuseMove(on);
     on.session.shell('echo "packages: [git" >>group_vars/all.yml; git commit -qam Typo');
+    // Earlier releases left a green run on such a commit.
     (await on.push()).check.conclusion = 'success';
-    expect((await on.propose('repair', shell(on, 'git revert -n main'))).check.title).toMatch(
-      /^Merging retries.*mini4/,
-    );
+    expect((await on.propose('update', updateWorkflow(on))).check.title).toMatch(/^Already on the base branch: /);
+    await on.merge('update');
+    const { check } = await on.propose('repair', shell(on, 'git revert -n main^'));
+    expect(check.title).toMatch(/^Merging retries.*mini4/);
+    expect(check.summary).not.toContain('mode: apply');
+    const [, origin] = /is from commit `(\w+)`.*revert that commit on this branch/.exec(check.summary);
+    on.session.shell(`git switch -q repair; git revert --no-edit -m1 ${origin}; git switch -q main`);
+    await on.pullRequest('repair');
+    expect((await on.merge('repair')).check.conclusion).toBe('success');
+    expect(servers(on)).toEqual(AS_ADOPTED);
   });
 
   test('another replacement is planned from the applied commit, with and without the hosts', SLOW, async () => {
     const on = await macs();
     await refuseMove(on);
     const offline = await on.propose('other', move(on, 'mini4 mini5'));
+    expect(offline.check.title).toMatch(/^Merging applies this edit together with an unapplied change: Promote mini5/);
+    expect(offline.check.summary).not.toContain('mode: apply');
     const observed = await on.pullRequest('other', { inputs: { observe: 'true' } });
     for (const job of [offline, observed]) {
       expect(roleDiff(job)).toEqual(['! mini3  server → agent', '! mini5  agent → server']);
@@ -346,7 +360,7 @@ describe('a pull request whose base was never applied', () => {
     );
     const { check } = await on.propose('off', turnOff);
     expect(check.conclusion).toBe('failure');
-    expect(check.summary).toMatch(/would be refused.*Revert that change.*running-role/s);
+    expect(check.summary).toMatch(/would be refused.*Revert that commit.*running-role/s);
 
     await on.propose('revert', shell(on, 'git revert -n -m1 main'));
     await on.merge('revert');
@@ -363,7 +377,7 @@ describe('a pull request whose base was never applied', () => {
     expect((await on.merge('move')).check.conclusion).toBe('failure');
     expect((await on.pullRequest('update')).check).toMatchObject({
       conclusion: 'success',
-      title: expect.stringMatching(/^Refused/),
+      title: expect.stringMatching(/^Already on the base branch: Refused/),
     });
   });
 });

@@ -354,12 +354,12 @@ test('after a failed apply, plan and move read its check run through gh, and agr
   const moved = await run('move d e');
   await origin.run(pullRequestEvent({ baseSha: after, headSha: await commit('a b e', 'c d') }));
   const { title } = origin.github.checkRuns.at(-1);
-  expect(title).toMatch(/^Merging retries .*Promote e to server and demote c to agent/);
+  expect(title).toMatch(/^Merging applies .*Promote e to server and demote c to agent/);
   for (const screen of [moved, await run('plan')]) expect(screen).toContain(title);
 
   await commit('a b d', 'c e', false);
   const [, option] = /would be refused.* add "?(--base-ref \w+)/.exec(await run('plan'));
   expect(await run(`plan ${option}`)).toContain('Stop managing');
   github.onRequest = () => new Promise(() => {});
-  expect(await run('plan')).toContain('Stop managing');
+  expect(await run('plan')).toMatch(/gh could not read.*Stop managing/s);
 });

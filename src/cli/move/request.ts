@@ -91,7 +91,9 @@ function notAServerError(project: Project, { from, to, isLost }: Request, cluste
   if (hostIn(cluster, from) === undefined) return unknownHostError(project, from, 'server', cluster);
   if (!cluster.servers.includes(to)) {
     const ifReplaced = ` If a server has already replaced ${from}, move that server to ${to} instead, without --lost.`;
-    return new UserError(`${from} is an agent. ${describeChoices([cluster], 'server')}${isLost ? ifReplaced : ''}`);
+    return new UserError(
+      `In the inventory, ${from} is an agent. ${describeChoices([cluster], 'server')}${isLost ? ifReplaced : ''}`,
+    );
   }
   const swapped = quoteCommands({ kind: 'move', host: to, to: from, lost: isLost });
   const condition = isLost ? `A lost agent needs no move. Only if ${to} is the lost one` : `To replace ${to}`;

@@ -17,6 +17,8 @@ export interface LastApplies {
   readonly applied: string;
   /** The later commits whose apply has not succeeded, newest first. */
   readonly unfinished: readonly string[];
+  /** Those of them that were refused for lack of a reviewed plan. */
+  readonly stopped: readonly string[];
 }
 
 /** Null if no check run tells, and `unknown` if GitHub does not answer. */
@@ -27,19 +29,21 @@ export async function findLastApplies(
   if (io.findApplyOutcome === undefined) return null;
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
   const unfinished: string[] = [];
+  const stopped: string[] = [];
   let withoutCheck = 0;
   for (const commit of commits.slice(0, MAX_COMMITS)) {
     const outcome = await io.findApplyOutcome(commit, { inventory: fleets.head.inventory });
     if (outcome === null) return 'unknown';
-    if (outcome === 'applied' && (await isApplicable(fleets, commit))) return { applied: commit, unfinished };
-    if (outcome === 'unfinished') unfinished.push(commit);
+    if (outcome === 'applied' && (await isApplicable(fleets, commit))) return { applied: commit, unfinished, stopped };
+    if (outcome === 'unfinished' || outcome === 'stopped') unfinished.push(commit);
+    if (outcome === 'stopped') stopped.push(commit);
     withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
     if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK) break;
   }
   // No run on GitHub has succeeded, so the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);
   const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
-  return parent === undefined ? null : { applied: parent, unfinished };
+  return parent === undefined ? null : { applied: parent, unfinished, stopped };
 }
 
 /** A syntax error can hide `fleet_role_enabled`. A run on such a commit may be green although it has applied nothing. */

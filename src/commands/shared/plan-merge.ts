@@ -6,11 +6,14 @@
 // show how far a failed apply has got, so the report also names what the merge does if the move was made after all.
 
 import { findMergeEffect } from '../../github/merge-effect.js';
+import { countsAsReview } from '../../github/reviewed-plan.js';
 import { changedFiles } from '../../loading/fleet-reader.js';
 import { planApplyAndUpgrade } from '../../plan/apply-and-upgrade.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
+import { changesRoles } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { readEditSince } from '../../reconcile/assess/base-commit.js';
+import { findOrigin } from '../../reconcile/assess/origin.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
 import { findLastApplies, findLastValid, type LastApplies, MAX_COMMITS_READ } from './applied-commit.js';
 import { type CommandContext, createReport } from './context.js';
@@ -72,7 +75,7 @@ async function rebase(context: CommandContext, input: PlanInput, commit: string)
 async function planSinceApplied(
   context: CommandContext,
   own: readonly ClusterPlan[],
-  { applied, unfinished }: LastApplies,
+  { applied, unfinished, stopped }: LastApplies,
 ): Promise<{ readonly plans: readonly ClusterPlan[]; readonly unapplied: UnappliedChange | null }> {
   const { fleets } = context;
   // Most commits change no inventory file, and start no apply. The plan then keeps the base that scripts expect.
@@ -94,7 +97,22 @@ async function planSinceApplied(
 
   const retried = plans.filter((plan) => hasOtherWork(plan, own));
   if (retried.length === 0 && alternatives.length === 0) return { plans, unapplied: null };
-  return { plans, unapplied: { failedCommit: unfinished[0] ?? null, own, retried, alternatives } };
+
+  const base = fleets.base.commit ?? applied;
+  const matchesBase = async (commit: string): Promise<boolean> => haveSameWork(await planFrom(context, commit), own);
+  const sinceOrigin = await findOrigin(base, applied, matchesBase, context);
+  const wasStopped = sinceOrigin.some((commit) => stopped.includes(commit));
+  const unapplied = {
+    origin: sinceOrigin[0] ?? base,
+    wasTried: sinceOrigin.some((commit) => unfinished.includes(commit)),
+    awaitsReview: wasStopped && !countsAsReview(own) && retried.some(({ purpose }) => purpose.some(changesRoles)),
+    isBaseValid: own.every((plan) => plan.base === base),
+  };
+  return { plans, unapplied: { ...unapplied, own, retried, alternatives } };
+}
+
+function haveSameWork(plans: readonly ClusterPlan[], others: readonly ClusterPlan[]): boolean {
+  return !plans.some((plan) => hasOtherWork(plan, others)) && !others.some((plan) => hasOtherWork(plan, plans));
 }
 
 function hasOtherWork(plan: ClusterPlan, others: readonly ClusterPlan[]): boolean {

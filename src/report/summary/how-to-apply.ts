@@ -21,7 +21,8 @@ export function describeHowToApply(report: RunReport, plan: ClusterPlan): string
   const duration = describeDuration(plan);
   if (plan.refusals.length > 0) return `The other changes can be applied. ${duration}`;
   // A notice above says that this merge applies nothing.
-  if (report.merge?.effect === 'other-branch') return duration;
+  const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
+  if (report.merge?.effect === 'other-branch' || awaitsReview) return duration;
 
   // fleet-role does not install k3s, and an offline plan cannot see whether a new host has it.
   const added = plan.changes.filter(({ kind }) => kind === 'added');

@@ -4,7 +4,7 @@
 import { byFrontEnd, optionValue } from '../../messages/option-names.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { formatList } from '../../text/lists.js';
-import type { RunReport } from '../run-report.js';
+import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
 import { describePurpose } from './purpose.js';
 
@@ -38,11 +38,9 @@ function describeUnapplied({
   plan: { clusters },
 }: RunReport): readonly [string, string] | null {
   if (!unapplied || unapplied === 'unknown') return null;
-  const { retried, alternatives, failedCommit } = unapplied;
-  const cause =
-    failedCommit === null
-      ? 'No run on GitHub has applied the latest inventory of the base branch.'
-      : `The apply of commit ${failedCommit.slice(0, 12)} has not succeeded.`;
+  const { retried, alternatives, origin, wasTried, awaitsReview, isBaseValid } = unapplied;
+  const state = wasTried ? 'whose apply has not succeeded' : 'whose apply has not started on GitHub';
+  const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
   if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
     // An apply from a terminal leaves no check run, so a later plan would be refused again.
     const again = byFrontEnd({
@@ -51,7 +49,13 @@ function describeUnapplied({
     });
     return [
       'The apply of this merge would be refused, because it includes an unapplied change.',
-      `${cause} Revert that change, or finish it with ${quoteCommands(APPLY)}. ${again}`,
+      `${cause} Revert that commit${isBaseValid ? `, or run ${applyWithoutEdit()}` : ''}. ${again}`,
+    ];
+  }
+  if (awaitsReview) {
+    return [
+      `Merging does not apply a change that awaits review: ${retried.map(describePurpose).join(' ')}`,
+      `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)} after the merge. Otherwise, revert that commit.`,
     ];
   }
   const otherwise = alternatives
@@ -67,13 +71,25 @@ function describeUnapplied({
       `${cause}${otherwise}`,
     ];
   }
+  const [headline, ...advice] = describeRetry(unapplied);
+  return [headline, `${[cause, ...advice].join(' ')}${otherwise}`];
+}
+
+function describeRetry({ own, retried, isBaseValid }: UnappliedChange): readonly [string, ...string[]] {
+  const purpose = retried.map(describePurpose).join(' ');
   // The check runs do not show whether an upgrade was refused before it began, or has failed on a node.
   const upgrades = retried.some(({ parts }) => parts !== undefined);
-  const exception = upgrades
-    ? ' An upgrade that has failed on a node is not retried: follow the report of that apply.'
-    : '';
-  return [
-    `Merging ${upgrades ? 'may retry' : 'retries'} an unapplied change: ${retried.map(describePurpose).join(' ')}`,
-    `${cause}${exception} To apply that change by itself, run ${quoteCommands(APPLY)}. If it is no longer wanted, revert it before you merge this edit.${otherwise}`,
-  ];
+  const advice = upgrades
+    ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
+    : [];
+  // The edit may replace the earlier change, which then must be neither applied nor reverted.
+  if (own.some(({ steps }) => steps.length > 0))
+    return [`Merging applies this edit together with an unapplied change: ${purpose}`, ...advice];
+  if (isBaseValid) advice.push(`To apply it by itself, run ${applyWithoutEdit()}.`);
+  advice.push(`If it is no longer wanted, revert that commit ${isBaseValid ? 'first' : 'on this branch'}.`);
+  return [`Merging ${upgrades ? 'may retry' : 'retries'} an unapplied change: ${purpose}`, ...advice];
+}
+
+function applyWithoutEdit(): string {
+  return `${quoteCommands(APPLY)}${byFrontEnd({ action: '', cli: ' on the fleet branch, without this edit' })}`;
 }

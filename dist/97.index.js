@@ -14505,7 +14505,10 @@ async function planSinceApplied(context, own, { applied, unfinished, stopped }) 
     const sinceApplied = isBaseApplied ? own : await planFrom(context, applied);
     const plans = own.map((plan, index) => {
         const other = sinceApplied[index];
-        return other?.base && !other.preview ? other : plan;
+        if (!other?.base || other.preview)
+            return plan;
+        const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
+        return onlyChangesVersion && haveSameWork([plan], [other]) ? plan : other;
     });
     const candidates = [...own];
     for (const commit of unfinished.slice(0, MAX_COMMITS_READ))

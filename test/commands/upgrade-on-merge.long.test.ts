@@ -116,7 +116,10 @@ describe.each([
 
     expect(summaryOf(await on.propose('other', editSomethingElse))).toContain('failed on a node is not retried');
     expect((await on.merge('other')).check.conclusion).toBe('failure');
-    expect((await on.propose('revert', () => declare(NEW, OLD))).check.conclusion).toBe('success');
+    expect((await on.propose('revert', () => declare(NEW, OLD))).check).toMatchObject({
+      conclusion: 'success',
+      title: expect.stringContaining('an apply downgrades no node'),
+    });
     const reverted = await on.merge('revert');
     expect([installed(), starts()]).toEqual(afterFailure);
 

@@ -65,7 +65,9 @@ export async function expectWayBackFromCrash(subject: UpgradingFleet, crashing: 
     expect.soft([conclusion, title]).toEqual(['failure', expect.stringContaining(fleet.calls(crashed))]);
 
     const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
-    expectResult(unrelated.run, 'unchanged');
+    // The plan starts from the last applied commit, so it has the upgrade.
+    expectResult(unrelated.run, 'planned');
+    expect.soft(managed.lastCheckRun.summary).toContain('failed on a node is not retried');
     expectNoStep(await merge(subject, unrelated));
 
     const revert = await managed.propose(() => subject.declare(readDeclaredAgain(advice)));

@@ -84,7 +84,10 @@ async function planSinceApplied(
   // A preview is of a cluster that no merge applies.
   const plans = own.map((plan, index) => {
     const other = sinceApplied[index];
-    return other?.base && !other.preview ? other : plan;
+    if (!other?.base || other.preview) return plan;
+    // After a failed upgrade, some nodes have the new release. Only the revert's own plan says that they keep it.
+    const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
+    return onlyChangesVersion && haveSameWork([plan], [other]) ? plan : other;
   });
 
   const candidates = [...own];

@@ -14468,8 +14468,8 @@ async function planMerge(context) {
     const startsApply = (event.mergeTarget !== undefined || !fleets.sameInventory) && merge?.effect === 'applies';
     const last = base !== null && startsApply ? await findLastApplies(context, base) : null;
     const { plans, unapplied } = last === null || last === 'unknown' ? { plans: own, unapplied: last } : await planSinceApplied(context, own, last);
-    const isRebased = plans.some((plan) => plan.base !== null && plan.base !== base);
-    return { ...(0,shared_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: isRebased ? base : null };
+    const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
+    return { ...(0,shared_context/* createReport */.LU)(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
 async function readMerge({ repository, fleets, settings, event, io, }) {
     const target = event.mergeTarget;
@@ -14487,11 +14487,11 @@ async function readMerge({ repository, fleets, settings, event, io, }) {
 async function planFrom(context, commit) {
     const plans = [];
     for (const input of context.inputs) {
-        plans.push((0,apply_and_upgrade/* planApplyAndUpgrade */.L)(commit === null ? input : await rebase(context, input, commit), context.intent));
+        plans.push((0,apply_and_upgrade/* planApplyAndUpgrade */.L)(commit === null ? input : await withValidBase(context, input, commit), context.intent));
     }
     return plans;
 }
-async function rebase(context, input, commit) {
+async function withValidBase(context, input, commit) {
     const { fleets } = context;
     const { cluster } = input.desired;
     if (!cluster.readable || (!cluster.valid && fleets.sameInventory))

@@ -31,7 +31,7 @@ export function recordPlan({ plan: { inventory, clusters }, unapplied }: RunRepo
 }
 
 /**
- * A pull request without a role change of its own may be a bot's, which nobody reads. It announces that an earlier
+ * A pull request without a role change of its own may be merged unattended, by a bot. It announces that an earlier
  * change is retried, but cannot be the review of that change.
  */
 export function countsAsReview(own: readonly ClusterPlan[]): boolean {

@@ -30,8 +30,8 @@ export async function planMerge(context: CommandContext): Promise<RunReport> {
   const last = base !== null && startsApply ? await findLastApplies(context, base) : null;
   const { plans, unapplied } =
     last === null || last === 'unknown' ? { plans: own, unapplied: last } : await planSinceApplied(context, own, last);
-  const isRebased = plans.some((plan) => plan.base !== null && plan.base !== base);
-  return { ...createReport(context, plans), isFinished: true, merge, unapplied, skippedBase: isRebased ? base : null };
+  const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
+  return { ...createReport(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
 
 export async function readMerge({
@@ -57,12 +57,14 @@ export async function readMerge({
 async function planFrom(context: CommandContext, commit: string | null): Promise<readonly ClusterPlan[]> {
   const plans: ClusterPlan[] = [];
   for (const input of context.inputs) {
-    plans.push(planApplyAndUpgrade(commit === null ? input : await rebase(context, input, commit), context.intent));
+    plans.push(
+      planApplyAndUpgrade(commit === null ? input : await withValidBase(context, input, commit), context.intent),
+    );
   }
   return plans;
 }
 
-async function rebase(context: CommandContext, input: PlanInput, commit: string): Promise<PlanInput> {
+async function withValidBase(context: CommandContext, input: PlanInput, commit: string): Promise<PlanInput> {
   const { fleets } = context;
   const { cluster } = input.desired;
   // An inventory error that the edit leaves alone is reported whatever the base is.

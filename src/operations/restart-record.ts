@@ -17,7 +17,7 @@ export interface MaintenanceRecord {
   readonly usesCommand: boolean;
   /** Set once a run of this restart has had `allow-unchanged`, with which the command need not restart k3s. */
   readonly allowsUnchanged?: true;
-  /** `HOST:PATH` of the etcd snapshot from before the first node. */
+  /** `HOST:PATH` of the etcd snapshot or the SQLite backup from before the first server. */
   readonly snapshot: string | null;
   /** The hosts that are not finished, in the order of their restarts, including the active one. */
   readonly pending: readonly string[];

@@ -1,5 +1,10 @@
 /** The outcome of an operation that returns no value. */
-export type StepResult =
+export type StepResult = Outcome & {
+  /** The path of the SQLite backup that the step has made on its host, even if the step failed afterwards. */
+  readonly backup?: string;
+};
+
+type Outcome =
   | {
       readonly ok: true;
       /** Set if the step found nothing to work on, so that a report does not describe its effect. */

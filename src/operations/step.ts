@@ -131,6 +131,8 @@ interface RestartService {
   readonly role: Role;
   /** Set in an upgrade: the k3s version that is installed for the restart. */
   readonly version?: string;
+  /** Set for a server on SQLite. Its datastore and token are copied while k3s is stopped, before any installation. */
+  readonly backsUp?: true;
   /** Set if the restart activates pending settings in a rollout. The plan's purpose and a rollback depend on that. */
   readonly isRollout?: true;
 }

@@ -179,15 +179,13 @@ describe('a pull request', { timeout: 120_000 }, () => {
     expect(impact.restarted).toHaveLength(5);
   });
 
-  test('warns of an outage that only the apply can accept', async () => {
+  test('says how long the API of an only server is down, and its apply needs no option', async () => {
     const inventory = INVENTORY.replace(/( +node2:\n +node3:\n)(.*?)( +node4:)/s, '$2$1$3');
     const { session, declare, running, run } = await fleet({ ...SYSTEMD, inventory }, { servers: 1 });
     declare(OLD, NEW);
-    expect(await run('plan')).toContain('The apply upgrades no node unless it has --ignore-preflight api-outage.');
+    expect(await run('plan')).toContain('The API is unavailable for about a minute while node1 restarts.');
     session.commit();
-    expect(await run('apply', 1)).toContain('The preflight check api-outage failed.');
-    expect(running()).toEqual(all(OLD));
-    await run('apply --ignore-preflight api-outage');
+    await run('apply');
     expect(running()).toEqual(all(NEW));
   });
 

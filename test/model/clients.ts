@@ -194,7 +194,8 @@ export class Simulation implements Backend {
           throw new Violation('harm', `${step.action} ${host.name} is sent to another machine`);
         const result = await this.#execute(step, this.#at(host));
         if (result.ok) this.state = recreateContainer(this.state, this.#at(host), host, step);
-        return result;
+        const isCopied = step.backsUp && this.trace.at(-1)?.step === step;
+        return isCopied ? { ...result, backup: `/backups/${this.now}` } : result;
       },
       inspectStart: async (host, { step, builds }) => {
         const name = this.#at(host);

@@ -34,6 +34,8 @@ export interface NodeRestart {
   readonly isRepair?: boolean;
   /** What has yet to happen between the drain and the restart. */
   readonly preparation?: readonly StepAction[];
+  /** Set if the datastore is SQLite and needs a backup, which can be made only while k3s is stopped. */
+  readonly backsUp?: boolean;
   /**
    * Set in an apply. The wait for the node then follows the restart without an observation between them, because an
    * apply would mistake the restart of the only server for an outage.
@@ -54,7 +56,14 @@ export function beginRestart(facts: Facts, restart: NodeRestart): NextSteps {
   if (beforeRestart.length > 0) return batch(host.name, why, ...beforeRestart);
 
   const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-  return batch(host.name, why, action, ...waits);
+  return batch(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+}
+
+/** The operator's command stops and starts k3s by itself, so its backup takes a restart of its own. */
+function withBackup(action: RestartAction): readonly StepAction[] {
+  if (action.action === 'restart-service') return [{ ...action, backsUp: true }];
+  const role = 'server';
+  return [{ action: 'restart-service', role, backsUp: true }, { action: 'await-ready', role }, action];
 }
 
 function buildDrain({ members, hosts }: Facts, { host, action }: NodeRestart): ClusterAction {

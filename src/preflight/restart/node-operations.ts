@@ -1,9 +1,11 @@
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import { checkUpgradePath } from '../../fleet/upgrade/upgrade-path.js';
+import { UPGRADE } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { findUpgradeFaults, observedExposures } from '../../state/upgrade/faults.js';
+import { upgradesOnApply } from '../../state/upgrade/progress.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
 import { checkKnownIssues } from '../upgrade/known-issues.js';
@@ -41,17 +43,15 @@ function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly Che
   return faults.map(({ message }) => result('failure', [name], message, fix));
 }
 
-function checkApiOutage(
-  { facts: { members }, changing }: Scope,
-  event: 'restart' | 'downtime',
-): readonly CheckResult[] {
+function checkApiOutage({ facts, changing }: Scope, event: 'restart' | 'downtime'): readonly CheckResult[] {
   const result = createResultBuilder('api-outage');
   const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
   if (names.length === 0) return [];
-  if (members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum without one server.')];
+  if (facts.members.voters.length >= 3) return [result('pass', [], 'etcd keeps its quorum without one server.')];
   const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${listObjects(names)}.`;
-  const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
-  return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
+  if (COMMANDS[facts.state.intent.mode].upgrades && upgradesOnApply(facts))
+    return [result('pass', names, `${evidence} ${UPGRADE} accepts that.`)];
+  return [result('failure', names, evidence, 'Choose a time when that is acceptable.')];
 }
 
 /** Headscale coordinates the mesh network. Unless the inventory names its host, it runs on the bootstrap server. */

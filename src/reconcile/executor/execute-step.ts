@@ -92,11 +92,18 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
   observations.delete(step.host);
   const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+  if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
   if (!result.ok) return result;
 
   if (step.action === 'purge-keys') return verifyKeysAreDeleted(host.host, context);
   if (step.action === 'carry-volumes' && !result.wasIdle) context.notes.push(describeCopiedVolumes(step));
   return result;
+}
+
+function noteBackup(host: string, path: string, { snapshots, notes }: StepContext): void {
+  snapshots.push(`${host}:${path}`);
+  const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
+  notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
 
 async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {

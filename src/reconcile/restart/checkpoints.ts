@@ -66,8 +66,11 @@ async function restartWithCheckpoints(
   execute: Execute,
 ): Promise<StepResult> {
   const { facts, clients } = context;
-  const checkpoint = (active: ActiveHost | null): Promise<StepResult> =>
-    storeMaintenance({ ...record, active }, host, context);
+  const checkpoint = (active: ActiveHost | null): Promise<StepResult> => {
+    // SQLite is backed up during the restart, so the record can name that backup only afterwards.
+    const backup = host.isOnSqlite ? context.snapshots.at(-1) : undefined;
+    return storeMaintenance({ ...record, snapshot: backup ?? record.snapshot, active }, host, context);
+  };
 
   // 1. Store the node's present state, for comparison afterwards, and a deadline. A killed run could not do so later.
   const reachesKubelet = await clients.cluster.reachesKubelet(

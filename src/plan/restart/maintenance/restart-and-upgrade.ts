@@ -201,7 +201,8 @@ function buildRestart(host: HostFacts, request: MaintenanceRequest): NodeRestart
   // A node whose new release does not start gets another one even while a role change is pending, because the apply of
   // that change would be refused until the node works.
   const isRepair = version !== null && !usesCommand && host.keepsExiting;
-  return { host, why: describeReason(host, request), action, isRepair };
+  const backsUp = host.isOnSqlite && needsUpgrade(host, request);
+  return { host, why: describeReason(host, request), action, isRepair, backsUp };
 }
 
 /** Whether an earlier run's attempt to restart the node in progress fell short. */

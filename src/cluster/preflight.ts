@@ -26,6 +26,7 @@ async function readAddresses(kubectl: Kubectl): Promise<ClusterEvidence['address
 
 interface PlanObject {
   readonly metadata: { readonly namespace: string; readonly name: string };
+  readonly spec?: { readonly upgrade?: { readonly image?: string } };
   readonly status?: { readonly applying?: readonly string[] };
 }
 
@@ -38,8 +39,9 @@ async function readUpgrades(kubectl: Kubectl): Promise<Known<readonly UpgradePla
   try {
     const plans: readonly PlanObject[] = JSON.parse(result.text).items;
     return known(
-      plans.map(({ metadata, status }) => ({
+      plans.map(({ metadata, spec, status }) => ({
         name: `${metadata.namespace}/${metadata.name}`,
+        image: spec?.upgrade?.image ?? '',
         applying: status?.applying ?? [],
       })),
     );

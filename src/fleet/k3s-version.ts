@@ -53,6 +53,11 @@ export function versionsDiffer(one: string, other: string): boolean {
   return compareTexts(one, other) !== 0;
 }
 
+/** Empty if none of them is an exact release. */
+export function oldestOf(versions: Iterable<string>): string {
+  return [...versions].filter((each) => parseK3sVersion(each) !== null).sort(compareTexts)[0] ?? '';
+}
+
 /** The minor release of an exact version, or of a channel such as `v1.33`. */
 export function minorReleaseOf(text: string): number | null {
   return (parseK3sVersion(text) ?? parseK3sVersion(`${text}.0`))?.minor ?? null;

@@ -96,12 +96,29 @@ type FrontEndName = 'action' | 'cli';
 
 let frontEnd: FrontEndName = 'action';
 let givenOptions: ((command: string) => string) | undefined;
+let ignoredChecks: readonly string[] = [];
 
 /** Only the entry point calls this. `optionsFor` returns the operator's options that a printed command repeats. */
 export function setFrontEnd(name: FrontEndName, optionsFor?: (command: string) => string): void {
   frontEnd = name;
   givenOptions = optionsFor;
+  ignoredChecks = [];
   setWorkflow(null);
+}
+
+/** Only the entry point calls this, with the run's `ignore-preflight`. */
+export function setIgnoredChecks(codes: readonly string[]): void {
+  ignoredChecks = codes;
+}
+
+/** A new value of `ignore-preflight` replaces the given one, so advice to add a code repeats the others. */
+export function withIgnoredChecks(...codes: readonly string[]): readonly string[] {
+  return [...new Set([...ignoredChecks, ...codes])];
+}
+
+/** What the user sets to lift these checks. */
+export function formatIgnoreOption(...codes: readonly string[]): string {
+  return optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
 }
 
 /** Completes a `fleet-role` command for this terminal. JSON and Markdown are read elsewhere, and keep the bare one. */

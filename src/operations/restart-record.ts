@@ -51,6 +51,8 @@ export interface ActiveHost extends NodeBeforeRestart {
 export interface NodeBeforeRestart {
   /** The kubelet's version. */
   readonly version?: string | undefined;
+  /** Set by an upgrade out of turn: the release that it installs. `version` is then not compared. */
+  readonly target?: string | undefined;
   /** The Node's first InternalIP. */
   readonly address?: string | undefined;
   /** Whether the API could reach the kubelet. */

@@ -1,4 +1,6 @@
+import { UPGRADE } from '../fleet/variables.js';
 import { commandFor } from '../messages/option-names.js';
+import { COMMANDS } from '../operations/command-properties.js';
 import type { RefusalCode } from '../operations/refusal.js';
 import { STATUS } from '../operations/remedy.js';
 import { valueOr } from '../state/observed/known.js';
@@ -7,7 +9,9 @@ import {
   type EtcdHealth,
   type HostProbes,
   measured,
+  type UpgradePlan,
 } from '../state/observed/preflight-evidence.js';
+import { namesOf } from '../text/lists.js';
 import { type CheckResult, createResultBuilder } from './check.js';
 import type { Scope } from './scope.js';
 
@@ -91,7 +95,7 @@ export function checkUpgradeController(scope: Scope, { upgrades }: ClusterEviden
   // An upgrade never finishes on a lost machine.
   const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);
   const running = upgrades.value.filter(({ applying }) => applying.some((node) => !lost.includes(node)));
-  if (running.length === 0) return [result('pass', [], 'system-upgrade-controller is not upgrading a running node.')];
+  if (running.length === 0) return [checkIdlePlans(scope, upgrades.value)];
   return running.map(({ name, applying }) =>
     result(
       'failure',
@@ -100,4 +104,18 @@ export function checkUpgradeController(scope: Scope, { upgrades }: ClusterEviden
       'Wait for the upgrade to finish, or delete the Plan if it is stuck.',
     ),
   );
+}
+
+/** A bot may raise the Plan's version in the same commit, so the Plan is idle only until a GitOps tool delivers that. */
+function checkIdlePlans({ facts }: Scope, plans: readonly UpgradePlan[]): CheckResult {
+  const result = createResultBuilder('upgrade-running');
+  const { mode, maintenance } = facts.state.intent;
+  // Other Plans upgrade the operating system. The name of a registry or a namespace says nothing about the image.
+  const names = namesOf(plans.filter(({ image }) => /k3s[^/]*$/.test(image)));
+  if (names.length === 0 || !COMMANDS[mode].upgrades)
+    return result('pass', [], 'system-upgrade-controller is not upgrading a running node.');
+  const evidence = `system-upgrade-controller has a Plan for k3s (${names.join(', ')}), so it could restart one server while fleet-role restarts another.`;
+  return maintenance?.followsApply
+    ? result('failure', [], evidence, `Delete its Plans for k3s, or set ${UPGRADE}: false to leave upgrades to it.`)
+    : result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.');
 }

@@ -8,6 +8,7 @@ import type { ConfigProblem } from '../state/role-change/config-problem.js';
 import { checkCriticalFlags } from '../state/role-change/critical-flags.js';
 import { type CheckCode, type CheckResult, createResultBuilder } from './check.js';
 import { canProbe, type Scope } from './scope.js';
+import { adviseOnSkew } from './upgrade/skew.js';
 
 // Checks of what the probes measure on a host: its disk space, k3s version and clock, and its new configuration.
 
@@ -128,7 +129,8 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
   const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
-  return result(isAllowed ? 'warning' : 'failure', [name], evidence, fix);
+  if (isAllowed) return result('warning', [name], evidence, fix);
+  return { ...result('failure', [name], evidence, fix), ...adviseOnSkew(scope.facts, name, installed) };
 }
 
 /** etcd warns about a peer beyond one second. Service account tokens have one minute of leeway. */

@@ -1,5 +1,5 @@
 import type { Role } from '../fleet/fleet.js';
-import { optionValue } from '../messages/option-names.js';
+import { formatIgnoreOption } from '../messages/option-names.js';
 import { quoteCommands, STATUS } from '../operations/remedy.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observed/known.js';
@@ -126,7 +126,7 @@ export function checkNodeStorage(
   return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
 }
 
-const describeOverride = (): string => `To abandon the data, set ${optionValue('ignore-preflight', 'local-volumes')}.`;
+const describeOverride = (): string => `To abandon the data, set ${formatIgnoreOption('local-volumes')}.`;
 
 /** Whether the copy of the local-path volumes fits. The cases are in order of severity. */
 function checkSpace({ host: { name }, role }: ContainerChange, copy: StorageCopy | 'unmeasured'): CheckResult {

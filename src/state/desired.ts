@@ -11,6 +11,8 @@ import type { Unreachable } from './observed/host.js';
  * `before.role` is `agent` and `host.role` is `server`. If it deletes n4, then `leaving` is true.
  */
 export interface DesiredHost {
+  /** Set by `outOfTurnEntry`. `host` then has the role and the version for this run, which may not be the declared ones. */
+  readonly isOutOfTurn?: true;
   readonly host: Host;
   /** The host was removed from the inventory. `host`, including its connection, then comes from the base. */
   readonly leaving: boolean;

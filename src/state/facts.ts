@@ -14,6 +14,7 @@ import {
   withNodeNames,
 } from './node-names/host-to-node-mapping.js';
 import type { NodeMapping } from './observed/observation.js';
+import { outOfTurnEntry } from './upgrade/out-of-turn.js';
 
 // `Facts` combines the inventory with what was observed, and is what the planner, the diagnosis and the reports read.
 // It answers two questions first, because all others depend on them: which node each host is, and which servers form
@@ -70,9 +71,15 @@ export class Facts {
   }
 
   #factsOf(entry: DesiredHost): HostFacts {
-    const facts = this.#byName.get(entry.host.name) ?? new HostFacts(this.state, this.members, entry);
+    const facts = this.#byName.get(entry.host.name) ?? this.#build(entry);
     this.#byName.set(entry.host.name, facts);
     return facts;
+  }
+
+  #build(entry: DesiredHost): HostFacts {
+    const declared = new HostFacts(this.state, this.members, entry);
+    const outOfTurn = outOfTurnEntry(this.state, this.members, declared);
+    return outOfTurn === null ? declared : new HostFacts(this.state, this.members, outOfTurn);
   }
 
   get joinUrls(): JoinUrls {

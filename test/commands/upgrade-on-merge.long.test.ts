@@ -3,8 +3,7 @@ import { type Job, OnGitHub } from '../docs/on-github.js';
 import { exampleHosts, INVENTORY, MAC_INVENTORY } from '../docs/samples/samples.js';
 import { Session } from '../docs/session.js';
 import type { Hooks } from '../model/clients.js';
-import { crashLoop, powerOff, reconnect, repair, restart } from '../model/events.js';
-import { machineOf, type State, withMachine } from '../model/fleet.js';
+import { crashLoop, powerOff, putBack, reconnect, repair } from '../model/events.js';
 import { withVersions } from '../model/maintenance.js';
 import { flat } from './five-hosts.js';
 
@@ -51,12 +50,6 @@ async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers 
 
 const all = <T>(value: T): T[] => Array(5).fill(value);
 const summaryOf = ({ check }: Job) => check.summary.replaceAll('`', '');
-
-/** What an operator does on a host to undo its upgrade. */
-function putBack(state: State, name: string, version: string): State {
-  const { k3s } = machineOf(state, name);
-  return restart(withMachine(state, name, { k3s: { ...k3s, installed: version } }), name, 'server');
-}
 
 /** Fills in the form as the last piece of advice says, and returns the conclusions of those jobs. */
 async function followForms(on: OnGitHub, advice: string) {

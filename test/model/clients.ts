@@ -60,6 +60,9 @@ export interface Hooks {
   readonly beforeStaging?: (host: string) => 'fail' | undefined;
   /** The answer when the run verifies its lock, given the log so far. By default, it holds the lock. */
   readonly verifyLock?: (log: readonly string[], options: { readonly trustsRenewal?: boolean }) => StepResult;
+  /** How long each step takes, apart from its waits. */
+  readonly stepSeconds?: number;
+  readonly onObserve?: (host: string) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -76,7 +79,7 @@ export const DATASTORE = {
   freeBytes: 2 ** 30,
 } as const;
 
-/** The k3s release that a probe finds on every machine. */
+/** The k3s release that a probe finds on a machine that has no version of its own. */
 export const VERSION = 'v1.33.6+k3s1';
 
 /** These steps run their production code against the model's kubectl. */
@@ -150,6 +153,7 @@ export class Simulation implements Backend {
   async #execute(step: Step, machine: string, wait?: () => Promise<StepResult>): Promise<StepResult> {
     const { beforeStep, inject, failing } = this.#hooks;
     this.state = beforeStep?.(this.state, step) ?? this.state;
+    this.now += (this.#hooks.stepSeconds ?? 0) * 1000;
     const fault = inject?.(step, this.#attempts++);
     if (step.action === failing || fault === 'fail') return failed('injected failure');
     const waited = wait === undefined ? OK : await wait();
@@ -178,16 +182,20 @@ export class Simulation implements Backend {
     this.state = { ...this.state, ...objects };
   }
 
-  /** Machines with enough space, equal versions and no firewall. */
+  /** Machines with enough space and no firewall. */
   #hosts(): Hosts {
     return {
-      observe: async (host) =>
-        this.#distorted()?.hosts.get(host.name) ??
-        observeContainer(
-          observeHost(this.state, this.#at(host), host.role),
-          machineOf(this.state, this.#at(host)),
-          host,
-        ),
+      observe: async (host) => {
+        this.#hooks.onObserve?.(host.name);
+        return (
+          this.#distorted()?.hosts.get(host.name) ??
+          observeContainer(
+            observeHost(this.state, this.#at(host), host.role),
+            machineOf(this.state, this.#at(host)),
+            host,
+          )
+        );
+      },
       executeStep: async (host, step) => {
         const { death } = machineOf(this.state, this.#at(host));
         if (death === 'stranger' || typeof death === 'object')
@@ -221,7 +229,7 @@ export class Simulation implements Backend {
             freeBytes: machineOf(this.state, this.#at(host)).isShortOfSpace ? 2 ** 26 : 20 * 2 ** 30,
           }),
           datastoreBytes: 32 * 2 ** 20,
-          version: known(VERSION),
+          version: known(machineOf(this.state, this.#at(host)).k3s?.installed ?? VERSION),
           clockOffset: known({ min: -500, max: 500 }),
           tokens: { server: unknown('not simulated'), agent: unknown('not simulated') },
           etcd:

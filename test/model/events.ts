@@ -23,6 +23,10 @@ export interface Inventory {
   readonly nodeNames?: Readonly<Record<string, string>>;
   /** `fleet_role_lost_hosts`. */
   readonly lost?: readonly string[];
+  /** `k3s_version`. An inventory with a version also sets `fleet_role_upgrade`. */
+  readonly version?: string | undefined;
+  /** The hosts that have a `k3s_version` of their own. */
+  readonly versions?: Readonly<Record<string, string>> | undefined;
 }
 
 /** `reset.yml` removes k3s and its data, but none of fleet-role's files. */
@@ -104,6 +108,12 @@ export function stop(state: State, name: string, roles: readonly Role[] = ['serv
 
 export function restart(state: State, name: string, role: Role): State {
   return start(stop(state, name, [role]), name, role);
+}
+
+/** What an operator does on a server to undo its upgrade. */
+export function putBack(state: State, name: string, version: string): State {
+  const { k3s } = machineOf(state, name);
+  return restart(withMachine(state, name, { k3s: { ...k3s, installed: version } }), name, 'server');
 }
 
 /** k3s crashes in this role from now on, even if the host takes the role only later. */

@@ -129,6 +129,8 @@ export interface State {
   readonly outlivesRemoval?: boolean;
   /** This k3s release exits at every start, before its kubelet has reported its version. */
   readonly brokenRelease?: string | undefined;
+  /** The broken release works on servers. */
+  readonly breaksOnlyAgents?: boolean;
   readonly nodes: Readonly<Record<string, ModelNode>>;
   readonly record: boolean;
   readonly pending?: PendingWork | undefined;
@@ -306,11 +308,12 @@ export function start(state: State, name: string, role: Role): State {
   const after = launch(state, name, role);
   const { k3s, [role]: before } = machineOf(state, name);
   if (k3s === undefined || before === 'runs' || !isActive(machineOf(after, name)[role])) return after;
-  const running = hasBrokenRelease(state, name) ? k3s.running : k3s.installed;
+  const running = hasBrokenRelease(state, name, role) ? k3s.running : k3s.installed;
   return withMachine(after, name, { k3s: { ...k3s, running, starts: k3s.starts + 1 } });
 }
 
-function hasBrokenRelease(state: State, name: string): boolean {
+export function hasBrokenRelease(state: State, name: string, role: Role): boolean {
+  if (state.breaksOnlyAgents && role === 'server') return false;
   return state.brokenRelease !== undefined && machineOf(state, name).k3s?.installed === state.brokenRelease;
 }
 
@@ -326,7 +329,7 @@ function launch(state: State, name: string, role: Role): State {
   if (machine.systemd && machine[role] === 'runs') return state;
   if (isHeld(machine, role)) return withMachine(state, name, { [role]: 'held' });
   const isPortTaken = machine.systemd && machine[role === 'agent' ? 'server' : 'agent'] === 'runs';
-  const crashes = machine.crashes === role || hasBrokenRelease(state, name);
+  const crashes = machine.crashes === role || hasBrokenRelease(state, name, role);
   if (crashes || isPortTaken || (role === 'agent' && machine.serverConfig))
     return withMachine(state, name, { [role]: 'loops' });
   if (role === 'agent') return connectAgent(state, name, machine.join);

@@ -7,9 +7,20 @@ import type { Inventory } from './events.js';
 
 const parsed = new Map<string, Fleet>();
 
-async function parse({ servers, agents, nodeNames = {}, lost = [] }: Inventory): Promise<Fleet> {
+async function parse({
+  servers,
+  agents,
+  nodeNames = {},
+  lost = [],
+  version,
+  versions = {},
+}: Inventory): Promise<Fleet> {
   const line = (name: string) =>
-    name in nodeNames ? `${name} github_runner_cluster_node_name=${nodeNames[name]}` : name;
+    [
+      name,
+      nodeNames[name] && `github_runner_cluster_node_name=${nodeNames[name]}`,
+      versions[name] && `k3s_version=${versions[name]}`,
+    ].join(' ');
   const groups = [
     '[server]',
     ...servers.map(line),
@@ -24,6 +35,7 @@ async function parse({ servers, agents, nodeNames = {}, lost = [] }: Inventory):
     '[all:vars]',
     'fleet_role_enabled=true',
     `fleet_role_lost_hosts=${JSON.stringify(lost)}`,
+    ...(version === undefined ? [] : ['fleet_role_upgrade=true', `k3s_version=${version}`]),
   ].join('\n');
   const fleet = parsed.get(text) ?? (await readFleet(commitOf({ 'hosts.ini': text }), NO_INPUTS, null)).fleet;
   parsed.set(text, fleet);
@@ -41,6 +53,7 @@ interface Commit {
 
 /** The fleet repository, and the operator's clone of it. A commit's ID is its position in the order of creation. */
 export class History {
+  readonly name = 'fleet';
   readonly #commits: Commit[];
   /** Set while the clone is on an older commit than the fleet branch. `hasFetched`: it is on an old branch. */
   #behind: { readonly head: string; readonly hasFetched: boolean } | null = null;

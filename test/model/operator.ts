@@ -32,6 +32,7 @@ import {
   hasData,
   Violation,
 } from './oracles.js';
+import { followVersionAdvice } from './version-advice.js';
 import type { Command, World } from './world.js';
 import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
 
@@ -81,7 +82,9 @@ export async function followAdvice(world: World, { startsWithDrift = false } = {
     // A sleeping agent, or an unfinished adoption or restart, is only a warning.
     const severity = run?.succeeded ? 'warning' : 'error';
     const advice = run?.succeeded === false ? run.plan.refusals : problems.filter((each) => each.severity === severity);
-    await operator.follow(isApplied ? asleep : advice);
+    // No log cures a release that crashes, so the operator reads on to the warning about the upgrade.
+    const aboutUpgrade = problems.filter(({ code }) => code === 'maintenance-pending' && world.inventory.version);
+    await operator.follow(isApplied ? asleep : [...advice, ...aboutUpgrade]);
     if (round < MAX_ROUNDS && operator.situation !== before) continue;
     world.story.push(...advice.map(({ code, message }) => `${code}: ${message}`));
     throw new Violation('dead end', [...new Set(advice.map(({ code }) => code))].join(', '));
@@ -142,6 +145,7 @@ class Operator {
       const key = JSON.stringify(actions) + (actions[0]?.kind === 'manual' ? context.advice.message : '') + before;
       if (this.#tried.has(key)) continue;
       this.#tried.add(key);
+      if (await followVersionAdvice(this.#world, context.advice.message)) return;
       for (const action of actions) if (!(await this.#perform(action, context))) break;
       if (this.situation !== before) return;
     }
@@ -321,9 +325,9 @@ class Operator {
     };
   }
 
-  async #runAndFollow(command: Command, { actions, depth, isFirst }: Context): Promise<boolean> {
-    // To skip a preflight check is to accept its harm, which the model's operator never does.
-    if ('ignorePreflight' in command) return false;
+  async #runAndFollow(command: Command, { advice, actions, depth, isFirst }: Context): Promise<boolean> {
+    // To skip a preflight check is to accept its harm, which the operator does only on the way back from an upgrade.
+    if ('ignorePreflight' in command && advice.code !== 'maintenance-pending') return false;
     // The command line accepts only a declared server.
     const needsServer = command.kind === 'rejoin' || (command.kind === 'recover' && !command.abandon);
     if (needsServer && !this.#world.inventory.servers.includes(command.host)) return false;

@@ -29,6 +29,7 @@ import * as wrong from './wrong-hosts.js';
 /** Each host's role: S for server, A for agent, - for a machine outside the inventory. */
 const FLEETS = ['SSSA-', 'SSSAA-', 'SAA-', 'SSSSSA-'];
 const SNAPSHOT = 'nightly';
+const FIRST_RELEASE = 'v1.34.7+k3s1';
 
 type Fault = (state: State, name: string, inventory: events.Inventory) => State;
 
@@ -163,6 +164,30 @@ const death = fc.record({
 });
 /** The operator restores the snapshot from the sequence's start, before one event or once everything is repaired. */
 const rewind = fc.record({ before: fc.constantFrom(0, 1, 2, 4, null, null), run: commandEvent });
+/** A bot raises the version. `run` is null if GitHub drops the pending job, because a newer one enters its group. */
+const releaseEvent = fc.record({
+  release: fc.constantFrom('patch', 'patch', 'minor', 'minor', 'revert'),
+  crashes: fc.constantFrom(null, null, null, null, 'every node', 'agents'),
+  run: fc.option(commandEvent, { freq: 6 }),
+});
+const upgradeEvent = fc.oneof(
+  { arbitrary: releaseEvent, weight: 8 },
+  {
+    arbitrary: fc.record({ fault: fc.constantFrom('is cut off', 'is cut off', 'dies', 'is stopped'), host: choice }),
+    weight: 3,
+  },
+  { arbitrary: returnEvent, weight: 2 },
+  { arbitrary: editEvent, weight: 3 },
+  { arbitrary: fc.record({ form: fc.constantFrom('upgrade', 'one host', 'abandon'), run: commandEvent }), weight: 3 },
+);
+/**
+ * An upgrade begins only in a healthy cluster, which independent events rarely leave. So a fleet with
+ * `fleet_role_upgrade` gets its releases in a row, among everyday events: before one event, or once it is repaired.
+ */
+const upgrades = fc.record({
+  before: fc.constantFrom(0, 0, 2, null, null, null),
+  events: fc.array(upgradeEvent, { minLength: 1, maxLength: 7, size: 'max' }),
+});
 const sequence = fc.record({
   events: fc.array(
     fc.oneof(
@@ -188,6 +213,7 @@ const sequence = fc.record({
   startsWithDrift: fc.boolean(),
   death: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 1 }, death),
   rewind: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, rewind),
+  upgrades: fc.oneof({ withCrossShrink: true }, fc.constant(null), { arbitrary: upgrades, weight: 2 }),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -207,11 +233,12 @@ export function worldOf(
     adopted = true,
     aliases = false,
     mesh = false,
+    version = undefined as string | undefined,
   } = {},
 ): World {
   const named = (letter: string) => [...roles].flatMap((each, index) => (each === letter ? nameOf(index) : []));
   const servers = named('S');
-  const inventory = { servers, agents: named('A') };
+  const inventory = { servers, agents: named('A'), ...(version && { version }) };
   const traits: readonly (readonly [boolean, string, (state: State) => State])[] = [
     [!adopted, 'before adoption', (state) => events.beforeAdoption(state, inventory)],
     [aliases, 'with aliases', (state) => ({ ...state, hasAliases: true })],
@@ -231,7 +258,7 @@ export function worldOf(
     { systemd },
   );
   const world = new World(
-    chosen.reduce((state, [, , change]) => change(state), withVersions(fleet, VERSION)),
+    chosen.reduce((state, [, , change]) => change(state), withVersions(fleet, version ?? VERSION)),
     inventory,
   );
   if (!adopted) world.forgetRecord();
@@ -416,40 +443,85 @@ async function replaceAndRepair(world: World, event: ValueOf<typeof death>, opti
   await followAdvice(world, options);
 }
 
+async function declareRelease(world: World, { release, crashes }: ValueOf<typeof releaseEvent>): Promise<void> {
+  const { history } = world;
+  const inventory = history.inventory(history.tip);
+  const [, minor, patch] = (inventory.version ?? '').split(/[.+]/).map(Number);
+  const version = {
+    patch: `v1.${minor}.${patch + 1}+k3s1`,
+    minor: `v1.${minor + 1}.4+k3s1`,
+    revert: history.inventory(history.parent).version,
+  }[release];
+  await world.commit({ ...inventory, version });
+  const isNew = Object.values(world.state.machines).every(({ k3s }) => k3s?.installed !== version);
+  if (crashes === null || release === 'revert' || !isNew || world.state.brokenRelease !== undefined) return;
+  world.story.push(`! That release crashes on ${crashes}`);
+  world.state = { ...world.state, brokenRelease: version, breaksOnlyAgents: crashes === 'agents' };
+}
+
+/** Every edit is merged, and so starts an apply. */
+async function playUpgrades(world: World, { events: list }: ValueOf<typeof upgrades>): Promise<void> {
+  // An upgrade has more steps than most runs.
+  const trouble = (run: ValueOf<typeof commandEvent>) => troubleOf(world, { ...run, step: run.step + (run.host % 8) });
+  for (const event of list) {
+    if ('release' in event) {
+      await declareRelease(world, event);
+      if (event.run !== null) await world.run({ kind: 'apply' }, { ...trouble(event.run), isPush: true });
+    } else if ('form' in event) {
+      const host = pick([...world.inventory.servers, ...world.inventory.agents], event.run.host);
+      const fields = { upgrade: {}, 'one host': { host }, abandon: { abandon: true } }[event.form];
+      await world.run({ kind: 'maintenance', mode: 'upgrade', ...fields }, trouble(event.run));
+    } else {
+      await playEvent(world, event);
+      if ('edit' in event) await world.run({ kind: 'apply' }, { isPush: true });
+    }
+    world.state = quiesce(world.state);
+  }
+}
+
+async function playEvent(world: World, event: Sequence['events'][number]): Promise<void> {
+  // The next event may overtake what a killed run has set in motion.
+  if ('command' in event) return runCommand(world, event);
+  if ('edit' in event) await edit(world, event);
+  else if ('wrong' in event) makeWrong(world, event);
+  else if ('fault' in event) world.state = inflict(world, world.state, event);
+  else {
+    const away = Object.keys(world.state.machines).filter((name) => !isOperable(world.state, name));
+    const name = pick(away, event.returns);
+    if (name === '') return;
+    world.story.push(`! ${name} returns`);
+    world.state = events.reconnect(world.state, name);
+  }
+  world.state = quiesce(world.state);
+}
+
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
 }
 
 async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
-  const world = worldOf(roles, options);
+  const world = worldOf(roles, { ...options, version: options.upgrades ? FIRST_RELEASE : undefined });
   world.saveSnapshot(SNAPSHOT);
   try {
     for (const [index, event] of list.entries()) {
+      if (index === options.upgrades?.before) await playUpgrades(world, options.upgrades);
       if (index === options.death?.before) killServer(world, options.death);
       for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
       for (const each of options.work) await doWork(world, each, index);
       if (index === options.rewind?.before) await runRewind(world, options.rewind);
       if (index === options.outage?.before) await loseMajority(world, options.outage);
-      if ('command' in event) await runCommand(world, event);
-      else if ('edit' in event) await edit(world, event);
-      else if ('wrong' in event) makeWrong(world, event);
-      else if ('fault' in event) world.state = inflict(world, world.state, event);
-      else {
-        const away = Object.keys(world.state.machines).filter((name) => !isOperable(world.state, name));
-        const name = pick(away, event.returns);
-        if (name === '') continue;
-        world.story.push(`! ${name} returns`);
-        world.state = events.reconnect(world.state, name);
-      }
-      // The next event may overtake what a killed run has set in motion.
-      if (!('command' in event)) world.state = quiesce(world.state);
+      await playEvent(world, event);
     }
     for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
     world.story.push('The operator follows the advice.');
     await followAdvice(world, options);
     if (options.rewind?.before === null) {
       await runRewind(world, options.rewind);
+      await followAdvice(world, options);
+    }
+    if (options.upgrades?.before === null) {
+      await playUpgrades(world, options.upgrades);
       await followAdvice(world, options);
     }
     if (options.death?.before === null) await replaceAndRepair(world, options.death, options);

@@ -18,6 +18,7 @@ import type { RunReport } from '../../src/report/run-report.js';
 import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
+import { runBothPasses } from './apply-and-upgrade.js';
 import { advance, etcdContentOf, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
 import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
@@ -43,8 +44,11 @@ import {
   Violation,
 } from './oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
+import { Backups, checkInstallation, checkSkew, listOutdated } from './upgrade-oracles.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
+
+const UPGRADE: Command = { kind: 'maintenance', mode: 'upgrade' };
 
 export interface RunOptions extends Hooks {
   /** A push knows the previous commit even if the last-applied record cannot be read. */
@@ -70,6 +74,7 @@ export class World {
   slow: Hooks['slow'];
   #configMap: Backend['configMap'];
   readonly #snapshots: Simulation['snapshots'] = new Map();
+  readonly #backups = new Backups();
   #now = 1_800_000_000_000;
 
   constructor(state: State, inventory: Inventory) {
@@ -114,10 +119,12 @@ export class World {
   }
 
   async commit(inventory: Inventory, base?: string): Promise<boolean> {
-    const isMerged = await this.history.merge(inventory, base);
+    const { version, versions } = { ...this.history.inventory(this.history.tip), ...inventory };
+    const isMerged = await this.history.merge({ ...inventory, ...(version && { version, versions }) }, base);
+    const releases = version ? ` ${version} ${JSON.stringify(versions ?? {})}` : '';
     if (isMerged)
       this.story.push(
-        `commit servers ${inventory.servers} agents ${inventory.agents}${inventory.lost?.length ? ` lost ${inventory.lost}` : ''}`,
+        `commit servers ${inventory.servers} agents ${inventory.agents}${inventory.lost?.length ? ` lost ${inventory.lost}` : ''}${releases}`,
       );
     return isMerged;
   }
@@ -184,7 +191,13 @@ export class World {
       !options.beforeStep &&
       transitions(start).length === 0;
     const dryRun = isComparable ? await planWithPreflight(first, clients) : null;
-    const applied = await applyCluster(first, { ...clients, ...settings });
+    const upgrades = mode === 'apply' && this.inventory.version !== undefined;
+    let firstPass = trace;
+    const applied = upgrades
+      ? await runBothPasses(first, { ...clients, ...settings }, run.context, () => {
+          firstPass = [...trace];
+        })
+      : await applyCluster(first, { ...clients, ...settings });
     this.state = simulation.state;
     this.#configMap = simulation.configMap;
     this.#now = simulation.now + 60_000;
@@ -201,15 +214,29 @@ export class World {
     for (const effect of trace.filter((each) => hasData(each.before))) {
       checkStep(effect, command.forceUnreachable === true);
       checkTakenOut(effect, command);
-      checkNamed(effect, start, this.inventory, command);
+      const followsApply = !firstPass.includes(effect);
+      checkNamed(effect, start, this.inventory, followsApply ? UPGRADE : command);
+      if (this.inventory.version !== undefined) {
+        checkSkew(effect);
+        checkInstallation(effect, followsApply, options.beforeStep !== undefined);
+        this.#backups.check(effect, this.inventory);
+      }
       if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
     }
     if (mode === 'apply' && hasData(start)) checkReplaceable(trace, start, this.inventory, plan);
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
-    if (dryRun !== null) checkAnnounced(dryRun, trace);
+    if (dryRun !== null) checkAnnounced(dryRun, firstPass);
+    if (exitCode === 0 && upgrades && !options.beforeStep)
+      this.#requireNone(
+        mode,
+        listOutdated(this.state, this.inventory)
+          .filter((name) => !isNoted(plan, name))
+          .map((name) => `${name} is not upgraded`),
+      );
     if (exitCode === 0) this.#requireNone(mode, this.#unfinished(command, plan, before));
     const outcome = { ...applied, succeeded: exitCode === 0, effects: trace };
-    if (!signal.aborted) checkChangesReported(mode, dryRun, outcome);
+    if (!signal.aborted)
+      checkChangesReported(mode, dryRun, { ...outcome, plan: plan.parts?.apply ?? plan, effects: firstPass });
     if (recovery.rewinds && !options.inject && !options.beforeStep) checkServersKept(start, this.state);
     checkNotSelfAdvised(command, outcome);
     return outcome;
@@ -221,6 +248,12 @@ export class World {
     if (command.abandon) return [];
     if (command.kind === 'drain' || command.kind === 'uncordon')
       return turnDefects(state, command.kind, this.#meant(command.host), inventory.servers.includes(command.host));
+    if (command.mode === 'upgrade' && command.host !== undefined) {
+      const name = this.#meant(command.host);
+      return plan.steps.length === 0
+        ? []
+        : turnDefects(state, 'uncordon', name, isActive(machineOf(state, name).server));
+    }
     if (command.kind === 'rejoin' || command.kind === 'recover') {
       const voters = (state.clusters[0] ?? []).flatMap(({ host, votes }) => (votes ? host : []));
       return [this.#meant(command.host), ...voters].flatMap((name) => serverDefect(state, name) ?? []);
@@ -309,8 +342,8 @@ function requestOf(command: Command): Partial<Intent> & Pick<Intent, 'mode'> {
     const { kind: mode, ...switches } = command;
     return { mode, ...switches };
   }
-  const { mode, host = null, abandon = false } = command;
-  return { mode, host, maintenance: maintenanceRequest(mode, 'k3s_cluster', { host, abandon }) };
+  const { mode, host = null, abandon = false, ignorePreflight = [] } = command;
+  return { mode, host, ignorePreflight, maintenance: maintenanceRequest(mode, 'k3s_cluster', { host, abandon }) };
 }
 
 type Noting = { readonly notes: readonly { readonly message: string }[] };

@@ -22,8 +22,13 @@ export const CLEAR_RESTART_ANNOTATIONS = { [BASELINE]: null, [BEFORE_RESTART]: n
 export function parseBeforeRestart(text: string | null): NodeBeforeRestart | undefined {
   if (text === null) return undefined;
   try {
-    const { version, address, reachesKubelet } = JSON.parse(text) as Record<string, unknown>;
-    return { version: asSafeWord(version), address: asSafeWord(address), reachesKubelet: reachesKubelet === true };
+    const { version, target, address, reachesKubelet } = JSON.parse(text) as Record<string, unknown>;
+    return {
+      version: asSafeWord(version),
+      target: asSafeWord(target),
+      address: asSafeWord(address),
+      reachesKubelet: reachesKubelet === true,
+    };
   } catch {
     return {};
   }

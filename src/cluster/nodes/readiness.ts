@@ -1,9 +1,9 @@
 // Waits until a node works again after its k3s has been started or restarted.
 
 import { versionsDiffer } from '../../fleet/k3s-version.js';
+import { formatIgnoreOption } from '../../messages/option-names.js';
 import type { NodeBeforeRestart } from '../../operations/restart-record.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
-import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
 import { runningTime } from '../../system/running-time.js';
 import type { Servers } from '../kubectl/failover.js';
 import { POLL_SECONDS, poll } from '../kubectl/poll.js';

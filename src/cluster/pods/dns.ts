@@ -7,12 +7,12 @@
 //
 // Scaling the Deployment would start a pod too, but a killed run would leave the user's object changed.
 
+import { formatIgnoreOption } from '../../messages/option-names.js';
 import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { type Known, known, valueOr } from '../../state/observed/known.js';
 import { DNS_SELECTOR, isDnsPod, isReleased, RELEASED_LABEL, readyDnsPods } from '../../state/pods/dns.js';
 import { Placement } from '../../state/pods/scheduling.js';
 import { describeUnready, type Pod, type SchedulingNode } from '../../state/pods/workloads.js';
-import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
 import type { Servers } from '../kubectl/failover.js';
 import { poll } from '../kubectl/poll.js';
 import type { ClusterOptions } from '../options.js';

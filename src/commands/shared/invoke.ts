@@ -13,6 +13,7 @@ import type { Workflow } from '../../github/workflow.js';
 import { messageOf, UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
 import { messagesUrl } from '../../messages/manual.js';
+import { setIgnoredChecks } from '../../messages/option-names.js';
 import { changesHosts } from '../../operations/command-properties.js';
 import type { Block } from '../../report/block.js';
 import type { Failure, RunReport } from '../../report/run-report.js';
@@ -62,6 +63,7 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
   });
   try {
     const settings = readSettings(readInput);
+    setIgnoredChecks(settings.ignorePreflight);
     for (const notice of deprecationNotices(readInput, isOnRunner())) logger.warning(notice);
     const event = readEvent(process.env, payload as object as Payload, settings);
     if (event.kind === 'nothing') {

@@ -1,4 +1,5 @@
-import { versionsDiffer } from '../../fleet/k3s-version.js';
+import { isOlderThan, OLDEST_SUPPORTED, versionsDiffer } from '../../fleet/k3s-version.js';
+import { adviseOnOldVersion } from '../../fleet/tools/advice.js';
 import { manualLink } from '../../messages/manual.js';
 import { commandFor } from '../../messages/option-names.js';
 import type { Facts } from '../../state/facts.js';
@@ -37,6 +38,8 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   const faults = hosts.flatMap((host) => findUpgradeFaults(facts, host));
   if (faults.some(({ kind }) => kind === 'downgrade'))
     return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/upgrade-k3s.md#go-back')}.`;
+  const tooOld = hosts.find(({ node }) => isOlderThan(node?.version ?? '', OLDEST_SUPPORTED));
+  if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (faults[0] !== undefined) return faults[0].message;
   // The servers are upgraded first, so their issue is the next one to deal with.
   const issue = hosts

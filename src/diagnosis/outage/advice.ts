@@ -11,7 +11,13 @@ import { chooseActionForMissingContainer, readLog, startServers } from '../advic
 import { reconnect } from '../advice/manual-actions.js';
 import { addWayPastServers, adviseRepairingServers, isDownWithObstacle } from './broken-servers.js';
 import { adviseFormerServers, adviseUnlistedMajority } from './former-servers.js';
-import { adviseLostQuorum, describeHowToReach, hasManagedHost, listVotersWithFault } from './lost-quorum.js';
+import {
+  adviseLostQuorum,
+  describeHowToReach,
+  hasManagedHost,
+  listVotersWithFault,
+  suggestFailedUpgrade,
+} from './lost-quorum.js';
 import { adviseOrphanedGuards } from './orphaned-guards.js';
 
 // What the operator should do when no server of the cluster serves the API.
@@ -116,7 +122,7 @@ function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefi
 function adviseFixingSqliteServer(facts: Facts): Advice | null {
   const servers = listSqliteServers(facts);
   if (servers.length === 0) return null;
-  return advise('Fix the error in the k3s log:', ...servers.map(readLog));
+  return advise(`${suggestFailedUpgrade(servers)}Fix the error in the k3s log:`, ...servers.map(readLog));
 }
 
 function listSqliteServers(facts: Facts): readonly HostFacts[] {

@@ -1,10 +1,12 @@
+import { PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
+import { manualLink } from '../../messages/manual.js';
 import { flagOf } from '../../messages/option-names.js';
 import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { quorumOf } from '../../state/etcd/members.js';
 import { runningMajority } from '../../state/etcd/regaining-quorum.js';
 import { findServerFault, type ServerFault } from '../../state/etcd/server-faults.js';
-import { estimateMembership } from '../../state/etcd/voters.js';
+import { estimateMembership, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
@@ -56,15 +58,34 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
   const running = runningMajority(facts, (host) => findServerFault(host, evidence) === 'damaged');
   const rebuild = adviseRebuild(facts, evidence);
   const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
+  const crashing = listVotersWithFault('crashing', facts, evidence);
+  if (crashing.some((host) => isOnlyServer(facts, host))) {
+    const text = `${suggestFailedUpgrade(crashing)}Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} Fix the error in the k3s log:`;
+    return withFallback(advise(text, ...crashing.map(readLog)), ...outage.lastResort);
+  }
   if (running.length === 0) return adviseWithoutMajority(outage);
 
   // A majority of the expected servers runs. If the unreachable hosts vote too, it may not be a majority of etcd.
   const mayLackVoters = unreachable.length > 0 && running.length < quorumOf(possible.length);
   if (mayLackVoters && !hasManagedHost(facts)) return adviseReconnectBeforeAdoption(outage);
   const faultless = runningMajority(facts, (host) => findServerFault(host, evidence) !== null);
-  if (running.length > 1 && faultless.length === 0)
-    return adviseFixingCrashes(outage, listVotersWithFault('crashing', facts, evidence));
+  if (running.length > 1 && faultless.length === 0) return adviseFixingCrashes(outage, crashing);
   return adviseCheckingPeers(outage, mayLackVoters);
+}
+
+/** The inventory may declare more servers already. Until they join, the only one has no join URL. */
+function isOnlyServer(facts: Facts, host: HostFacts): boolean {
+  const { certain, expected } = estimateMembership(facts);
+  return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(isObserved));
+}
+
+/**
+ * A sentence to put before the advice on an only server. The record of an upgrade cannot be read without its API, and
+ * a recovery would start the same release.
+ */
+export function suggestFailedUpgrade(servers: readonly HostFacts[]): string {
+  if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null)) return '';
+  return `If that began with an upgrade, put the old release back on ${listOf(servers)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
 }
 
 export function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): readonly RemedyAction[] {

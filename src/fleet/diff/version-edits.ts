@@ -5,8 +5,8 @@ import { namesOf } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
 import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
-import { declareVersion } from '../tools/advice.js';
-import { issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
+import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
+import { describeUncheckedRelease, issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
 import { adviseDowngrade, checkUpgradePath, exposuresByRole } from '../upgrade/upgrade-path.js';
 import { UPGRADE } from '../variables.js';
 import type { Edit } from './edit.js';
@@ -33,16 +33,23 @@ export function versionEdits(edit: Edit): VersionEdits {
   return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
 
-function upgradePathWarnings({ before, kept }: Edit, pairs: Edit['kept'], change: VersionChange): readonly Warning[] {
+function upgradePathWarnings(
+  { before, after, kept }: Edit,
+  pairs: Edit['kept'],
+  change: VersionChange,
+): readonly Warning[] {
   const { from, to, hosts } = change;
   if (from === null || to === null) return [];
   const { file, line } = pairs[0]?.host.k3sVersion ?? NO_LOCATION;
-  const exposures = exposuresByRole(kept.map(({ host }) => host));
+  const context = {
+    ...exposuresByRole(kept.map(({ host }) => host)),
+    upgradesOnApply: after.settings?.upgradesOnApply,
+  };
   const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
   const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}`;
-  return checkUpgradePath(from, to, datastore === 'etcd', exposures).map((fault) => {
+  return checkUpgradePath(from, to, datastore === 'etcd', context).map((fault) => {
     const message = fault.kind === 'downgrade' ? downgrade : fault.message;
     return { code: 'upgrade-path', message, file, line, hosts };
   });
@@ -72,11 +79,15 @@ function versionChangeWarning(
 function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, hasFault: boolean): string {
   if (parseK3sVersion(version) === null)
     return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
+  const [tooOld] = pairs.filter(({ old }) => oldVersionWarnings([old]).length > 0);
+  if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (hasFault)
     return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
   const order = after.settings?.upgradesOnApply
     ? 'An apply ends by upgrading the nodes that run an older release. Do not run your playbook until then.'
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
+  const unchecked = describeUncheckedRelease(version);
+  if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);
   if (!hasKnownIssue) return `${order} See ${manualLink('docs/upgrade-k3s.md')}.`;
   return `${order} ${version} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
@@ -92,7 +103,9 @@ function newSettingWarnings({ before, after }: Edit): readonly Warning[] {
     const message = `${UPGRADE} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${declareVersion(unpinned, 'v1.34.1+k3s1')}`;
     return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
   }
-  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}. To see the running versions, run ${commandFor('status')}.`;
+  const outage =
+    after.servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
+  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${outage} To see the running versions, run ${commandFor('status')}.`;
   return [{ code: 'version-change', message, file, line, hosts: namesOf(after.hosts), isOfflineOnly: true }];
 }
 

@@ -2,6 +2,7 @@ import { manualLink } from '../../messages/manual.js';
 import { byFrontEnd, optionNamed } from '../../messages/option-names.js';
 import { quoteWords } from '../../text/quoting.js';
 import type { Cluster, Host } from '../fleet.js';
+import { OLDEST_SUPPORTED } from '../k3s-version.js';
 import { losesOverride } from './collection-override.js';
 import { adviseSettingToken, inlineTokenFault } from './token.js';
 import { type Detour, GUIDE, TOOLS, toolOf, UPGRADE_PLAYBOOK } from './tools.js';
@@ -77,6 +78,10 @@ export function upgradeOneHost(host: Host): string {
 export function spellForInventory(host: Host, version: string): string {
   const variable = host.k3sVersion?.variable ?? toolOf(host).versionVariable;
   return variable === TOOLS.collection.versionVariable ? version.replace('+', '-') : version;
+}
+
+export function adviseOnOldVersion(host: Host): string {
+  return `fleet-role cannot upgrade k3s older than ${OLDEST_SUPPORTED}. Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host).guide)}.`;
 }
 
 /** How to declare the release that an upgrade installs. */

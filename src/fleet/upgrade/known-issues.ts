@@ -1,6 +1,6 @@
 import { manualLink } from '../../messages/manual.js';
 import type { Host } from '../fleet.js';
-import { isOlderThan } from '../k3s-version.js';
+import { isOlderThan, minorReleaseOf } from '../k3s-version.js';
 
 // The k3s releases that break a certain kind of node. docs/development/k3s-facts.md has the sources.
 
@@ -46,6 +46,18 @@ const KNOWN_ISSUES: Readonly<Record<IssueName, KnownIssue>> = {
     ],
   },
 };
+
+/** The newest minor release for which this table and the etcd boundaries of upgrade-path.ts have been checked. */
+const NEWEST_CHECKED_MINOR = 37;
+
+/** Null unless the release is newer than the table. */
+export function describeUncheckedRelease(version: string): { readonly cause: string; readonly fix: string } | null {
+  if ((minorReleaseOf(version) ?? 0) <= NEWEST_CHECKED_MINOR) return null;
+  return {
+    cause: `k3s ${version} is newer than v1.${NEWEST_CHECKED_MINOR}, the last release whose known issues and upgrade path fleet-role can check.`,
+    fix: 'Update fleet-role, or read the release notes first.',
+  };
+}
 
 /** An issue that would affect a node with this configuration, if it ran one of the broken releases. */
 export interface Exposure {

@@ -5,12 +5,19 @@
 // v1.33.4 must run v1.33.7+k3s3 before v1.33.11, which brings etcd 3.6.
 
 import { manualLink } from '../../messages/manual.js';
-import { commandFor, flagOf } from '../../messages/option-names.js';
+import { commandFor, flagOf, withIgnoredChecks } from '../../messages/option-names.js';
 import type { Datastore, Host, Role } from '../fleet.js';
 import { compareK3sVersions, isOlderThan, type K3sVersion, minorReleaseOf, parseK3sVersion } from '../k3s-version.js';
+import { UPGRADE } from '../variables.js';
 import { type Exposure, issuesIn, KNOWN_ISSUES_GUIDE, listExposures, nodeIpAdvice, type Vpn } from './known-issues.js';
 
-export const BY_SNAPSHOT = 'docs/upgrade-k3s.md#go-back-by-snapshot';
+/** What each kind of datastore is restored from, and where the manual says how. */
+export const BACKUPS: Readonly<Record<Datastore, { readonly name: string; readonly guide: `docs/${string}` }>> = {
+  etcd: { name: 'snapshot', guide: 'docs/upgrade-k3s.md#go-back-by-snapshot' },
+  sqlite: { name: 'SQLite backup', guide: 'docs/recovery.md#restore-a-sqlite-backup' },
+};
+
+export const PUT_BACK_GUIDE = 'docs/upgrade-k3s.md#put-the-old-release-back-on-a-host';
 
 export interface UpgradeFault {
   readonly kind: 'downgrade' | 'skipped-minor' | 'etcd-stepping-stone';
@@ -48,7 +55,10 @@ const ETCD_BOUNDARIES: readonly EtcdBoundary[] = [
 ];
 
 /** The known issues that can affect the cluster's servers and its agents. */
-export type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
+type Exposures = Readonly<Record<Role, readonly Exposure[]>>;
+
+/** What the advice on a path depends on. */
+export type PathContext = Exposures & { readonly upgradesOnApply?: boolean | undefined };
 
 /** `vpnOf` tells how a host was observed to use `vpn-auth`. By default, only the inventory is used. */
 export function exposuresByRole(hosts: readonly Host[], vpnOf: (host: Host) => Vpn = () => undefined): Exposures {
@@ -67,15 +77,13 @@ export function checkUpgradePath(
   from: string,
   to: string,
   hasEtcd: boolean,
-  exposures: Exposures = { server: [], agent: [] },
+  context: PathContext = { server: [], agent: [] },
 ): readonly UpgradeFault[] {
   const [fromMinor, toMinor] = [minorReleaseOf(from), minorReleaseOf(to)];
   if (fromMinor === null || toMinor === null) return [];
   if (toMinor < fromMinor || isOlderThan(to, from)) {
-    const way = mayGoBackInPlace(from, to, hasEtcd)
-      ? 'back up the datastore first'
-      : `go back by snapshot: see ${manualLink(BY_SNAPSHOT)}`;
-    const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}, or ${way}.`;
+    const way = mayGoBackInPlace(from, to, hasEtcd) ? '.' : `, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
+    const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}${way}`;
     return [{ kind: 'downgrade', message }];
   }
   const faults: UpgradeFault[] = [];
@@ -90,7 +98,7 @@ export function checkUpgradePath(
     if (!crossesBoundary) continue;
     const stone = findMissedSteppingStone(start, boundary);
     if (stone === null) continue;
-    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, exposures)}`;
+    const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, context)}`;
     faults.push({ kind: 'etcd-stepping-stone', message });
   }
   return faults;
@@ -105,18 +113,29 @@ export function mayGoBackInPlace(from: string, to: string, hasEtcd: boolean): bo
 /** How nodes that run `from` get the older release `to`. `datastore` is null if they are all agents. */
 export function adviseDowngrade(from: string, to: string, datastore: Datastore | null): string {
   if (datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd'))
-    return `run ${commandFor('upgrade', flagOf('ignore-preflight'), 'upgrade-path')}.`;
-  return `restore the snapshot from before the upgrade: see ${manualLink(BY_SNAPSHOT)}.`;
+    return `run ${commandFor('upgrade', flagOf('ignore-preflight'), withIgnoredChecks('upgrade-path').join())}.`;
+  return adviseRestore(datastore);
+}
+
+/** For advice that cannot know of a backup. A playbook may have made the upgrade. */
+function adviseRestore(datastore: Datastore): string {
+  const { name, guide } = BACKUPS[datastore];
+  return `restore the ${name} from before the upgrade, if one was saved: see ${manualLink(guide)}.`;
+}
+
+/** A sentence to append to the advice to upgrade only some nodes. An apply would take the release to all of them. */
+export function adviseManualUpgrade({ upgradesOnApply }: PathContext): string {
+  return upgradesOnApply ? ` Set ${UPGRADE}: false while the intermediate release is declared.` : '';
 }
 
 /** Only the servers need a stepping stone. Its later patch releases have the same known issues. */
-function adviseSteppingStone(stone: string, exposures: Exposures): string {
-  const isAffected = (role: Role): boolean => issuesIn(stone, exposures[role]).length > 0;
-  const preparation = isAffected('server') ? nodeIpAdvice(exposures.server) : '';
+function adviseSteppingStone(stone: string, context: PathContext): string {
+  const isAffected = (role: Role): boolean => issuesIn(stone, context[role]).length > 0;
+  const preparation = isAffected('server') ? nodeIpAdvice(context.server) : '';
   if (preparation === null)
     return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
   const upgrade = isAffected('agent')
-    ? `Upgrade only the servers to ${stone} on the way: declare it and run ${commandFor('upgrade', 'HOST')}. The agents must skip it: see ${manualLink(KNOWN_ISSUES_GUIDE)}.`
+    ? `Upgrade only the servers to ${stone} on the way: declare it and run ${commandFor('upgrade', 'HOST')}.${adviseManualUpgrade(context)} The agents must skip it: see ${manualLink(KNOWN_ISSUES_GUIDE)}.`
     : `Upgrade to ${stone} on the way.`;
   return `${preparation} ${upgrade}`.trim();
 }

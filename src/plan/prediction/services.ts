@@ -6,7 +6,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import type { ServerObservation } from '../../state/observed/cluster.js';
 import type { DatastoreObservation, ReachedHost, ServiceObservation } from '../../state/observed/host.js';
 import { known, valueOr } from '../../state/observed/known.js';
-import { currentMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
+import { ownMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
 import { withStaleUrl } from '../apply/container-settings.js';
 import {
   type ApiResponses,
@@ -129,17 +129,18 @@ export function afterRestart(facts: Facts, host: HostFacts, step: StepOf<'restar
   // Only one server is asked for the Nodes, and it may be the one that restarts, so the others get a copy.
   let change: Partial<ServerObservation> = members.nodes === null ? {} : { nodes: known(members.nodes) };
 
-  const maintenance = state.intent.maintenance && currentMaintenance(facts);
-  if (!maintenance) {
+  if (state.intent.maintenance === undefined) {
     // Under systemd, a server's guards become active without a restart, so only a container's rollout stops the API.
     const stopsApi = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;
     return stopsApi ? { onHost, servers: withoutServer(facts, host, changeApiResponses(facts, change)) } : { onHost };
   }
 
-  // In a restart or an upgrade, the executor records the node in progress as a part of this step.
   if (step.version !== undefined) change = { nodes: nodesWith(facts, host, { version: step.version }) };
-  const record = recordWith(facts, { ...maintenance, active: stateBeforeRestart(facts, host) });
-  const servers = changeApiResponses(facts, { ...change, record });
+  // In a restart or an upgrade, the executor records the node in progress as a part of this step.
+  const record = ownMaintenance(facts);
+  if (record !== null)
+    change = { ...change, record: recordWith(facts, { ...record, active: stateBeforeRestart(facts, host) }) };
+  const servers = changeApiResponses(facts, change);
   return { onHost, servers: step.role === 'server' ? withoutServer(facts, host, servers) : servers };
 }
 

@@ -2,8 +2,9 @@ import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { checkEndState, checkHostEndStates, findUnmetEndState, refuseUnmet } from '../../diagnosis/views/end-state.js';
 import { OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { toolOf } from '../../fleet/tools/tools.js';
+import { UPGRADE } from '../../fleet/variables.js';
 import { manualLink } from '../../messages/manual.js';
-import { commandFor } from '../../messages/option-names.js';
+import { commandFor, formatIgnoreOption } from '../../messages/option-names.js';
 import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import { APPLY, MANUAL } from '../../operations/remedy.js';
 import type { NodeBeforeRestart } from '../../operations/restart-record.js';
@@ -13,7 +14,8 @@ import { findAbsence } from '../../state/lost-hosts/absence.js';
 import { memoize } from '../../state/memoize.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { formatIgnoreOption, ignoresCheck } from '../../state/restart/overridable-checks.js';
+import { ignoresCheck } from '../../state/restart/overridable-checks.js';
+import { upgradesOnApply } from '../../state/upgrade/progress.js';
 import { namesOf } from '../../text/lists.js';
 import { requireNoServerOut } from '../rules/drain.js';
 import { checkVoterRestart } from '../rules/etcd-membership.js';
@@ -74,7 +76,11 @@ export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusa
   const { name } = host;
   const blocker = hostBlocker(facts, host) ?? disruptionBlocker(facts, host);
   if (blocker?.code === 'old-k3s') {
-    const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host.host).guide)}.`;
+    const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
+    const setting = upgradesOnApply(facts)
+      ? ` Set ${UPGRADE}: false until a supported release runs and is declared.`
+      : '';
+    const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${OLDEST_SUPPORTED} or later. Upgrade it without fleet-role, one drained node at a time: see ${manualLink(toolOf(host.host).guide)}.${setting}`;
     return [withNewMessage(blocker, message)];
   }
   if (blocker !== null) return [blocker];
@@ -136,7 +142,7 @@ export function checkAfterRestart(
   // SSH and Docker can be slower to return from a reboot than k3s is.
   if (unhealthy.length > 0) return unhealthy.map((each) => ({ ...each, retryable: true }));
   if (target !== undefined && !runsVersion(host, target)) return refuseVersion(host, target);
-  return checkSameNode(facts, host, before, target !== undefined);
+  return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
 }
 
 /** An unknown version is never the target. */

@@ -30,7 +30,7 @@ export interface NodeRestart {
   /** The reason that each of the steps gives. */
   readonly why: string;
   readonly action: RestartAction;
-  /** Set if the node is broken. It then does not wait for the other nodes to be healthy. */
+  /** Set if the node is broken, or is upgraded out of turn. It then does not wait for the other nodes to be healthy. */
   readonly isRepair?: boolean;
   /** What has yet to happen between the drain and the restart. */
   readonly preparation?: readonly StepAction[];

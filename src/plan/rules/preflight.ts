@@ -1,5 +1,5 @@
 import { describeSlowApi } from '../../diagnosis/cluster/unknown-state.js';
-import { optionValue } from '../../messages/option-names.js';
+import { formatIgnoreOption } from '../../messages/option-names.js';
 import { inlineCommands, withCause } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
 import type { Remedy, RemedyAction } from '../../operations/remedy.js';
@@ -22,8 +22,7 @@ function refuse(preflight: Preflight, result: CheckOutcome): Refusal {
   const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
   const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
   const isIgnorable = IGNORABLE_CHECKS.includes(code);
-  const override =
-    isIgnorable && !namesOverride ? ` To proceed anyway, set ${optionValue('ignore-preflight', code)}.` : '';
+  const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${formatIgnoreOption(code)}.` : '';
   const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
   return {
     code: 'preflight',
@@ -36,7 +35,7 @@ function refuseUnread(preflight: Preflight, results: readonly CheckOutcome[]): r
   const why = results[0]?.apiError;
   if (why === undefined) return [];
   const codes = [...new Set(results.map(({ code }) => code))];
-  const text = `Run this again in a minute. Only if the error persists, skip the checks with ${optionValue('ignore-preflight', codes.join())}.`;
+  const text = `Run this again in a minute. Only if the error persists, skip the checks with ${formatIgnoreOption(...codes)}.`;
   const advice = withCause(describeSlowApi(why), {
     text,
     remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),

@@ -1,4 +1,4 @@
-import { optionValue } from '../../messages/option-names.js';
+import { formatIgnoreOption } from '../../messages/option-names.js';
 import { matchesNode } from '../../state/pods/scheduling.js';
 import { keyOf, type Pod, type SchedulingNode, type Volume } from '../../state/pods/workloads.js';
 import type { Disruption } from './disruption.js';
@@ -18,7 +18,7 @@ export function checkVolumes(disruption: Disruption, displaced: readonly Displac
   const localVolumes = describeLocalVolumes(disruption, volumes.value, nodes.value, pods.value);
 
   if (isRemoved) {
-    const override = optionValue('ignore-preflight', 'local-volumes');
+    const override = formatIgnoreOption('local-volumes');
     const fix = `Move the data and delete the claims. To abandon the data, set ${override}.`;
     const failures = failIfAny(`${node} is being removed, but these volumes exist only there`, localVolumes, fix);
     return failures.map((failure) => ({ ...failure, namesOverride: true }));

@@ -1,10 +1,9 @@
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
-import { checkUpgradePath } from '../../fleet/upgrade/upgrade-path.js';
 import { UPGRADE } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listObjects } from '../../state/pods/workloads.js';
-import { findUpgradeFaults, observedExposures } from '../../state/upgrade/faults.js';
+import { findPeerFaults, findUpgradeFaults } from '../../state/upgrade/faults.js';
 import { upgradesOnApply } from '../../state/upgrade/progress.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import type { Scope } from '../scope.js';
@@ -26,18 +25,14 @@ function checkUpgrade(scope: Scope): readonly CheckResult[] {
   return [...paths, ...checkKnownIssues(scope)];
 }
 
-function checkPath({ servers, facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
-  const { name, host, node, isMember } = upgraded;
+function checkPath({ facts }: Scope, upgraded: HostFacts): readonly CheckResult[] {
+  const { name, host, node } = upgraded;
   const result = createResultBuilder('upgrade-path');
   const from = node?.version ?? '';
   const to = host.k3sVersion?.text ?? '';
   if (parseK3sVersion(from) === null)
     return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
-  // A server that is upgraded by itself must not get two steps ahead of the others.
-  const peerFaults = (isMember ? servers : []).flatMap((peer) =>
-    checkUpgradePath(peer.node?.version ?? '', to, true, observedExposures(facts)),
-  );
-  const faults = [...findUpgradeFaults(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
+  const faults = [...findUpgradeFaults(facts, upgraded), ...findPeerFaults(facts, upgraded)];
   if (faults.length === 0) return [result('pass', [name], `${from} to ${to} is a supported step.`)];
   const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
   return faults.map(({ message }) => result('failure', [name], message, fix));

@@ -1,5 +1,5 @@
 import { minorReleaseOf } from '../../fleet/k3s-version.js';
-import { KNOWN_ISSUES_GUIDE } from '../../fleet/upgrade/known-issues.js';
+import { describeUncheckedRelease, KNOWN_ISSUES_GUIDE } from '../../fleet/upgrade/known-issues.js';
 import { manualLink } from '../../messages/manual.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -16,7 +16,14 @@ export function checkKnownIssues(scope: Scope): readonly CheckResult[] {
   // Servers and agents have different ways around a fault, so their results are merged separately.
   const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
   const merged = byRole.flatMap((hosts) => mergeByEvidence(hosts.flatMap((host) => checkHost(scope, host))));
-  return merged.map((each) => ({ ...each, evidence: `On ${listObjects(each.hosts)}, ${each.evidence}` }));
+  const unchecked = scope.changing.flatMap(({ name, host }) => {
+    const found = describeUncheckedRelease(host.k3sVersion?.text ?? '');
+    return found === null ? [] : result('warning', [name], found.cause, found.fix);
+  });
+  return [
+    ...merged.map((each) => ({ ...each, evidence: `On ${listObjects(each.hosts)}, ${each.evidence}` })),
+    ...mergeByEvidence(unchecked),
+  ];
 }
 
 function checkHost({ facts }: Scope, host: HostFacts): readonly CheckResult[] {

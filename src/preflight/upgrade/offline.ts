@@ -1,10 +1,11 @@
 import { isOlderThan } from '../../fleet/k3s-version.js';
-import { K3S_SHA256 } from '../../fleet/variables.js';
-import { optionValue } from '../../messages/option-names.js';
+import { K3S_SHA256, UPGRADE } from '../../fleet/variables.js';
 import type { Desired } from '../../state/desired.js';
 import { type CheckResult, createResultBuilder, mergeByEvidence } from '../check.js';
 import { checkNodeOperation } from '../restart/node-operations.js';
 import type { Scope } from '../scope.js';
+
+const IF_ALREADY_RUNNING = `If the nodes already run the declared release, set ${UPGRADE}: false in this commit.`;
 
 /** The checks of an upgrade that a pull request can make from its `edit`, so that it fails where its merge would. */
 export function checkUpgradeOffline(scope: Scope, edit: Desired): readonly CheckResult[] {
@@ -23,12 +24,10 @@ function checkChecksums({ hosts }: Desired): readonly CheckResult[] {
   return mergeByEvidence(results);
 }
 
-/** An offline plan judges the edit, whereas the options of the apply are those of another job or command. */
+/** An override in the apply would not make an offline plan pass, so none is offered. */
 function judgeOffline(result: CheckResult): CheckResult {
   if (result.status !== 'failure') return result;
-  // An override in the apply would not make this plan pass, so none is offered.
-  if (result.code !== 'api-outage') return { ...result, namesOverride: true };
-  // No edit avoids the outage of a small cluster, and the apply may be set to accept it.
-  const fix = `${result.fix} The apply upgrades no node unless it has ${optionValue('ignore-preflight', 'api-outage')}.`;
-  return { ...result, status: 'warning', fix };
+  // The base commit's version is stale if the nodes have been upgraded by other means.
+  const fix = result.code === 'binary' ? result.fix : `${result.fix} ${IF_ALREADY_RUNNING}`;
+  return { ...result, fix, namesOverride: true };
 }

@@ -5,6 +5,7 @@ import type { ClusterStep } from '../../cluster/options.js';
 import { explainTimeout } from '../../diagnosis/views/waits.js';
 import type { Host } from '../../fleet/fleet.js';
 import { manualLink } from '../../messages/manual.js';
+import { formatIgnoreOption } from '../../messages/option-names.js';
 import type { Note } from '../../operations/refusal.js';
 import type { HostAction, Step } from '../../operations/step.js';
 import { isHostStep, isRunnerStep, restartsService } from '../../operations/step-properties.js';
@@ -15,8 +16,6 @@ import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { recoveryFilesOf } from '../../state/observed/host.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { formatIgnoreOption } from '../../state/restart/overridable-checks.js';
-import { isNodeOperation } from '../../state/run-kind.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
 import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
 import { reachBeforeWriting } from '../join-urls/reachability.js';
@@ -32,10 +31,9 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   const recorded = await recordBaselineIfNotDrained(step, host, context);
   if (!recorded.ok) return recorded;
 
-  // A drain can take hours, so the checks before the node's restart need a new observation of every host.
-  const isNodeRestart = isNodeOperation(context.facts.state.intent) || host.pendingActivation !== null;
-  if (step.action === 'drain' && isNodeRestart) context.observations.clear();
-  if (step.action === 'record-maintenance') discardStaleObservations(step.record.pending, context);
+  // The next host of a `restart` or an `upgrade` may have become unreachable meanwhile, so it is observed again.
+  if (step.action === 'record-maintenance' && currentMaintenance(context.facts) !== null)
+    context.observations.delete(step.record.pending[0] ?? '');
 
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
@@ -44,18 +42,6 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
     return result;
   });
-}
-
-/**
- * Has the next host of a `restart` or `upgrade` observed again, by discarding its observation: the machine may have
- * become unreachable meanwhile. After the last host, this discards all, because the final checks cover every host.
- */
-function discardStaleObservations(pendingHosts: readonly string[], { facts, observations }: StepContext): void {
-  const isRestartOrUpgrade = facts.state.intent.maintenance !== undefined;
-  if (!isRestartOrUpgrade || currentMaintenance(facts) === null) return;
-  const [nextHost] = pendingHosts;
-  if (nextHost === undefined) observations.clear();
-  else observations.delete(nextHost);
 }
 
 /** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */

@@ -76,7 +76,7 @@ async function converge(run: ClusterRun): Promise<readonly Refusal[]> {
     // 1. Plan. A step such as a drain needs the servers' current health. If that was copied, read it and plan again.
     next = planRound(view.state);
     if (!observer.isFreshEnoughFor(next.steps)) {
-      await observer.observeServers();
+      await observer.observeServers(next.steps);
       continue;
     }
     next = await holdBackForPreflight(run, next);
@@ -143,7 +143,7 @@ async function planAgain({ view, observer, outcome }: ClusterRun, batch: readonl
   const summarize = (steps: readonly Step[]): string =>
     [hasUsableApi(view.facts()), ...steps.map(confirmationKey)].join();
   const before = summarize(planRound(view.state).steps);
-  await observer.observeAwakeHosts();
+  await observer.renew(batch);
   const { steps } = planRound(view.state);
   if (summarize(steps) !== before) return [];
   const admitted = new Set(batch.map(confirmationKey));

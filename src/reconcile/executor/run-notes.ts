@@ -7,6 +7,7 @@ import { demotionNotes } from '../../plan/notes/state-notes.js';
 import { manualWayBackNote } from '../../plan/restart/maintenance/go-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '../../plan/role-change/rollback.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
 
@@ -54,12 +55,14 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
 
   const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
   const before = view.start.facts.host(upgraded?.host ?? '');
-  if (before !== undefined && !facts.members.isApiUp) notes.push(manualWayBackNote(before));
+  const hasBackup =
+    notes.some(({ code }) => code === 'snapshot-saved') || Boolean(currentMaintenance(view.start.facts)?.snapshot);
+  if (before !== undefined && !facts.members.isApiUp) notes.push(manualWayBackNote(before, hasBackup));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.
-  steps.replaceRemainingNotes(
-    steps.remaining.notes.flatMap((note) => (isMaintenanceProgress(note) ? maintenanceNotes(facts) : note)),
-  );
+  const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);
+  const kept = steps.remaining.notes.filter((note) => note === progress || !isMaintenanceProgress(note));
+  steps.replaceRemainingNotes(kept.flatMap((note) => (note === progress ? maintenanceNotes(facts) : note)));
 }
 
 /** Such a note says how far an unfinished restart or upgrade has come. */

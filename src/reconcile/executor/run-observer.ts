@@ -4,17 +4,20 @@
 // For example, after a batch on n4, only n4 and the servers' API are asked. If n7 has failed meanwhile, the run does
 // not see that yet. Before it ends, it therefore observes n7 and all other hosts again. It does the same before its
 // next step once the last complete observation is a minute old, or dates from before a sleep of this machine.
+// While agents restart one after another, a complete observation leaves out the idle ones (see idle-agents.ts).
 
 import type { Step } from '../../operations/step.js';
 import { restoresApi } from '../../plan/plan-steps.js';
 import { listPendingReplacements } from '../../state/lost-hosts/dead-voters.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import type { DoneStep } from '../../state/observed/observation.js';
+import { isNodeOperation } from '../../state/run-kind.js';
 import { sleptFromNow } from '../../system/running-time.js';
 import type { Assessment } from '../assess/assess.js';
 import { observe } from '../observe/observe-cluster.js';
 import type { EarlierAnswers } from '../observe/observe-servers.js';
 import type { ApplyOptions } from './apply-options.js';
+import { listIdleAgents } from './idle-agents.js';
 import { ReusedAnswers } from './reused-answers.js';
 import type { RunView } from './run-view.js';
 import type { StepTracker } from './step-tracker.js';
@@ -43,6 +46,8 @@ export class RunObserver {
   readonly #options: ApplyOptions;
   readonly #answers = new ReusedAnswers();
   #hasReusedHosts = false;
+  /** The hosts whose observations are enough only for as long as they are idle agents. */
+  #skipped: readonly string[] = [];
   /**
    * When the last complete observation ended: one that asked the servers and every host that is not asleep. With many
    * hosts or SSH timeouts, it may itself take longer than the age limit, so its start would leave no time for a step.
@@ -72,7 +77,7 @@ export class RunObserver {
     return this.#hasSlept();
   }
 
-  /** Some part of the latest observation may be over the age limit. `observeAwakeHosts` renews it. */
+  /** Some part of the latest observation may be over the age limit. `renew` replaces it. */
   get isOutdated(): boolean {
     const age = this.#options.clock() - this.#completedAt;
     // If the clock has been set back, the age is unknown.
@@ -81,7 +86,13 @@ export class RunObserver {
 
   /** Whether these steps may run on the latest observation, which may have reused the servers' health. */
   isFreshEnoughFor(steps: readonly Step[]): boolean {
-    return this.#answers.sufficeFor(steps);
+    return this.#answers.sufficeFor(steps) && this.#listMissedHosts(steps).length === 0;
+  }
+
+  #listMissedHosts(steps: readonly Step[]): readonly string[] {
+    if (this.#skipped.length === 0 || steps.length === 0) return [];
+    const idle = listIdleAgents(this.#view.facts(), steps);
+    return this.#skipped.filter((name) => !idle.has(name));
   }
 
   /** The run is about to write the last-applied record, so the next observation must read it again. */
@@ -94,6 +105,7 @@ export class RunObserver {
     this.#view.replan(latest);
     this.#answers.noteObservation(undefined);
     this.#hasReusedHosts = false;
+    this.#skipped = [];
     this.#noteCompletion();
   }
 
@@ -102,9 +114,28 @@ export class RunObserver {
     this.#hasSlept = sleptFromNow(this.#options);
   }
 
-  /** Asks the servers' API everything again, and keeps the observations of the hosts. */
-  observeServers(): Promise<void> {
-    return this.#observe(this.#view.assessment.observed.hosts);
+  /** Asks the servers' API everything again, and keeps those observations of hosts that are enough for `steps`. */
+  observeServers(steps: readonly Step[] = []): Promise<void> {
+    const missed = new Set(this.#listMissedHosts(steps));
+    return this.#observe(new Map([...this.#view.assessment.observed.hosts].filter(([name]) => !missed.has(name))));
+  }
+
+  /** A complete observation for these steps. */
+  renew(steps: readonly Step[]): Promise<void> {
+    const { hosts } = this.#view.assessment.observed;
+    return this.#observeExceptIdle(steps, hosts, this.#selectSleepingHosts(hosts));
+  }
+
+  #observeExceptIdle(
+    steps: readonly Step[],
+    hosts: HostObservations,
+    asleep: HostObservations,
+    done: readonly DoneStep[] = [],
+  ): Promise<void> {
+    const idle = listIdleAgents(this.#view.facts(), this.hasSlept ? [] : steps);
+    const kept = [...hosts].filter(([name]) => idle.has(name));
+    this.#skipped = kept.map(([name]) => name);
+    return this.#observe(new Map([...asleep, ...kept]), done);
   }
 
   /** Observes everything but the hosts that are asleep. */
@@ -121,8 +152,11 @@ export class RunObserver {
     if (this.#hasDrainedReplacement(done)) return this.#assessAgain(done);
 
     const [nextStep] = this.#steps.remaining.steps;
-    if (nextStep === undefined || this.isOutdated)
-      return this.#observe(this.#selectSleepingHosts(unchangedHosts), done);
+    const asleep = (): HostObservations => this.#selectSleepingHosts(unchangedHosts);
+    if (nextStep === undefined) return this.#observe(asleep(), done);
+    if (steps.some((step) => this.#precedesRestartChecks(step)))
+      return this.#observeExceptIdle(steps, unchangedHosts, new Map(), done);
+    if (this.isOutdated) return this.#observeExceptIdle(steps, unchangedHosts, asleep(), done);
 
     if (!mayReuseAnswers) return this.#observe(unchangedHosts, done);
     const answers = this.#answers.select(this.#view.assessment.observed, steps, nextStep);
@@ -139,12 +173,15 @@ export class RunObserver {
     const previous = assessment.observed;
     const history = { ...previous, done: [...previous.done, ...newlyDone] };
     const observed = await observe(assessment.input.desired, this.#options, history, reusedHosts, reusedAnswers);
-    this.#hasReusedHosts = this.#selectSleepingHosts(reusedHosts).size < reusedHosts.size;
+    const asleep = this.#selectSleepingHosts(reusedHosts);
+    this.#hasReusedHosts = asleep.size < reusedHosts.size;
+    this.#skipped = this.#skipped.filter((name) => reusedHosts.has(name));
+    const isComplete = new Set([...asleep.keys(), ...this.#skipped]).size === reusedHosts.size;
     // Only an assessment looks up the etcd leader. A restart needs it until its first step has stored the order.
     const leader = history.done.length === 0 ? previous.leader : undefined;
     this.#view.replan({ ...assessment, observed: { ...observed, leader } });
     // Planning blocks the process, which for a very large cluster can look like a sleep. That must not outdate its basis.
-    if (!this.#hasReusedHosts && !reusedAnswers?.keepsHealth) this.#noteCompletion();
+    if (isComplete && !reusedAnswers?.keepsHealth) this.#noteCompletion();
     this.#answers.noteObservation(reusedAnswers);
     if (this.#lacksBase && this.#view.facts().members.isApiUp) await this.#assessAfterOutage();
   }
@@ -165,6 +202,14 @@ export class RunObserver {
     this.#view.resetStart();
     // An API that has only just come back may fail once more.
     this.#lacksBase = !this.#view.facts().members.isApiUp;
+  }
+
+  /** A node's restart is checked after its drain, which can take hours, and the cluster after the last node. */
+  #precedesRestartChecks(step: Step): boolean {
+    if (step.action === 'record-maintenance') return step.record.pending.length === 0;
+    if (step.action !== 'drain') return false;
+    const facts = this.#view.facts();
+    return isNodeOperation(facts.state.intent) || facts.host(step.host)?.pendingActivation != null;
   }
 
   /** Whether the batch has drained an agent that is to replace a dead server. */

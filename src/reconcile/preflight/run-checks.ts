@@ -17,6 +17,7 @@ import { checkImages, checkInspections } from '../../preflight/starts.js';
 import { checkTokens } from '../../preflight/tokens.js';
 import { checkBinaries } from '../../preflight/upgrade/binary.js';
 import { checkCgroups } from '../../preflight/upgrade/known-issues.js';
+import { checkDemotedVersions } from '../../preflight/upgrade/skew.js';
 import { listContainerChanges } from '../../preflight/volumes.js';
 import { valueOr } from '../../state/observed/known.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';
@@ -132,6 +133,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
     ...checkCgroups(scope, probes),
     ...checkTokens(scope, starts, probes),
     ...checkVersionSkew(scope, probes, joiningWithoutImage),
+    ...checkDemotedVersions(scope),
     ...checkClockSkew(scope, probes),
     ...checkConfiguration(scope, configs),
   ];

@@ -19,7 +19,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import { apiServersFor, watchedServers } from '../../plan/etcd/watched-servers.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
-import { currentMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
+import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
 
 /** The time that the step `restart-service` may take. It includes the two minutes that k3s is allowed for stopping. */
@@ -34,9 +34,8 @@ export async function withCheckpoints(
   context: StepContext,
   execute: Execute,
 ): Promise<StepResult> {
-  const record = currentMaintenance(context.facts);
-  const isRestartOrUpgrade = context.facts.state.intent.maintenance !== undefined;
-  if (!isRestartOrUpgrade || record === null) return execute();
+  const record = ownMaintenance(context.facts);
+  if (record === null) return execute();
 
   if (restartsService(step)) return restartWithCheckpoints(step, host, record, context, execute);
   // A step that starts k3s, or waits until the node is up, needs a checkpoint only if it fails.

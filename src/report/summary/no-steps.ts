@@ -2,7 +2,7 @@
 // steps because it has no edit to plan, although the last commit may never have been applied.
 
 import type { Cluster, VersionChange } from '../../fleet/fleet.js';
-import { isOlderThan, parseK3sVersion } from '../../fleet/k3s-version.js';
+import { isOlderThan, OLDEST_SUPPORTED, parseK3sVersion } from '../../fleet/k3s-version.js';
 import { commandFor, flagOf, optionValue } from '../../messages/option-names.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { ClusterPlan } from '../../plan/plan.js';
@@ -80,7 +80,7 @@ function explainUnmanagedHosts(report: RunReport, plan: ClusterPlan): string | n
   return describeNothingToDo(report, plan, describeNotEnabled(plan.cluster));
 }
 
-function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): string | null {
+function explainVersionChange(report: RunReport, { cluster }: ClusterPlan): string | null {
   const changes = cluster.versionChanges ?? [];
   const versions = changes.map(
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
@@ -89,14 +89,25 @@ function explainVersionChange(_report: RunReport, { cluster }: ClusterPlan): str
   if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
     return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
   if (versions.length === 0) return null;
-  return `No role changes. ${describeVersionChanges(cluster, changes, formatList(versions))}`;
+  return `No role changes. ${describeVersionChanges(cluster, changes, formatList(versions), report.plan.observed)}`;
 }
 
-function describeVersionChanges({ settings }: Cluster, changes: readonly VersionChange[], versions: string): string {
+function describeVersionChanges(
+  { settings }: Cluster,
+  changes: readonly VersionChange[],
+  versions: string,
+  isObserved: boolean,
+): string {
   if (changes.every(({ to }) => parseK3sVersion(to ?? '') === null))
     return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-  if (changes.every(({ from, to }) => isOlderThan(to ?? '', from ?? '')))
-    return `The declared k3s version goes back (${versions}), but an apply downgrades no node.`;
+  if (changes.every(({ from, to }) => isOlderThan(to ?? '', from ?? ''))) {
+    // The nodes may not have reached the release before the reverted one, as when two were merged in a row.
+    const others =
+      settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
+    return `The declared k3s version goes back (${versions}), but an apply downgrades no node.${others}`;
+  }
+  if (changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
+    return `The k3s version (${versions}) is left to your playbook.`;
   if (settings?.upgradesOnApply)
     return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;

@@ -105,6 +105,8 @@ export interface StartEvidence {
 export interface UpgradePlan {
   /** `NAMESPACE/NAME`. */
   readonly name: string;
+  /** The image that carries out the upgrade, such as `rancher/k3s-upgrade`. */
+  readonly image: string;
   /** The nodes that it is upgrading now. */
   readonly applying: readonly string[];
 }

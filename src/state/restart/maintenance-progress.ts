@@ -17,6 +17,13 @@ export function currentMaintenance({ members, state }: Facts): MaintenanceRecord
   return record;
 }
 
+/** The record in which this run stores its progress. An upgrade out of turn leaves the stored one alone. */
+export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
+  const record = currentMaintenance(facts);
+  const request = facts.state.intent.maintenance;
+  return record?.mode === request?.mode && record?.host === request?.host ? record : null;
+}
+
 /** The time until which another run's command may be changing the active host; null if none can be. */
 export function openDeadline(facts: Facts): number | null {
   const deadline = currentMaintenance(facts)?.active?.deadline ?? null;

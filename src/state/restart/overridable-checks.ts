@@ -1,4 +1,3 @@
-import { optionValue } from '../../messages/option-names.js';
 import type { Intent } from '../cluster-state.js';
 
 /**
@@ -15,9 +14,4 @@ type Check = RestartCheck | 'version-skew' | 'cluster-dns' | 'pod-placement' | '
 /** Whether the operator has lifted the check with `ignore-preflight`. */
 export function ignoresCheck({ ignorePreflight }: Intent, check: Check): boolean {
   return ignorePreflight?.includes(check) === true;
-}
-
-/** What the user adds to lift the check. */
-export function formatIgnoreOption(check: Check): string {
-  return optionValue('ignore-preflight', check);
 }

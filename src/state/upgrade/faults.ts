@@ -1,5 +1,5 @@
 import { isMeshAddress } from '../../fleet/addresses.js';
-import { minorReleaseOf } from '../../fleet/k3s-version.js';
+import { minorReleaseOf, oldestOf } from '../../fleet/k3s-version.js';
 import { spellForInventory } from '../../fleet/tools/advice.js';
 import {
   issuesIn,
@@ -10,9 +10,10 @@ import {
 } from '../../fleet/upgrade/known-issues.js';
 import {
   adviseDowngrade,
+  adviseManualUpgrade,
   checkUpgradePath,
-  type Exposures,
   exposuresByRole,
+  type PathContext,
   type UpgradeFault,
 } from '../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../messages/manual.js';
@@ -20,6 +21,8 @@ import { commandFor } from '../../messages/option-names.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { memoize } from '../memoize.js';
+import { serverVersions } from './out-of-turn.js';
+import { upgradesOnApply } from './progress.js';
 
 // Applies the rules for upgrade paths and the known issues of k3s releases to the observed cluster. An issue affects
 // only hosts with certain settings, its exposures. For example, some releases break a node that uses k3s's `vpn-auth`.
@@ -32,32 +35,36 @@ function vpnOf({ members, state }: Facts, host: HostFacts | undefined): Vpn {
   return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(isMeshAddress) };
 }
 
-/** The exposures of the servers and of the agents, with the VPN settings that their Nodes show. */
-export const observedExposures = memoize(
-  (facts: Facts): Exposures =>
-    exposuresByRole(
+/** The exposures come from the VPN settings that the Nodes show. */
+const pathContext = memoize(
+  (facts: Facts): PathContext => ({
+    ...exposuresByRole(
       facts.hosts.map(({ host }) => host),
       ({ name }) => vpnOf(facts, facts.host(name)),
     ),
+    upgradesOnApply: upgradesOnApply(facts),
+  }),
 );
 
 /** Why the host cannot go from the version that it runs to the declared one. Empty if either is unknown. */
 export function findUpgradeFaults(facts: Facts, { host, node, isMember }: HostFacts): readonly UpgradeFault[] {
   const target = host.k3sVersion?.text ?? '';
-  const faults = checkUpgradePath(node?.version ?? '', target, isMember, observedExposures(facts));
+  const faults = checkUpgradePath(node?.version ?? '', target, isMember, pathContext(facts));
+  if (host.role === 'server') return faults;
+  if (faults[0]?.kind === 'downgrade')
+    return [{ kind: 'downgrade', message: `${node?.version} to ${target} is a downgrade.` }];
   // An agent may sleep through several upgrades of the servers. Only the control plane has to take each minor release,
   // and declaring an earlier one for the agent's sake would downgrade the servers.
-  const servers = serverVersions(facts);
-  const catchesUp =
-    host.role === 'agent' &&
-    servers.length > 0 &&
-    servers.every((each) => minorReleaseOf(each) === minorReleaseOf(target));
-  return catchesUp ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
+  const lead = (minorReleaseOf(target) ?? 0) - (minorReleaseOf(oldestOf(serverVersions(facts).values())) ?? 0);
+  return lead <= 1 ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
 }
 
-const serverVersions = memoize((facts: Facts): readonly string[] =>
-  facts.hosts.filter(({ desiredRole }) => desiredRole === 'server').map(({ node }) => node?.version ?? ''),
-);
+/** A server must not get two steps ahead of another, as it could alone or after an unfinished upgrade. */
+export function findPeerFaults(facts: Facts, { host, isMember }: HostFacts): readonly UpgradeFault[] {
+  return [...(isMember ? serverVersions(facts).values() : [])]
+    .flatMap((version) => checkUpgradePath(version, host.k3sVersion?.text ?? '', true, pathContext(facts)))
+    .filter(({ kind }) => kind !== 'downgrade');
+}
 
 /** How hosts that run a newer version get the declared one, as an imperative clause; null without a host. */
 export function adviseDowngradeOf(hosts: readonly HostFacts[]): string | null {
@@ -103,7 +110,7 @@ function describeFix(facts: Facts, host: HostFacts, fixedIn: string | null): str
   const faults = memberVersions(facts).flatMap((version) => checkUpgradePath(version, fixed, true));
   if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone')) return `Declare ${fixed} instead.`;
   if (!host.isMember)
-    return `Upgrade only the servers, with ${commandFor('upgrade', 'HOST')}, and then declare ${fixed}.`;
-  const advice = nodeIpAdvice(observedExposures(facts).server) ?? `See ${manualLink(KNOWN_ISSUES_GUIDE)}.`;
+    return `Upgrade only the servers, with ${commandFor('upgrade', 'HOST')}, and then declare ${fixed}.${adviseManualUpgrade(pathContext(facts))}`;
+  const advice = nodeIpAdvice(pathContext(facts).server) ?? `See ${manualLink(KNOWN_ISSUES_GUIDE)}.`;
   return `The servers cannot skip to ${fixed}. ${advice}`;
 }

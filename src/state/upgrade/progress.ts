@@ -59,13 +59,14 @@ export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
   );
 }
 
-/** k3s keeps exiting on this host since an upgrade, and its Node has never shown that upgrade's release. */
-export function neverStartedRelease(facts: Facts, host: HostFacts): boolean {
+/** The release of an upgrade since which k3s keeps exiting on this host, if its Node has never shown that release. */
+export function findUnstartedRelease(facts: Facts, host: HostFacts): string | null {
+  if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping) return null;
   const record = currentMaintenance(facts);
   // An abandoned upgrade leaves a node cordoned if it does not work.
-  const wasInProgress = record === null ? host.isCordonedByUs : record.active?.host === host.name;
-  const target = record === null ? facts.members.record?.haltedUpgrade : record.target;
-  return wasInProgress && host.keepsExiting && Boolean(target) && !isAmong(host.node?.version ?? '', target);
+  const abandoned = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
+  const target = record?.active?.host === host.name ? record.target : (host.node?.beforeRestart?.target ?? abandoned);
+  return target?.split(', ').findLast((each) => versionsDiffer(each, host.node?.version ?? '')) ?? null;
 }
 
 /** By upgrading the whole cluster, the operator takes back the halt of an earlier upgrade. */

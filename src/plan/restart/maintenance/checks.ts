@@ -1,8 +1,8 @@
 import { buildRolloutCommand } from '../../../diagnosis/cluster/rollouts.js';
 import { finding, findingToNotice } from '../../../diagnosis/finding.js';
-import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
 import { declareVersion } from '../../../fleet/tools/advice.js';
-import { optionValue } from '../../../messages/option-names.js';
+import { commandFor, formatIgnoreOption, optionValue } from '../../../messages/option-names.js';
 import { COMMANDS } from '../../../operations/command-properties.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '../../../operations/remedy.js';
@@ -10,13 +10,16 @@ import type { ActiveHost, MaintenanceRecord } from '../../../operations/restart-
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
-import { formatIgnoreOption, ignoresCheck } from '../../../state/restart/overridable-checks.js';
-import { findUpgradeFaults } from '../../../state/upgrade/faults.js';
+import { currentMaintenance, hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
+import { ignoresCheck } from '../../../state/restart/overridable-checks.js';
+import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults.js';
+import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
+import { runsNewerVersion, runsOlderVersion } from '../../../state/upgrade/progress.js';
 import { planApply } from '../../apply/apply-and-rejoin.js';
 import { checkClusterExists, clusterBlockers } from '../../rules/blockers.js';
 import { requireNotTakenOut } from '../../rules/drain.js';
-import { checkRestartable, refuse, refuseUntilApplied } from '../node-restart-checks.js';
+import { checkRestartable, refuse, refuseUntilApplied, runsVersion } from '../node-restart-checks.js';
+import { declareAgainFor } from './go-back.js';
 import { needsMaintenance, targetVersionOf } from './select-hosts.js';
 import { abandon } from './unfinished.js';
 
@@ -101,23 +104,37 @@ function checkUpgrade(
     const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
     return refuse('no-target-version', host, message);
   }
-  if (role === 'server') return [];
-  const finalVersion = (each: HostFacts): string => {
-    const version = queue.includes(each) ? targetVersionOf(each) : each.node?.version;
-    return version ?? '';
-  };
-  const older = facts.hosts.find((each) => each.desiredRole === 'server' && isOlderThan(finalVersion(each), target));
-  if (older === undefined) return [];
-  const message = `The agent ${name} cannot run ${target} while the server ${older.name} runs ${finalVersion(older)}. Upgrade the servers to that version first.`;
+  if (role === 'server' || runsVersion(host, target) || runsNewerVersion(host)) return [];
+  if (currentMaintenance(facts)?.active?.host === name && queue[0] === host)
+    return checkAgentAheadOfServers(facts, host);
+  for (const [server, running] of serverVersions(facts)) {
+    const queued = queue.find((each) => each.name === server);
+    const version = (queued && targetVersionOf(queued)) ?? running;
+    if (!isOlderThan(version, target)) continue;
+    const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
+    return refuse('servers-first', host, message);
+  }
+  return [];
+}
+
+/** An agent that an upgrade has left down may get a later patch release before the servers, but no minor release. */
+function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const target = targetVersionOf(host) ?? '';
+  const oldest = oldestOf(serverVersions(facts).values());
+  if (host.isMember || host.isOnSqlite || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
+  const previous = currentMaintenance(facts)?.active?.version ?? host.node?.version ?? oldest;
+  const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${declareAgainFor([host], previous)}, and run ${commandFor('upgrade')}.`;
   return refuse('servers-first', host, message);
 }
 
 /**
  * The preflight checks never hold back the repair of the node in progress. But if the declared version has changed,
- * that repair installs another release, which may be unable to read the node's datastore.
+ * that repair installs another release, which may be unable to read the node's datastore, or to work with the servers.
  */
 export function checkPathOfFailedNode(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const [fault] = ignoresCheck(facts.state.intent, 'upgrade-path') ? [] : findUpgradeFaults(facts, host);
+  const ahead = runsOlderVersion(host) ? checkAgentAheadOfServers(facts, host) : [];
+  if (ahead.length > 0 || ignoresCheck(facts.state.intent, 'upgrade-path')) return ahead;
+  const [fault] = [...findUpgradeFaults(facts, host), ...findPeerFaults(facts, host)];
   if (fault === undefined) return [];
   const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${formatIgnoreOption('upgrade-path')}.`;
   return refuse('preflight', host, message);

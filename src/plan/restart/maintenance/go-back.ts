@@ -1,7 +1,9 @@
-import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { isOlderThan, oldestOf } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
-import { BY_SNAPSHOT, mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
+import { toolOf } from '../../../fleet/tools/tools.js';
+import { BACKUPS, mayGoBackInPlace, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
+import { withIgnoredChecks } from '../../../messages/option-names.js';
 import type { Note } from '../../../operations/refusal.js';
 import {
   APPLY,
@@ -14,14 +16,18 @@ import {
 import type { MaintenanceRecord } from '../../../operations/restart-record.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { neverStartedRelease, runsOlderVersion } from '../../../state/upgrade/progress.js';
-import { isLeftForLater, listUnfinishedHosts } from './select-hosts.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
+import { findFailedNode, findUnstartedRelease } from '../../../state/upgrade/progress.js';
+import { formatList, namesOf } from '../../../text/lists.js';
+import { runsVersion } from '../node-restart-checks.js';
+import { isLeftForLater, listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
 
-// The way back from an unfinished upgrade. Once the old version is declared again, the same command installs it, first
-// on the node that failed. That is not safe for a datastore which a new minor release has used, so those clusters are
-// sent to their snapshot.
+// The way back from an unfinished upgrade, which loses as little as possible. Once the old version is declared again,
+// the same command installs it, first on the node that failed. If that is an agent, the servers keep the new release. A
+// datastore that a new minor release has used cannot go back in place, and needs its backup.
 
-export const GO_BACK = 'docs/upgrade-k3s.md#go-back';
+const GO_BACK = 'docs/upgrade-k3s.md#go-back';
 
 export interface RecordAdvice {
   readonly text: string;
@@ -29,10 +35,59 @@ export interface RecordAdvice {
 }
 
 /** The version that the nodes ran before the upgrade; null if no node shows it any more. */
-export function findPreviousVersion(facts: Facts, record: MaintenanceRecord): string | null {
+function findPreviousVersion(facts: Facts, record: MaintenanceRecord): string | null {
   const waiting = listUnfinishedHosts(facts, record).find((host) => !isLeftForLater(facts, host));
   const version = record.active?.version ?? waiting?.node?.version ?? '';
   return record.target?.split(', ').some((target) => isOlderThan(version, target)) ? version : null;
+}
+
+/**
+ * A new release gets a new snapshot, but the old release cannot read one that was saved half way through a minor
+ * upgrade. The record then goes on naming the earlier snapshot, as it does if no server of `queue` gets a new one.
+ */
+export function findSnapshotToKeep(facts: Facts, queue: readonly HostFacts[]): string | null {
+  const { snapshot = null, active } = currentMaintenance(facts) ?? {};
+  const versions = [...serverVersions(facts).values()];
+  if (active?.member && active.version && !facts.host(active.host)?.isInService) versions.push(active.version);
+  const isHalfWay = versions.some((each) => !mayGoBackInPlace(each, oldestOf(versions), true));
+  const changesServer = queue.some((host) => !isAgent(host) && !runsVersion(host, targetVersionOf(host)));
+  return isHalfWay || !changesServer ? snapshot : null;
+}
+
+function isAgent({ isMember, isOnSqlite }: HostFacts): boolean {
+  return !isMember && !isOnSqlite;
+}
+
+/** The edit that gives only these hosts a version, as an imperative clause. */
+export function declareAgainFor(hosts: readonly [HostFacts, ...HostFacts[]], version: string): string {
+  const [{ host }] = hosts;
+  const variable = host.k3sVersion?.variable ?? toolOf(host).versionVariable;
+  return `declare ${spellForInventory(host, version)} again for ${formatList(namesOf(hosts))} only (as the host variable ${variable})`;
+}
+
+/** The edit and the commands that take back the release which is still declared, as an imperative clause. */
+export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade: MaintenanceCommand): string {
+  const previous = findPreviousVersion(facts, record);
+  const failed = findFailedNode(facts) ?? listUnfinishedHosts(facts, record)[0];
+  // Only the operator knows whether their command can install an older release.
+  if (previous === null || failed === undefined || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
+  if (!isAgent(failed) || targetVersionOf(failed) === null) {
+    const edit = `declare ${spellForInventory(failed.host, previous)} again, and `;
+    return adviseGoingBack(facts, upgrade, () => previous, edit).text;
+  }
+  // The agents that still wait would get the release next.
+  const waiting = listUnfinishedHosts(facts, record).filter((host) => host !== failed && isAgent(host));
+  const agents = [failed, ...waiting] as const;
+  const edit = `${declareAgainFor(agents, previous)}, and `;
+  return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? previous : ''), edit).text;
+}
+
+/** A server whose datastore cannot go back in place to the version that `previousOf` gives for it. */
+export function findServerPastReturn(facts: Facts, previousOf: (host: HostFacts) => string): HostFacts | undefined {
+  return facts.hosts.find((host) => {
+    const [running, previous] = [host.node?.version ?? '', previousOf(host)];
+    return !isAgent(host) && isOlderThan(previous, running) && !mayGoBackInPlace(running, previous, host.isMember);
+  });
 }
 
 /**
@@ -40,17 +95,22 @@ export function findPreviousVersion(facts: Facts, record: MaintenanceRecord): st
  * with `edit` if the inventory has to change first.
  */
 export function adviseGoingBack(
-  { hosts }: Facts,
+  facts: Facts,
   upgrade: MaintenanceCommand,
   previousOf: (host: HostFacts) => string,
   edit = '',
 ): RecordAdvice {
-  const newer = hosts.filter((host) => isOlderThan(previousOf(host), host.node?.version ?? ''));
-  const hasUsedDatastore = (host: HostFacts): boolean =>
-    host.desiredRole === 'server' && !mayGoBackInPlace(host.node?.version ?? '', previousOf(host), host.isMember);
-  if (newer.some(hasUsedDatastore))
-    return { text: `go back by snapshot: see ${manualLink(BY_SNAPSHOT)}.`, remedy: MANUAL };
-  const downgrade = newer.length === 0 ? upgrade : { ...upgrade, ignorePreflight: ['upgrade-path'] };
+  if (findServerPastReturn(facts, previousOf) !== undefined) {
+    const forward = `declare a later release that fixes the fault, and run ${quoteCommands(upgrade)}.`;
+    const restore = describeRestore(facts);
+    const text =
+      restore === null
+        ? `${forward} The servers cannot go back, because no backup is on record.`
+        : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
+    return { text, remedy: MANUAL };
+  }
+  const isDowngrade = facts.hosts.some((host) => isOlderThan(previousOf(host), host.node?.version ?? ''));
+  const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: withIgnoredChecks('upgrade-path') } : upgrade;
   // The apply of the reverted commit is refused while a node is down, and an upgrade records no commit.
   return {
     text: `${edit}run ${quoteCommands(downgrade, APPLY)}: see ${manualLink(GO_BACK)}.`,
@@ -58,27 +118,54 @@ export function adviseGoingBack(
   };
 }
 
-/** After an upgrade has been abandoned, only a run for the node itself replaces a release that does not start there. */
-export function abandonedReleaseNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
-  return facts.hosts
-    .filter((host) => neverStartedRelease(facts, host))
-    .map((host) => {
-      const previous = host.node?.version ?? '';
-      const edit = runsOlderVersion(host) ? `declare ${spellForInventory(host.host, previous)} again, and ` : '';
-      const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, APPLY] as const;
-      const message = `An abandoned upgrade has left ${facts.members.record?.haltedUpgrade} on ${host.name}, where it does not start. To go back, ${edit}run ${quoteCommands(...commands)}.`;
-      return {
-        code: 'maintenance-pending',
-        message,
-        hosts: [host.name],
-        remedy: edit ? MANUAL : remedyOf(...commands),
-      };
-    });
+/** An imperative clause; null unless the unfinished upgrade has saved a backup. */
+function describeRestore(facts: Facts): string | null {
+  if (!currentMaintenance(facts)?.snapshot) return null;
+  const { name, guide } = BACKUPS[facts.members.datastore ?? 'etcd'];
+  return `go back by ${name}: see ${manualLink(guide)}.`;
+}
+
+/** The version was reverted, although `server` cannot go back in place. */
+export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: MaintenanceCommand): string {
+  const running = server.node?.version ?? '';
+  const failed = findFailedNode(facts);
+  const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
+  const haveServersFinished = servers.every((host) => runsVersion(host, running));
+  const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
+  if (failed !== undefined && isAgent(failed) && haveServersFinished) {
+    const edit = `${declareAgainFor([server, ...servers], running)}, and `;
+    const declaredOf = (host: HostFacts): string => (isAgent(host) ? (targetVersionOf(host) ?? '') : '');
+    return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
+  }
+  const restore = describeRestore(facts);
+  const keep = `To lose no data, declare ${spellForInventory(server.host, running)} again or a later release, and run ${quoteCommands(upgrade)}.`;
+  return `${cause} ${keep}${restore === null ? '' : ` Otherwise, ${restore}`}`;
+}
+
+/** If no record names the node, only a run for the node itself replaces a release that does not start there. */
+export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
+  return facts.hosts.flatMap((host) => {
+    const release = findUnstartedRelease(facts, host);
+    if (release === null || currentMaintenance(facts)?.active?.host === host.name) return [];
+    const previous = host.node?.version ?? '';
+    const declare = isAgent(host)
+      ? declareAgainFor([host], previous)
+      : `declare ${spellForInventory(host.host, previous)} again`;
+    const edit = runsVersion(host, targetVersionOf(host)) ? '' : `${declare}, and `;
+    const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, APPLY] as const;
+    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To go back, ${edit}run ${quoteCommands(...commands)}.`;
+    return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? MANUAL : remedyOf(...commands) };
+  });
 }
 
 /** For a run whose upgrade of `host` has taken the API down. No command can then reach the record, or the lock. */
-export function manualWayBackNote({ name, node }: HostFacts): Note {
-  const guide = manualLink('docs/upgrade-k3s.md#put-the-old-release-back-on-a-host');
-  const message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${guide}.`;
+export function manualWayBackNote(host: HostFacts, hasBackup: boolean): Note {
+  const { name, node, isMember } = host;
+  let message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}.`;
+  // The new release may have converted the datastore before it exited.
+  if (hasBackup && !isAgent(host) && !mayGoBackInPlace(targetVersionOf(host) ?? '', node?.version ?? '', isMember)) {
+    const backup = BACKUPS[isMember ? 'etcd' : 'sqlite'];
+    message += ` If that release no longer starts, restore the ${backup.name}: see ${manualLink(backup.guide)}.`;
+  }
   return { code: 'maintenance-pending', message, hosts: [name], remedy: MANUAL };
 }

@@ -1,18 +1,19 @@
 import { checkEndState } from '../../../diagnosis/views/end-state.js';
-import { COMMANDS } from '../../../operations/command-properties.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import type { ActiveHost, MaintenanceRecord } from '../../../operations/restart-record.js';
-import type { StepAction } from '../../../operations/step.js';
+import type { Step, StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
-import { findFailedNode } from '../../../state/upgrade/progress.js';
-import { batch, type NextSteps, stop } from '../../host-plan.js';
-import { beginRestart, type NodeRestart, type RestartAction, verifyRestart } from '../node-restart.js';
-import { checkHealth, checkNoCordonLeft, refuseVersion, runsVersion } from '../node-restart-checks.js';
+import { findFailedNode, runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
+import { accessBlocker } from '../../rules/host-blockers.js';
+import { beginRestart, verifyRestart } from '../node-restart.js';
+import { checkHealth, checkNoCordonLeft, refuseVersion } from '../node-restart-checks.js';
 import { finishRestart } from '../node-restart-finish.js';
 import { checkUnattended } from './after-apply.js';
+import { buildRestart, describeReason, planSnapshot } from './build-restart.js';
 import {
   checkConverged,
   checkOwnMachine,
@@ -23,6 +24,8 @@ import {
   isUnchanged,
   nodeOperationBlockers,
 } from './checks.js';
+import { findSnapshotToKeep } from './go-back.js';
+import { planOutOfTurn } from './out-of-turn.js';
 import {
   buildInvocation,
   continuesRecord,
@@ -59,6 +62,8 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   const blockers = nodeOperationBlockers(facts);
   if (blockers.length > 0) return stop(blockers);
   if (request.abandons) return stop([]);
+  const named = facts.host(request.host ?? '');
+  if (named?.entry.isOutOfTurn) return planOutOfTurn(facts, request, named);
   const hasBegun = facts.state.observed.done.length > 0;
   const needsOperator = request.followsApply && !hasBegun ? checkUnattended(facts) : [];
   if (needsOperator.length > 0) return stop(needsOperator);
@@ -73,17 +78,16 @@ function anyServerName({ members }: Facts): string {
   return members.apiServers[0]?.name ?? '';
 }
 
-function describeReason(host: HostFacts, { mode }: MaintenanceRequest): string {
-  if (!COMMANDS[mode].upgrades) return 'A restart was requested.';
-  const target = targetVersionOf(host);
-  const running = host.node?.version;
-  const isOther = running && !runsVersion(host, target);
-  return `The inventory declares k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
-}
-
-function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: MaintenanceRequest): NextSteps {
+/** `failed` is the node at which an upgrade to another release has stopped, if it is to wait for its turn in this one. */
+function planBeginning(
+  facts: Facts,
+  contacted: readonly HostFacts[],
+  request: MaintenanceRequest,
+  failed?: HostFacts,
+): NextSteps {
+  const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
   // The operator may have named a host in order to cure it, so it need not be healthy. `checkQueue` checks its role.
-  const otherHosts = contacted.filter(({ name }) => name !== request.host);
+  const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
   const unconverged = checkConverged(facts, otherHosts);
   if (unconverged.length > 0) return stop(unconverged);
 
@@ -95,13 +99,21 @@ function planBeginning(facts: Facts, contacted: readonly HostFacts[], request: M
   const refused = checkQueue(facts, request, available);
   if (refused.length > 0) return stop(refused);
 
-  const why = describeReason(first, request);
-  const writeRecord = { action: 'record-maintenance', record: buildRecord(facts, request, queue) } as const;
-  // Only five snapshots are kept. So that the one from before an upgrade is not displaced, a snapshot is saved neither
-  // when a run is continued nor when only agents restart.
-  const snapshotServer = first.isMember ? [first, ...facts.hosts].find((host) => host.isHealthyVoter) : undefined;
-  if (snapshotServer === undefined) return batch(first.name, why, writeRecord);
-  return batch(snapshotServer.name, why, { action: 'snapshot' }, writeRecord);
+  // The new release may be what its workloads need, so the run does not wait for them.
+  const uncordon = cordoned ? [step(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+  return runSteps([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+}
+
+/** Saves the snapshot that the pending hosts need, and then the record, in which the executor names that snapshot. */
+function writeRecord(
+  facts: Facts,
+  request: MaintenanceRequest,
+  first: HostFacts,
+  record: MaintenanceRecord,
+): readonly Step[] {
+  const snapshot = planSnapshot(facts, request, listUnfinishedHosts(facts, record));
+  const host = snapshot[0]?.host ?? first.name;
+  return [...snapshot, { action: 'record-maintenance', record, host, why: describeReason(first, request) }];
 }
 
 function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): MaintenanceRecord {
@@ -109,7 +121,7 @@ function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly 
     ...buildInvocation(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
     clusters: request.clusters,
-    snapshot: null,
+    snapshot: findSnapshotToKeep(facts, queue),
     finished: [],
     pending: queue.map(({ name }) => name),
     active: null,
@@ -118,7 +130,8 @@ function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly 
 
 /**
  * The version of an unfinished upgrade changes if a release has failed and is reverted or followed by a fix, and if an
- * agent sleeps until the next release is merged. The upgrade then starts over, beginning with the node that failed.
+ * agent sleeps until the next release is merged. The upgrade then starts over. The node that failed goes first only
+ * if it is down or gets no newer release, because an agent would otherwise overtake the servers.
  */
 function planNewTarget(
   facts: Facts,
@@ -126,6 +139,8 @@ function planNewTarget(
   request: MaintenanceRequest,
   earlier: MaintenanceRecord,
 ): NextSteps {
+  const waiting = awaitDeadline(facts, earlier);
+  if (waiting !== null) return waiting;
   const failed = findFailedNode(facts);
   const outdated = selectHosts(facts, request);
   if (failed === undefined || failed.desiredRole === 'nobody') {
@@ -137,15 +152,25 @@ function planNewTarget(
     });
   }
 
+  // A host that cannot be inspected may only be asleep.
+  const unseen = accessBlocker(facts, failed);
+  if (unseen !== null) return stop([unseen]);
+  if (failed.isInService && runsOlderVersion(failed)) return planBeginning(facts, contacted, request, failed);
+
   const queue = [failed, ...outdated.filter((host) => host !== failed)];
   const refused = checkPathOfFailedNode(facts, failed);
   if (refused.length > 0) return stop(refused);
   // The Node of a host on which k3s does not start still shows the old version, which says nothing about its binary.
   const needsRestart = !failed.isInService || needsUpgrade(failed, request);
   const active = { ...(earlier.active ?? stateBeforeRestart(facts, failed)), failed: needsRestart, isLate: false };
-  // The cluster is degraded, so the snapshot from before the first attempt stays the one to go back to.
-  const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
-  return batch(failed.name, describeReason(failed, request), { action: 'record-maintenance', record });
+  return runSteps(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+
+function awaitDeadline(facts: Facts, { active }: MaintenanceRecord): NextSteps | null {
+  const deadline = openDeadline(facts);
+  if (deadline === null) return null;
+  const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
+  return batch(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
 
 function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
@@ -155,11 +180,8 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   const [host] = queue;
   if (host === undefined) return planEnd(facts, record, unfinished);
 
-  const deadline = openDeadline(facts);
-  if (deadline !== null) {
-    const why = 'Work on a host can outlive the run that began it.';
-    return batch(host.name, why, { action: 'await-deadline', deadline });
-  }
+  const waiting = awaitDeadline(facts, record);
+  if (waiting !== null) return waiting;
 
   const { active } = record;
   if (active?.host === host.name) {
@@ -171,7 +193,11 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   }
 
   const refused = recheckQueue(facts, request, host, queue);
-  return refused.length > 0 ? stop(refused) : beginRestart(facts, buildRestart(host, request));
+  if (refused.length > 0) return stop(refused);
+  // An upgrade of agents has no snapshot, but one of them may have been promoted since it began.
+  if (record.snapshot === null && record.target !== null && planSnapshot(facts, request, [host]).length > 0)
+    return runSteps(writeRecord(facts, request, host, record));
+  return beginRestart(facts, buildRestart(host, request));
 }
 
 /**
@@ -188,21 +214,6 @@ function recheckQueue(
   const refused = isEarlyInRun ? checkQueue(facts, request, queue) : checkOwnMachine(request, next);
   // A node that is down is restarted whatever blocks the others.
   return next.isInService ? refused : refused.filter(({ hosts }) => hosts.includes(next.name));
-}
-
-function buildRestart(host: HostFacts, request: MaintenanceRequest): NodeRestart {
-  const { mode, usesCommand, timeoutSeconds } = request;
-  const { role } = host.host;
-  const version = COMMANDS[mode].upgrades ? targetVersionOf(host) : null;
-  const service = version === null ? { role } : { role, version };
-  const action: RestartAction = usesCommand
-    ? { action: 'run-command', ...service, timeoutSeconds }
-    : { action: 'restart-service', ...service };
-  // A node whose new release does not start gets another one even while a role change is pending, because the apply of
-  // that change would be refused until the node works.
-  const isRepair = version !== null && !usesCommand && host.keepsExiting;
-  const backsUp = host.isOnSqlite && needsUpgrade(host, request);
-  return { host, why: describeReason(host, request), action, isRepair, backsUp };
 }
 
 /** Whether an earlier run's attempt to restart the node in progress fell short. */

@@ -1,8 +1,6 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
 import { withArticle } from '../../../fleet/fleet.js';
-import { spellForInventory } from '../../../fleet/tools/advice.js';
-import { manualLink } from '../../../messages/manual.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
 import {
@@ -22,13 +20,20 @@ import { currentMaintenance, openDeadline } from '../../../state/restart/mainten
 import { isDriftCheck } from '../../../state/run-kind.js';
 import {
   findFailedNode,
+  findUnstartedRelease,
   hasUpgradeFailed,
-  neverStartedRelease,
   runsNewerVersion,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
-import { abandonedReleaseNotes, adviseGoingBack, findPreviousVersion, GO_BACK, type RecordAdvice } from './go-back.js';
+import {
+  adviseGoingBack,
+  adviseKeepingRelease,
+  describeWayBack,
+  findServerPastReturn,
+  type RecordAdvice,
+  strandedReleaseNotes,
+} from './go-back.js';
 import { buildInvocation, retargetsRecord, targetVersionOf } from './select-hosts.js';
 
 // What every command says about a restart or an upgrade that has not finished.
@@ -66,7 +71,8 @@ export function describeUnfinished(
   if (activeHost?.isCordonedByUs) sentences.push(`${activeHost.name} is cordoned.`);
   else if (active !== null && target !== null)
     sentences.push(`The new release has not been verified on ${active.host}.`);
-  if (snapshot !== null) sentences.push(`The etcd snapshot from before it began is ${snapshot}.`);
+  const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
+  if (snapshot !== null) sentences.push(`The ${backup} from before it began is ${snapshot}.`);
   const { text, remedy } = adviseOnRecord(facts, record, request);
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
@@ -94,22 +100,9 @@ function adviseOnRecord(
   // A run that is refused because of the record is another one, which the operator may prefer to the recorded one.
   if (!hasUpgradeFailed(facts) || request !== undefined)
     sentences.push(`${wayOn}, or give it up with ${quoteCommands(abandon(record))}.`);
-  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record)}`);
+  else sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record, resume(record))}`);
   const remedy = { ...(record.usesCommand ? MANUAL : remedyOf(resume(record))), fallback: [abandon(record)] };
   return { text: sentences.join(' '), remedy };
-}
-
-function describeWayBack(facts: Facts, record: MaintenanceRecord): string {
-  const previous = findPreviousVersion(facts, record);
-  const { host } = findFailedNode(facts) ?? facts.hosts[0] ?? {};
-  // Only the operator knows whether their command can install an older release.
-  if (previous === null || host === undefined || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
-  return adviseGoingBack(
-    facts,
-    resume(record),
-    () => previous,
-    `declare ${spellForInventory(host, previous)} again, and `,
-  ).text;
 }
 
 /** The inventory no longer declares the versions of the recorded upgrade, but `declared`. */
@@ -122,13 +115,19 @@ function adviseOnNewTarget(facts: Facts, record: MaintenanceRecord, declared: st
         remedy: remedyOf(abandon(record)),
       };
     // The revert of a commit that added the version leaves none, and the node that failed needs one to go back to.
-    const text = `${cause} To go back, ${describeWayBack(facts, record)}`;
+    const text = `${cause} To go back, ${describeWayBack(facts, record, resume(record))}`;
     return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
   }
   return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
 }
 
 function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead: string): RecordAdvice {
+  const declaredOf = (host: HostFacts): string => targetVersionOf(host) ?? '';
+  const server = findServerPastReturn(facts, declaredOf);
+  if (server !== undefined) {
+    const text = `The inventory now declares ${declaredOf(server)}, but ${adviseKeepingRelease(facts, server, resume(record))}`;
+    return { text, remedy: { ...MANUAL, fallback: [abandon(record)] } };
+  }
   // The revert of a commit may also take back the role change that preceded its upgrade. A restart changes no role,
   // and a role change would start the same release.
   const failed = findFailedNode(facts);
@@ -137,7 +136,7 @@ function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead:
     failed && role && role !== failed.desiredRole
       ? `first keep ${failed.name} ${withArticle(role)} in the inventory, and `
       : '';
-  const { text, remedy } = adviseGoingBack(facts, resume(record), (host) => targetVersionOf(host) ?? '', edit);
+  const { text, remedy } = adviseGoingBack(facts, resume(record), declaredOf, edit);
   return { text: `${lead} ${text}`, remedy: { ...(edit ? MANUAL : remedy), fallback: [abandon(record)] } };
 }
 
@@ -197,7 +196,7 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
 
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   const record = currentMaintenance(facts);
-  return record === null ? abandonedReleaseNotes(facts) : [describeUnfinished(facts, record)];
+  return [...strandedReleaseNotes(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
 }
 
 /**
@@ -215,7 +214,7 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
 /** A rejoin would remove the server's member, and then fail to start the same release. */
 export function checkRejoinAfterUpgrade(facts: Facts, host: HostFacts | undefined): readonly Refusal[] {
   const record = currentMaintenance(facts);
-  if (record === null || host === undefined || !neverStartedRelease(facts, host)) return [];
+  if (record === null || host === undefined || findUnstartedRelease(facts, host) === null) return [];
   const notice = describeUnfinished(facts, record);
   const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
   const override = `If its log shows a damaged datastore, run ${quoteCommands(abandon(record))} before the rejoin.`;

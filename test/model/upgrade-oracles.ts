@@ -1,0 +1,61 @@
+import { type Inventory, powerOff } from './events.js';
+import { hasKubelet, hasQuorum, k3sOf, machineOf, type State, servedBy, votersOf } from './fleet.js';
+import { type Effect, Violation } from './oracles.js';
+
+// Judgements about k3s releases, from the model's own state.
+
+const minorOf = (version: string): number => Number(version.split('.')[1]);
+const rankOf = (version: string): number => minorOf(version) * 1000 + Number.parseInt(version.split('.')[2], 10);
+const runningOn = (state: State, name: string): string => k3sOf(machineOf(state, name)).running;
+
+export const declaredFor = ({ version, versions }: Inventory, name: string): string =>
+  versions?.[name] ?? version ?? '';
+
+/** The working nodes that lack the declared release. */
+export function listOutdated(state: State, inventory: Inventory): readonly string[] {
+  return [...inventory.servers, ...inventory.agents]
+    .filter((name) => hasKubelet(state, name) && !state.nodes[name]?.takenOut)
+    .filter((name) => rankOf(runningOn(state, name)) < rankOf(declaredFor(inventory, name)));
+}
+
+/** Throws if a step gives a node a release or a role that Kubernetes' version skew policy forbids. */
+export function checkSkew({ step, machine, before, after }: Effect): void {
+  const [old, now] = [before, after].map((state) => k3sOf(machineOf(state, machine)).installed);
+  if (rankOf(now) <= rankOf(old) && step.action !== 'prepare-service') return;
+  // Servers are upgraded one at a time, so one may be a minor release ahead of the others.
+  const lead = step.role === 'server' ? 1 : 0;
+  const servers = votersOf(before, 0).filter(({ host }) => host !== machine && servedBy(before, host) === 0);
+  if (servers.some(({ host }) => minorOf(now) > minorOf(runningOn(before, host)) + lead))
+    throw new Violation('harm', `a node is newer than a server's minor release after ${step.action} ${machine}`);
+}
+
+/** No run can see a fault that strikes between its observation and the step, which `meetsFault` allows for. */
+export function checkInstallation({ step, machine, before }: Effect, isUnattended: boolean, meetsFault: boolean): void {
+  if (step.action !== 'restart-service' || step.version === undefined) return;
+  const costsQuorum = votersOf(before, 0).length > 2 && !hasQuorum(powerOff(before, machine), 0);
+  if (costsQuorum && !meetsFault) throw new Violation('harm', `the upgrade of ${machine} costs quorum`);
+  if (!isUnattended) return;
+  if (rankOf(step.version) < rankOf(runningOn(before, machine)))
+    throw new Violation('harm', `an apply downgrades ${machine}`);
+  const hasCrashed = Object.keys(before.nodes).some((name) => {
+    const { k3s, server, agent } = machineOf(before, name);
+    return k3s?.installed === step.version && [server, agent].includes('loops');
+  });
+  if (hasCrashed && step.version === before.brokenRelease && !meetsFault)
+    throw new Violation('harm', `an apply spreads a crashing release to ${machine}`);
+}
+
+/** A backup is new for a release if it was saved while that was declared, and no server has got another one since. */
+export class Backups {
+  #releases: readonly string[] = [];
+
+  check({ step, machine, before }: Effect, inventory: Inventory): void {
+    const declared = votersOf(before, 0).map(({ host }) => declaredFor(inventory, host));
+    if (step.action === 'snapshot' || step.backsUp) this.#releases = [...this.#releases, ...declared];
+    if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
+    if (step.version === runningOn(before, machine)) return;
+    if (!this.#releases.includes(step.version))
+      throw new Violation('harm', `a server changed its release without a new backup: ${machine}`);
+    this.#releases = this.#releases.filter((each) => declared.includes(each));
+  }
+}

@@ -5,6 +5,7 @@
 import { readLog } from '../diagnosis/advice/host-commands.js';
 import { adviseOutage } from '../diagnosis/outage/advice.js';
 import { adviseListingServers, listFormerServers } from '../diagnosis/outage/former-servers.js';
+import { suggestFailedUpgrade } from '../diagnosis/outage/lost-quorum.js';
 import { listHostsWithOrphanedGuards } from '../diagnosis/outage/orphaned-guards.js';
 import { diagnoseCluster } from '../diagnosis/views/status.js';
 import { adviseUnfinishedRecovery, checkRecoveries } from '../plan/recovery/blockers.js';
@@ -92,6 +93,6 @@ function explainFailingServers(
   const running = ownHosts.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const although = quorum ? ', although etcd has a leader' : '';
-  const message = `The Kubernetes API is not ready${although}. Fix the errors in the k3s log:`;
+  const message = `The Kubernetes API is not ready${although}. ${quorum ? '' : suggestFailedUpgrade(running)}Fix the errors in the k3s log:`;
   return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
 }

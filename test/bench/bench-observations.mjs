@@ -2,14 +2,18 @@
 // node --import ./scripts/typescript.mjs test/bench/bench-observations.mjs
 import { countObservations } from '../model/count-observations.js';
 
-/** Prints the counts, and returns for each command how many times as many 60 hosts need as 6. */
+/** Prints the counts, and returns for each case how many times as many 60 hosts need as 6. */
 export async function benchObservations() {
   const ratios = {};
   console.log('\n| Host observations | 6 hosts | 60 hosts |\n| --- | --- | --- |');
   for (const mode of ['upgrade', 'restart']) {
-    const [small, large] = [await countObservations(mode, 6), await countObservations(mode, 60)];
-    console.log(`| \`${mode}\` | ${small} | ${large} |`);
-    ratios[mode] = large / small;
+    // After a step of two minutes, every observation is over its age limit.
+    for (const seconds of [0, 120]) {
+      const title = `\`${mode}\`, ${seconds} s per step`;
+      const [small, large] = [await countObservations(mode, 6, seconds), await countObservations(mode, 60, seconds)];
+      console.log(`| ${title} | ${small} | ${large} |`);
+      ratios[title] = large / small;
+    }
   }
   return ratios;
 }

@@ -124,8 +124,8 @@ try {
   limit('CPU time for a rollout of 1,000 hosts relative to 100', thousand.cpu / hundred.cpu, 10);
   limit('CPU time to refuse 10,000 hosts relative to a move in 1,000', refused.cpu / large.cpu, 2.5);
   limit('Megabytes for 10,000 hosts', refused.megabytes, 512);
-  for (const [mode, ratio] of Object.entries(await benchObservations()))
-    limit(`Host observations of \`${mode}\` for 60 hosts relative to 6`, ratio, 12);
+  for (const [title, ratio] of Object.entries(await benchObservations()))
+    limit(`Host observations for 60 hosts relative to 6 (${title})`, ratio, 12);
   if (part === 'planning') {
     console.log('The fleet cases were left out.');
   } else if (spawnSync('docker', ['info']).status === 0) {

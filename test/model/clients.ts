@@ -208,7 +208,8 @@ export class Simulation implements Backend {
       inspectStart: async (host, { step, builds }) => {
         const name = this.#at(host);
         const { systemd, k3s } = machineOf(this.state, name);
-        if (k3s === undefined || step.action === 'prepare-service') return known({ image: null, token: null });
+        if (k3s === undefined || (systemd && step.action === 'prepare-service'))
+          return known({ image: null, token: null });
         const stages = builds && step.version !== undefined && ![k3s.installed, k3s.staged].includes(step.version);
         if (stages && this.#hooks.beforeStaging?.(name) === 'fail') return unknown('injected failure');
         if (stages) this.state = withMachine(this.state, name, { k3s: { ...k3s, staged: step.version } });

@@ -329,8 +329,12 @@ function launch(state: State, name: string, role: Role): State {
   if (machine.systemd && machine[role] === 'runs') return state;
   if (isHeld(machine, role)) return withMachine(state, name, { [role]: 'held' });
   const isPortTaken = machine.systemd && machine[role === 'agent' ? 'server' : 'agent'] === 'runs';
-  const crashes = machine.crashes === role || hasBrokenRelease(state, name, role);
-  if (crashes || isPortTaken || (role === 'agent' && machine.serverConfig))
+  // The process has been started with the present URL, although it exits before it dials.
+  if (hasBrokenRelease(state, name, role)) {
+    const dialled = machine.dialled?.host === machine.join ? machine.dialled : { host: machine.join, answered: false };
+    return withMachine(state, name, { [role]: 'loops', dialled });
+  }
+  if (machine.crashes === role || isPortTaken || (role === 'agent' && machine.serverConfig))
     return withMachine(state, name, { [role]: 'loops' });
   if (role === 'agent') return connectAgent(state, name, machine.join);
   if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);

@@ -145,7 +145,7 @@ class Operator {
       const key = JSON.stringify(actions) + (actions[0]?.kind === 'manual' ? context.advice.message : '') + before;
       if (this.#tried.has(key)) continue;
       this.#tried.add(key);
-      if (await followVersionAdvice(this.#world, context.advice.message)) return;
+      if (await followVersionAdvice(this.#world, context.advice.message, () => this.#pullsFirst())) return;
       for (const action of actions) if (!(await this.#perform(action, context))) break;
       if (this.situation !== before) return;
     }

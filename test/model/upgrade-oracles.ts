@@ -19,12 +19,16 @@ export function listOutdated(state: State, inventory: Inventory): readonly strin
 }
 
 /** Throws if a step gives a node a release or a role that Kubernetes' version skew policy forbids. */
-export function checkSkew({ step, machine, before, after }: Effect): void {
+export function checkSkew({ step, machine, before, after }: Effect, start: State, inventory: Inventory): void {
   const [old, now] = [before, after].map((state) => k3sOf(machineOf(state, machine)).installed);
-  if (rankOf(now) <= rankOf(old) && step.action !== 'prepare-service') return;
+  // The replacement of a server that is down does not wait for the other servers to get its release.
+  const changesRole = step.action === 'prepare-service' && hasKubelet(start, machine);
+  if (rankOf(now) <= rankOf(old) && !changesRole) return;
   // Servers are upgraded one at a time, so one may be a minor release ahead of the others.
   const lead = step.role === 'server' ? 1 : 0;
-  const servers = votersOf(before, 0).filter(({ host }) => host !== machine && servedBy(before, host) === 0);
+  const servers = votersOf(before, 0)
+    .filter(({ host }) => host !== machine && servedBy(before, host) === 0)
+    .filter(({ host }) => !changesRole || inventory.servers.includes(host));
   if (servers.some(({ host }) => minorOf(now) > minorOf(runningOn(before, host)) + lead))
     throw new Violation('harm', `a node is newer than a server's minor release after ${step.action} ${machine}`);
 }

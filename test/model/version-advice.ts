@@ -1,13 +1,13 @@
 import { type Inventory, putBack } from './events.js';
-import { hasBrokenRelease, isOperable, k3sOf, machineOf, quiesce } from './fleet.js';
+import { hasBrokenRelease, isOperable, k3sOf, machineAt, machineOf, quiesce, withMachine } from './fleet.js';
 import type { World } from './world.js';
 
 // An edit of the version has no structured remedy, so the operator reads the message.
 
 /** Returns whether the message has led to a change. */
-export async function followVersionAdvice(world: World, message: string): Promise<boolean> {
-  const { state, inventory, history } = world;
-  if (inventory.version === undefined || history.head !== history.tip) return false;
+export async function followVersionAdvice(world: World, message: string, pullsFirst: () => boolean): Promise<boolean> {
+  const { state, inventory } = world;
+  if (inventory.version === undefined) return false;
   const crashed = Object.keys(state.machines).filter((name) =>
     (['server', 'agent'] as const).some(
       (role) => machineOf(state, name)[role] === 'loops' && hasBrokenRelease(state, name, role),
@@ -19,10 +19,30 @@ export async function followVersionAdvice(world: World, message: string): Promis
     world.state = quiesce(putBack(state, byHand, k3sOf(machineOf(state, byHand)).running));
     return true;
   }
+  // A server's release has to work in both roles, so the operator corrects what breaks it on agents.
+  const changesRole = (name: string) =>
+    inventory.servers.includes(name) || k3sOf(machineOf(state, name)).running === state.brokenRelease;
+  if (
+    state.breaksOnlyAgents &&
+    crashed.some((name) => changesRole(name) && message.includes(name) && /keeps exiting/.test(message))
+  ) {
+    world.story.push('fix the error in the log');
+    world.state = quiesce({ ...state, brokenRelease: undefined });
+    return true;
+  }
+  const [, installed, spare] =
+    /the servers run (v\S+\d).* (?:Install the same|Pin the servers') k3s version on (\w+)/.exec(message) ?? [];
+  if (spare !== undefined) {
+    const name = machineAt(state, spare);
+    world.story.push(`install ${installed} on ${name}`);
+    world.state = withMachine(state, name, { k3s: { ...k3sOf(machineOf(state, name)), installed } });
+    return true;
+  }
   // The k3s log has shown the operator whether a release is at fault.
   const isAtFault = crashed.length > 0 || inventory.version === state.brokenRelease;
   const edited = readEdit(inventory, isAtFault ? message : message.replace(/If the new release is at fault.*/, ''));
-  return JSON.stringify(edited) !== JSON.stringify(inventory) && world.commit(edited);
+  if (JSON.stringify(edited) === JSON.stringify(inventory)) return false;
+  return pullsFirst() || world.commit(edited);
 }
 
 function readEdit(inventory: Inventory, text: string): Inventory {

@@ -217,7 +217,7 @@ export class World {
       const followsApply = !firstPass.includes(effect);
       checkNamed(effect, start, this.inventory, followsApply ? UPGRADE : command);
       if (this.inventory.version !== undefined) {
-        checkSkew(effect);
+        checkSkew(effect, start, this.inventory);
         checkInstallation(effect, followsApply, options.beforeStep !== undefined);
         this.#backups.check(effect, this.inventory);
       }

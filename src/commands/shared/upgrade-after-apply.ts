@@ -18,8 +18,8 @@ import type { CommandContext } from './context.js';
 import { RESUME_MAINTENANCE, RETRY_COMMIT } from './failures.js';
 import { holdBack, reconcileFleet } from './reconcile-fleet.js';
 
-/** The plan of each cluster's upgrade, by the cluster's name. */
-type Upgrades = ReadonlyMap<string, ClusterPlan>;
+/** The plan of each cluster's upgrade, by the cluster's name. Null if a refusal of the apply leaves it unknown. */
+type Upgrades = ReadonlyMap<string, ClusterPlan | null>;
 
 export function upgradesAnyCluster({ inputs }: CommandContext): boolean {
   return inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
@@ -46,7 +46,7 @@ export async function applyAndUpgrade(
   // The cause may be the very release that the other clusters are about to get.
   const refused = applies.find(({ cluster, refusals }) => cluster.settings?.upgradesOnApply && refusals.length > 0);
   if (refused !== undefined) {
-    const held = [...forecasts].map(([name, plan]) => [name, holdBack(plan, refused, 'upgrade')] as const);
+    const held = [...forecasts].map(([name, plan]) => [name, plan && holdBack(plan, refused, 'upgrade')] as const);
     return withUpgrades(new Map(held));
   }
   return (await upgrade(context, access, applies, forecasts)) ?? withUpgrades(new Map());
@@ -66,7 +66,7 @@ async function forecastUpgrades(
   assessments: readonly Assessment[],
 ): Promise<Upgrades> {
   const isShownFirst = settings.dryRun || io.confirm !== undefined;
-  const forecasts = new Map<string, ClusterPlan>();
+  const forecasts = new Map<string, ClusterPlan | null>();
   for (const assessment of assessments) {
     const { input, intent, observed } = assessment;
     const apply = planAssessed(assessment);
@@ -75,7 +75,7 @@ async function forecastUpgrades(
           planUpgradeWithPreflight(assessment, apply, access.clients()),
         )
       : forecastUpgrade(input, intent, observed, apply);
-    if (forecast !== null) forecasts.set(apply.cluster.name, forecast);
+    if (forecast !== null || apply.refusals.length > 0) forecasts.set(apply.cluster.name, forecast);
   }
   return forecasts;
 }
@@ -87,7 +87,7 @@ async function upgrade(
   applies: readonly ClusterPlan[],
   forecasts: Upgrades,
 ): Promise<RunReport | null> {
-  // An apply that restores the API learns the running versions only afterwards, so any change calls for a second look.
+  // An apply that has restored the API, or has waited for it, learns the running versions only afterwards.
   const mayBeDue = applies.filter(
     ({ cluster, steps }) => cluster.settings?.upgradesOnApply && (forecasts.has(cluster.name) || steps.length > 0),
   );
@@ -117,7 +117,7 @@ async function upgrade(
     ...(ignorePreflight.length > 0 && { ignorePreflight }),
   });
   const shown = due.map(({ input }) => forecasts.get(input.desired.cluster.name));
-  const wasConfirmed = shown.every((plan) => plan !== undefined && plan.steps.length > 0 && !isFullyBlocked(plan));
+  const wasConfirmed = shown.every((plan) => plan != null && plan.steps.length > 0 && !isFullyBlocked(plan));
   return reconcileFleet(context, access, due, {
     advice: RESUME_MAINTENANCE,
     repeat,

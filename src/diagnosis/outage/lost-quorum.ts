@@ -36,7 +36,8 @@ interface Outage {
 
 export function adviseLostQuorum(facts: Facts, evidence: StatusEvidence | undefined): Advice {
   const fix = chooseFix(facts, evidence);
-  const advice = { ...fix, text: [...describeFaults(facts, evidence), fix.text].join(' ') };
+  const hint = suggestFailedUpgrade(listVotersWithFault('crashing', facts, evidence));
+  const advice = { ...fix, text: [...describeFaults(facts, evidence), hint + fix.text].join(' ') };
   // A SQLite server may be the cluster's, with nothing against it but an identity left over from another cluster.
   const { certain, possible } = estimateMembership(facts);
   const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
@@ -60,7 +61,7 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
   const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
   const crashing = listVotersWithFault('crashing', facts, evidence);
   if (crashing.some((host) => isOnlyServer(facts, host))) {
-    const text = `${suggestFailedUpgrade(crashing)}Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} Fix the error in the k3s log:`;
+    const text = `Only if its datastore is at fault, rebuild the control plane ${inlineCommands(rebuild).message} Fix the error in the k3s log:`;
     return withFallback(advise(text, ...crashing.map(readLog)), ...outage.lastResort);
   }
   if (running.length === 0) return adviseWithoutMajority(outage);
@@ -80,7 +81,7 @@ function isOnlyServer(facts: Facts, host: HostFacts): boolean {
 }
 
 /**
- * A sentence to put before the advice on an only server. The record of an upgrade cannot be read without its API, and
+ * A sentence to put before the advice on an outage. The record of an upgrade cannot be read without the API, and
  * a recovery would start the same release.
  */
 export function suggestFailedUpgrade(servers: readonly HostFacts[]): string {

@@ -91,7 +91,9 @@ export function checkRestartable(facts: Facts, host: HostFacts): readonly Refusa
 /** A restart changes no role, so k3s, the role file and the datastore must all agree with the declared one. */
 export function checkRole(facts: Facts, host: HostFacts): readonly Refusal[] {
   if (!host.isProvisioned) return checkHostEndStates(facts, [host]);
-  const roleByDatastore = host.isMember || host.isOnSqlite ? 'server' : 'agent';
+  // A server cannot finish a rejoin on a release that does not start, so it gets another one without being a member.
+  const failsToJoin = host.entry.isOutOfTurn && host.keepsExiting && host.isUp('server') && host.current?.clusterId;
+  const roleByDatastore = host.isMember || host.isOnSqlite || failsToJoin ? 'server' : 'agent';
   const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
   const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
   return hasOtherRole ? [refuseUntilApplied([host.name])] : [];

@@ -1,6 +1,6 @@
 import { isOlderThan, minorReleaseOf, oldestOf, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { spellForInventory } from '../../fleet/tools/advice.js';
-import { quoteCommands } from '../../operations/remedy.js';
+import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
@@ -26,7 +26,11 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
     return adviseCatchingUp(host, oldest);
   if (new Set(servers.map(minorReleaseOf)).size < 2) return null;
   const upgrade = { kind: 'maintenance', mode: 'upgrade' } as const;
-  return { fix: `The servers are half upgraded. Revert the role change, and make it after ${quoteCommands(upgrade)}.` };
+  const reverts = facts.hosts
+    .filter((each) => each.changesMembership)
+    .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }) as const);
+  const fix = `Only some servers have been upgraded. Revert the role change, and run ${quoteCommands(APPLY, upgrade)} before you make it again.`;
+  return { fix, actions: [...reverts, APPLY, upgrade] };
 }
 
 function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {

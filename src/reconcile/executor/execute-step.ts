@@ -31,9 +31,7 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
   const recorded = await recordBaselineIfNotDrained(step, host, context);
   if (!recorded.ok) return recorded;
 
-  // The next host of a `restart` or an `upgrade` may have become unreachable meanwhile, so it is observed again.
-  if (step.action === 'record-maintenance' && currentMaintenance(context.facts) !== null)
-    context.observations.delete(step.record.pending[0] ?? '');
+  if (step.action === 'record-maintenance') discardStaleObservations(step.record.pending, context);
 
   return withCheckpoints(step, host, context, async () => {
     const { clock, debug } = context.clients;
@@ -42,6 +40,18 @@ export async function executeStep(step: Step, context: StepContext): Promise<Ste
     debug?.(`${step.action} ${step.host} took ${clock() - startedAt} ms`);
     return result;
   });
+}
+
+/**
+ * Has the next host of a `restart` or `upgrade` observed again, by discarding its observation: the machine may have
+ * become unreachable meanwhile. After the last host, this discards all, because the final checks cover every host.
+ */
+function discardStaleObservations(pendingHosts: readonly string[], { facts, observations }: StepContext): void {
+  const isRestartOrUpgrade = facts.state.intent.maintenance !== undefined;
+  if (!isRestartOrUpgrade || currentMaintenance(facts) === null) return;
+  const [nextHost] = pendingHosts;
+  if (nextHost === undefined) observations.clear();
+  else observations.delete(nextHost);
 }
 
 /** After a restart, the node's workloads are compared with a baseline. Unless a drain has recorded one, this does. */

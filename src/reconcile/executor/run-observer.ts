@@ -4,7 +4,7 @@
 // For example, after a batch on n4, only n4 and the servers' API are asked. If n7 has failed meanwhile, the run does
 // not see that yet. Before it ends, it therefore observes n7 and all other hosts again. It does the same before its
 // next step once the last complete observation is a minute old, or dates from before a sleep of this machine.
-// While agents restart one after another, a complete observation leaves out the idle ones (see idle-agents.ts).
+// While nodes restart one after another, a complete observation leaves out the idle agents (see idle-agents.ts).
 
 import type { Step } from '../../operations/step.js';
 import { restoresApi } from '../../plan/plan-steps.js';
@@ -204,9 +204,8 @@ export class RunObserver {
     this.#lacksBase = !this.#view.facts().members.isApiUp;
   }
 
-  /** A node's restart is checked after its drain, which can take hours, and the cluster after the last node. */
+  /** A node's restart is checked after its drain, which can take hours. */
   #precedesRestartChecks(step: Step): boolean {
-    if (step.action === 'record-maintenance') return step.record.pending.length === 0;
     if (step.action !== 'drain') return false;
     const facts = this.#view.facts();
     return isNodeOperation(facts.state.intent) || facts.host(step.host)?.pendingActivation != null;

@@ -32,7 +32,7 @@ export function outOfTurnEntry(state: ClusterState, members: Members, named: Hos
   const hasOwnRecord = record?.host === host.name && record.mode === request.mode;
   if (node === null || hasOwnRecord || named.did('end-maintenance')) return null;
 
-  if (serverVersions({ state, members }).has(host.name) || named.isMember) {
+  if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
     const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
     return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
   }

@@ -64,7 +64,8 @@ export function findUnstartedRelease(facts: Facts, host: HostFacts): string | nu
   if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping) return null;
   const record = currentMaintenance(facts);
   // An abandoned upgrade leaves a node cordoned if it does not work.
-  const abandoned = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
+  const halted = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
+  const abandoned = halted?.split(', ').findLast((each) => isOlderThan(host.node?.version ?? '', each));
   const target = record?.active?.host === host.name ? record.target : (host.node?.beforeRestart?.target ?? abandoned);
   return target?.split(', ').findLast((each) => versionsDiffer(each, host.node?.version ?? '')) ?? null;
 }

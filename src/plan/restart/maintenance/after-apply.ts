@@ -1,4 +1,3 @@
-import { spellForInventory } from '../../../fleet/tools/advice.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import { type MaintenanceCommand, quoteCommands, remedyOf } from '../../../operations/remedy.js';
 import type { Intent, MaintenanceRequest } from '../../../state/cluster-state.js';
@@ -14,7 +13,8 @@ import {
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
-import { isLeftForLater, retargetsRecord } from './select-hosts.js';
+import { adviseOnHalted } from './go-back.js';
+import { isLeftForLater, listUnfinishedHosts, retargetsRecord } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
 // When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
@@ -57,13 +57,13 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
     const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
-    const needsOperator =
-      isStillFailed || halted.length > 0 || record.usesCommand || facts.hosts.some(runsNewerVersion);
+    const affected = retargetsRecord(facts, record, record) ? facts.hosts : listUnfinishedHosts(facts, record);
+    const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || affected.some(runsNewerVersion);
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }
-  const [first] = halted;
+  const [first, ...others] = halted;
   if (first === undefined) return [];
   const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
-  const message = `${cause} Declare ${spellForInventory(first.host, first.node?.version ?? '')} again or a later release. To try it again instead, run ${quoteCommands(UPGRADE)}.`;
+  const message = `${cause} ${adviseOnHalted(facts, [first, ...others])} To try it again instead, run ${quoteCommands(UPGRADE)}.`;
   return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
 }

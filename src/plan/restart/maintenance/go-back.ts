@@ -54,8 +54,8 @@ export function findSnapshotToKeep(facts: Facts, queue: readonly HostFacts[]): s
   return isHalfWay || !changesServer ? snapshot : null;
 }
 
-function isAgent({ isMember, isOnSqlite }: HostFacts): boolean {
-  return !isMember && !isOnSqlite;
+function isAgent(host: HostFacts): boolean {
+  return !host.isMember && !host.isUp('server');
 }
 
 /** The edit that gives only these hosts a version, as an imperative clause. */
@@ -142,15 +142,24 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
   return `${cause} ${keep}${restore === null ? '' : ` Otherwise, ${restore}`}`;
 }
 
+/** The next playbook run installs what is declared, so that must not be older than what a datastore needs. */
+export function adviseOnHalted(facts: Facts, halted: readonly [HostFacts, ...HostFacts[]]): string {
+  const previous = halted[0].node?.version ?? '';
+  if (halted.every(isAgent)) return `Declare a later release, or ${declareAgainFor(halted, previous)}.`;
+  if (findServerPastReturn(facts, () => previous) !== undefined) return 'Declare a later release.';
+  return `Declare ${spellForInventory(halted[0].host, previous)} again or a later release.`;
+}
+
 /** If no record names the node, only a run for the node itself replaces a release that does not start there. */
 export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   return facts.hosts.flatMap((host) => {
     const release = findUnstartedRelease(facts, host);
     if (release === null || currentMaintenance(facts)?.active?.host === host.name) return [];
     const previous = host.node?.version ?? '';
-    const declare = isAgent(host)
-      ? declareAgainFor([host], previous)
-      : `declare ${spellForInventory(host.host, previous)} again`;
+    const declare =
+      isAgent(host) || findServerPastReturn(facts, () => previous)
+        ? declareAgainFor([host], previous)
+        : `declare ${spellForInventory(host.host, previous)} again`;
     const edit = runsVersion(host, targetVersionOf(host)) ? '' : `${declare}, and `;
     const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, APPLY] as const;
     const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To go back, ${edit}run ${quoteCommands(...commands)}.`;

@@ -7,6 +7,7 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import { findFailedNode, runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
 import { accessBlocker } from '../../rules/host-blockers.js';
 import { beginRestart, verifyRestart } from '../node-restart.js';
@@ -175,6 +176,8 @@ function awaitDeadline(facts: Facts, { active }: MaintenanceRecord): NextSteps |
 
 function planContinuation(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps {
   if (!continuesRecord(facts, request, record)) return stop([describeUnfinished(facts, record, request)]);
+  const extension = planExtension(facts, request, record);
+  if (extension !== null) return extension;
   const unfinished = listUnfinishedHosts(facts, record);
   const queue = unfinished.filter((each) => !isLeftForLater(facts, each));
   const [host] = queue;
@@ -198,6 +201,21 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   if (record.snapshot === null && record.target !== null && planSnapshot(facts, request, [host]).length > 0)
     return runSteps(writeRecord(facts, request, host, record));
   return beginRestart(facts, buildRestart(host, request));
+}
+
+/** Since the upgrade began, a host may have joined with an older release, or have been given its old one back. */
+function planExtension(facts: Facts, request: MaintenanceRequest, record: MaintenanceRecord): NextSteps | null {
+  if (record.target === null || facts.state.observed.done.length > 0) return null;
+  const missing = namesOf(selectHosts(facts, request).filter(runsOlderVersion)).filter(
+    (name) => !record.pending.includes(name),
+  );
+  if (missing[0] === undefined) return null;
+  const finished = record.finished.filter((name) => !missing.includes(name));
+  const extended = { ...record, finished, pending: [...record.pending, ...missing] };
+  return batch(missing[0], 'The node lacks the declared k3s version.', {
+    action: 'record-maintenance',
+    record: extended,
+  });
 }
 
 /**

@@ -9,7 +9,7 @@ import { isDeferred } from '../../../state/lost-hosts/absence.js';
 import { wasServer } from '../../../state/lost-hosts/deferred-work.js';
 import { memoize } from '../../../state/memoize.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { formatTarget } from '../../../state/upgrade/progress.js';
+import { formatTarget, runsNewerVersion } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { runsVersion } from '../node-restart-checks.js';
 
@@ -37,14 +37,14 @@ function listCoveredHosts(hosts: readonly HostFacts[], named: string | null): re
   return ROLES.flatMap((role) => covered.filter(({ desiredRole }) => desiredRole === role));
 }
 
-/** The hosts to restart, in order. */
+/** The hosts to restart, in order. An apply downgrades no node. */
 export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
   // Each restart of the etcd leader costs an election, so it is the last server.
   const leaderRank = ({ name }: HostFacts): number => Number(name === facts.state.observed.leader);
   const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
   return listCoveredHosts(leaderLast, request.host)
     .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host))
-    .filter((host) => needsMaintenance(host, request));
+    .filter((host) => needsMaintenance(host, request) && !(request.followsApply && runsNewerVersion(host)));
 }
 
 /** A lost server, which may never return, or an agent that still awaits its installation. */

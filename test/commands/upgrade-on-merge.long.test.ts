@@ -1,4 +1,6 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as clusterModule from '../../src/cluster/cluster.js';
+import { probeCluster } from '../../src/cluster/preflight.js';
 import { type Job, OnGitHub } from '../docs/on-github.js';
 import { exampleHosts, INVENTORY, MAC_INVENTORY } from '../docs/samples/samples.js';
 import { Session } from '../docs/session.js';
@@ -111,7 +113,7 @@ describe.each([
     expect((await on.merge('other')).check.conclusion).toBe('failure');
     expect((await on.propose('revert', () => declare(NEW, OLD))).check).toMatchObject({
       conclusion: 'success',
-      title: expect.stringContaining('an apply downgrades no node'),
+      title: expect.stringContaining('downgrades no node. It drains and upgrades any node that runs an older'),
     });
     const reverted = await on.merge('revert');
     expect([installed(), starts()]).toEqual(afterFailure);
@@ -136,7 +138,29 @@ describe('a pull request', { timeout: 120_000 }, () => {
       expect(job.check.conclusion, to).toBe('failure');
       expect(summaryOf(job)).toContain(cause);
       expect(summaryOf(job)).not.toContain('To proceed anyway');
+      expect(summaryOf(job)).toContain('fleet_role_upgrade: false');
     }
+    const advised = await on.propose('advised', () => {
+      declare(from, 'v1.33.7+k3s3');
+      session.edit(`-${SETTING}+${SETTING.replace('true', 'false')}`);
+    });
+    expect(advised.check.conclusion).toBe('success');
+  });
+
+  test.each([
+    ['v1.37.1', 'v1.38.0', SETTING, 0, 'is newer than v1.37'],
+    ['v1.37.1', 'v1.38.0', '', 0, 'is newer than v1.37'],
+    ['v1.34.7', 'v1.36.4', SETTING, 1, 'already run the declared release, set fleet_role_upgrade: false'],
+    ['v1.29.3', 'v1.30.9', SETTING, 1, 'Set fleet_role_upgrade: false'],
+    ['v1.29.3', 'v1.29.9', '', 0, 'cannot upgrade k3s older than 1.30.3'],
+  ])('from %s to %s names the limit (%#)', async (from, to, setting, exitCode, text) => {
+    const inventory = `${INVENTORY}    fleet_role_enabled: true\n${setting}    k3s_version: ${from}+k3s1\n`;
+    const session = await Session.start(inventory, exampleHosts());
+    onTestFinished(() => session.close());
+    session.edit(`-${from}+k3s1\n+${to}+k3s1\n`);
+    const screen = flat(await session.run('plan', { exitCode }));
+    expect(screen).toContain(text);
+    if (from.startsWith('v1.29')) expect(screen).not.toContain('"fleet-role upgrade"');
   });
 
   test("warns of a version that the collection's playbook would reject", async () => {
@@ -213,6 +237,31 @@ describe('an apply', { timeout: 120_000 }, () => {
     expect(screen.match(/Type yes/g)).toHaveLength(1);
     expect(screen).toMatch(/mini3 left etcd.*Drained mini2/);
     expect(running()).toEqual(all(NEW));
+  });
+
+  test('is refused beside an idle Plan for k3s, of which an upgrade only warns', async () => {
+    const { session, declare, running, run } = await fleet();
+    const withPlan = (image: string) => ({
+      prepare() {
+        const items = [{ metadata: { namespace: 'system-upgrade', name: 'servers' }, spec: { upgrade: { image } } }];
+        const kubectl = { run: async () => [{ kind: 'ok', text: JSON.stringify({ items }) }] };
+        const factory = vi.mocked(clusterModule.createClusterApi);
+        const api = factory(null, {});
+        const probe = async (servers) => ({
+          ...(await api.probe(servers)),
+          upgrades: (await probeCluster(kubectl, new Map())).upgrades,
+        });
+        factory.mockReturnValue({ ...api, probe });
+      },
+    });
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply --dry-run', 0, withPlan('example.org/k3s/debian'));
+    expect(await run('apply --ignore-preflight clock-skew', 1, withPlan('rancher/k3s-upgrade'))).toMatch(
+      /Plan for k3s \(system-upgrade\/servers\).*--ignore-preflight clock-skew,upgrade-running/,
+    );
+    expect(running()).toEqual(all(OLD));
+    expect(await run('upgrade', 0, withPlan('rancher/k3s-upgrade'))).toContain('has a Plan for k3s');
   });
 
   test('upgrades nothing after a role change that has failed', async () => {
@@ -440,7 +489,7 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     breakRelease(NEW);
     declare(OLD, NEW);
     session.commit();
-    expect(await run('apply --ignore-preflight api-outage', 1)).toContain(`put ${OLD} back on node1 by hand`);
+    expect(await run('apply', 1)).toContain(`put ${OLD} back on node1 by hand`);
     session.state = putBack(session.state, 'node1', OLD);
     session.revert();
     await run('upgrade');

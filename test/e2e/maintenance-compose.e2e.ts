@@ -8,7 +8,12 @@ import { nodeStates, whileWriting } from './api-writer.js';
 import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages } from './scenario.js';
-import { expectMergeToUpgrade, expectWayBackFromCrash, type UpgradingFleet } from './version-merges.js';
+import {
+  expectAgentToCatchUp,
+  expectMergeToUpgrade,
+  expectWayBackFromCrash,
+  type UpgradingFleet,
+} from './version-merges.js';
 
 const tool = inject('tool');
 const stage = stages();
@@ -116,4 +121,12 @@ if (NEXT_IMAGE === undefined) {
     await expectPlaybookToChangeNothing();
     if (tool === 'collection-mac') expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });
+
+  stage('an agent catches up while a server is down and its promotion is pending', () =>
+    expectAgentToCatchUp(upgrading, {
+      older: PIN.replace('-k3s', '+k3s'),
+      variables: { github_runner_cluster_k3s_version: PIN },
+      stopServer: 'docker stop github-runner-k3s',
+    }),
+  );
 }

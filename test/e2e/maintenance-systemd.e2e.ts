@@ -13,7 +13,12 @@ import { instances, restartedSince } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { fewestReady, readyPods } from './ready-pods.js';
 import { describeRun, expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
-import { expectMergeToUpgrade, expectWayBackFromCrash, type UpgradingFleet } from './version-merges.js';
+import {
+  expectAgentToCatchUp,
+  expectMergeToUpgrade,
+  expectWayBackFromCrash,
+  type UpgradingFleet,
+} from './version-merges.js';
 
 const tool = inject('tool');
 const stage = stages();
@@ -203,6 +208,12 @@ stage('a merged release restarts each node once, keeps a replica ready and lets 
 
 // With real k3s there is only one next release, and the merge above has installed it.
 if (inject('isFullSuite') && !real) {
+  stage('an agent catches up while a server is down and its promotion is pending', () => {
+    mirror.publish(oldVersion, standInRelease(oldVersion));
+    const variables = { k3s_version: oldVersion };
+    return expectAgentToCatchUp(upgrading, { older: oldVersion, variables, stopServer: 'systemctl stop k3s' });
+  });
+
   stage('without fleet_role_upgrade, it takes an upgrade, which waits for DNS and survives a kill', async () => {
     const next = revision(4);
     mirror.publish(next, standInRelease(next, DNS_IMAGE));

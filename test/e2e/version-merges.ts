@@ -149,3 +149,27 @@ async function expectHealthy(subject: UpgradingFleet, version: string): Promise<
   expect(validStatus(run.outputs.status).clusters, run.log).toMatchObject([{ problems: [], lastApplied }]);
   expect(managed.github.violations).toEqual([]);
 }
+
+/**
+ * Takes the agent mini-4 back to the release `older`, by its host `variables`. It then catches up while it is declared
+ * to replace mini-3, on which `stopServer` has stopped k3s.
+ */
+export async function expectAgentToCatchUp(
+  subject: UpgradingFleet,
+  { older, variables, stopServer }: { older: string; variables: Record<string, string>; stopServer: string },
+): Promise<void> {
+  const { managed, inputs } = subject;
+  const { fleet } = managed;
+  const [{ version }] = await nodeStates(fleet);
+  const upgrade = { ...inputs, mode: 'upgrade', host: 'mini-4' };
+  await managed.setHostVariables('mini-4', variables);
+  expectResult(await managed.dispatch({}, { ...upgrade, 'ignore-preflight': 'upgrade-path' }), 'applied');
+  expect((await nodeStates(fleet))[3]).toEqual({ version: older, cordoned: false });
+
+  await managed.setHostVariables('mini-4', {});
+  await fleet.machine('mini-3').run(stopServer);
+  expectResult(await managed.dispatch({ 'mini-3': 'agent', 'mini-4': 'server' }, upgrade), 'applied');
+  expect((await nodeStates(fleet))[3]).toEqual({ version, cordoned: false });
+  expect(await fleet.voters('mini-1')).toEqual(['mini-1', 'mini-2', 'mini-3']);
+  expectResult(await managed.dispatch({}, inputs), 'applied');
+}

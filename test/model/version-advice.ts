@@ -13,7 +13,8 @@ export async function followVersionAdvice(world: World, message: string, pullsFi
       (role) => machineOf(state, name)[role] === 'loops' && hasBrokenRelease(state, name, role),
     ),
   );
-  const byHand = crashed.find((name) => isOperable(state, name) && message.includes(name));
+  const mentioned = message.match(/n\d/g)?.map((host) => machineAt(state, host)) ?? [];
+  const byHand = crashed.find((name) => isOperable(state, name) && mentioned.includes(name));
   if (byHand !== undefined && message.includes('#put-the-old-release-back-on-a-host')) {
     world.story.push(`put the old release back on ${byHand}`);
     world.state = quiesce(putBack(state, byHand, k3sOf(machineOf(state, byHand)).running));

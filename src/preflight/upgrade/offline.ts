@@ -28,6 +28,9 @@ function checkChecksums({ hosts }: Desired): readonly CheckResult[] {
 function judgeOffline(result: CheckResult): CheckResult {
   if (result.status !== 'failure') return result;
   // The base commit's version is stale if the nodes have been upgraded by other means.
-  const fix = result.code === 'binary' ? result.fix : `${result.fix} ${IF_ALREADY_RUNNING}`;
+  const fix =
+    result.code === 'binary' || `${result.evidence}${result.fix}`.includes(UPGRADE)
+      ? result.fix
+      : `${result.fix} ${IF_ALREADY_RUNNING}`;
   return { ...result, fix, namesOverride: true };
 }

@@ -42,8 +42,8 @@ function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {
   return { fix: `Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
 }
 
-/** A server keeps its binary as an agent, whose kubelet must not be newer than any server. */
-export function checkDemotedVersions(scope: Scope): readonly CheckResult[] {
+/** A server keeps its release as an agent, whose kubelet must not be newer than any server. */
+export function checkDemotedVersions(scope: Scope, imageResults: readonly CheckResult[]): readonly CheckResult[] {
   const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
   const oldest = oldestOf([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
   return scope.changing.flatMap((host) => {
@@ -52,7 +52,8 @@ export function checkDemotedVersions(scope: Scope): readonly CheckResult[] {
     const isAhead = (minorReleaseOf(running) ?? 0) > (minorReleaseOf(oldest) ?? Infinity);
     if (!isAhead || !isMember || desiredRole !== 'agent' || !scope.has(host, 'prepare-service')) return [];
     const advice = adviseOnSkew(scope.facts, name, running);
-    if (advice === null) return [];
+    const isReported = imageResults.some(({ status, hosts }) => status === 'failure' && hosts.includes(name));
+    if (advice === null || isReported) return [];
     const evidence = `${name} would be an agent with k3s ${running}, while a server runs ${oldest}.`;
     return { ...createResultBuilder('version-skew')('failure', [name], evidence), ...advice };
   });

@@ -12,6 +12,7 @@ import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
 import { makePlan } from '../../plan/make-plan.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { isUpgradeDue } from '../../plan/restart/maintenance/after-apply.js';
+import { retargetsRecord } from '../../plan/restart/maintenance/select-hosts.js';
 import type { Intent } from '../../state/cluster-state.js';
 import { type Desired, hostsToContact } from '../../state/desired.js';
 import { Facts } from '../../state/facts.js';
@@ -151,7 +152,8 @@ function needsLeader(facts: Facts, record: LastAppliedRecord | null): boolean {
   const { intent } = facts.state;
   const endsWithUpgrade = ['proposal', 'change'].includes(COMMANDS[intent.mode].report) && isUpgradeDue(facts);
   const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
-  const hasBegun = record?.maintenance !== undefined;
+  const stored = record?.maintenance;
+  const hasBegun = stored !== undefined && !retargetsRecord(facts, stored, stored);
   return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 

@@ -122,18 +122,19 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
   // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
+  const imageResults = checkImages(scope, starts, probes);
   return [
     ...checkEtcdAlarms(scope, probes),
     ...checkUpgradeController(scope, cluster),
     ...checkPorts(scope, cluster, probes),
     ...checkDiskSpace(scope, probes),
     ...checkInspections(starts),
-    ...checkImages(scope, starts, probes),
+    ...imageResults,
     ...checkBinaries(scope, starts, probes),
     ...checkCgroups(scope, probes),
     ...checkTokens(scope, starts, probes),
     ...checkVersionSkew(scope, probes, joiningWithoutImage),
-    ...checkDemotedVersions(scope),
+    ...checkDemotedVersions(scope, imageResults),
     ...checkClockSkew(scope, probes),
     ...checkConfiguration(scope, configs),
   ];

@@ -62,7 +62,7 @@ function isAgent(host: HostFacts): boolean {
 export function declareAgainFor(hosts: readonly [HostFacts, ...HostFacts[]], version: string): string {
   const [{ host }] = hosts;
   const variable = host.k3sVersion?.variable ?? toolOf(host).versionVariable;
-  return `declare ${spellForInventory(host, version)} again for ${formatList(namesOf(hosts))} only (as the host variable ${variable})`;
+  return `declare ${spellForInventory(host, version)} again for ${formatList(namesOf(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 
 /** The edit and the commands that take back the release which is still declared, as an imperative clause. */

@@ -1,0 +1,202 @@
+import { describe, expect, test } from 'vitest';
+import type { Hooks } from './clients.js';
+import { countObservations } from './count-observations.js';
+import { crashLoop, powerOff, reconnect } from './events.js';
+import { quiesce, type State, votersOf } from './fleet.js';
+import { withLost, withRoles } from './history.js';
+import { followAdvice } from './operator.js';
+import { worldOf } from './sequences.js';
+import type { Outcome } from './world.js';
+
+// Releases that meet faults, reverts and role changes. The oracles of the random sequences judge every run, too.
+
+const [OLD, PATCH, MINOR, FIX, NEXT] = ['34.7', '34.8', '35.4', '35.5', '36.4'].map((each) => `v1.${each}+k3s1`);
+
+const ahead = (action: string, host: string, event: (state: State) => State): Hooks => ({
+  beforeStep: (state, step) => (step.action === action && step.host === host ? event(state) : state),
+});
+const failsAt = (action: string, host: string): Hooks => ({
+  inject: (step) => (step.action === action && step.host === host ? 'fail' : undefined),
+});
+const courseOf = ({ effects }: Outcome) =>
+  effects.flatMap(({ step }) => ({ snapshot: 'snapshot', 'restart-service': step.host })[step.action] ?? []).join(' ');
+const textOf = ({ plan }: Outcome) => [...plan.refusals, ...plan.notes].map(({ message }) => message).join('\n');
+
+describe.each([
+  ['Compose', false],
+  ['systemd', true],
+])('under %s', (_, systemd) => {
+  function fleet(roles = 'SSSAA', options = {}) {
+    const world = worldOf(roles, { systemd, version: OLD, ...options });
+    const declare = (version: string) => world.commit({ ...world.inventory, version });
+    const apply = (hooks: Hooks = {}) => world.run({ kind: 'apply' }, hooks);
+    return {
+      world,
+      declare,
+      apply,
+      merge: (version: string, hooks?: Hooks) => declare(version).then(() => apply(hooks)),
+      upgrade: (fields = {}, hooks: Hooks = {}) =>
+        world.run({ kind: 'maintenance', mode: 'upgrade', ...fields }, hooks),
+      running: () => Object.values(world.state.machines).map(({ k3s }) => k3s?.running),
+      happen(event: (state: State, name: string) => State, ...names: string[]) {
+        world.state = quiesce(names.reduce((state, name) => event(state, name), world.state));
+      },
+      breakRelease(brokenRelease: string, breaksOnlyAgents = false) {
+        world.state = { ...world.state, brokenRelease, breaksOnlyAgents };
+      },
+    };
+  }
+
+  test.each(['apply', 'upgrade'])(
+    'after an agent slept in its turn, %s begins the next release anew',
+    async (command) => {
+      const cluster = fleet();
+      await cluster.merge(
+        PATCH,
+        ahead('await-ready', 'n4', (state) => powerOff(state, 'n4')),
+      );
+      await cluster.declare(MINOR);
+      expect((await cluster[command]()).plan.steps).toEqual([]);
+      cluster.happen(reconnect, 'n4');
+      expect(courseOf(await cluster[command]())).toBe('snapshot n2 n3 n1 n4 n5');
+    },
+  );
+
+  test('a crashed server goes first after a new snapshot, but not two releases ahead of its peers', async () => {
+    const { merge, declare, upgrade } = fleet();
+    await merge(
+      MINOR,
+      ahead('settle', 'n2', (state) => crashLoop(state, 'n2', 'server')),
+    );
+    await declare(NEXT);
+    const refused = await upgrade();
+    expect([courseOf(refused), textOf(refused)]).toEqual(['', expect.stringContaining('skips a minor release')]);
+    await declare(FIX);
+    expect(courseOf(await upgrade())).toBe('snapshot n2');
+  });
+
+  test('a crashed agent gets no minor release before the servers', async () => {
+    const { world, merge, declare, upgrade, breakRelease, running } = fleet();
+    breakRelease(PATCH, true);
+    await merge(PATCH);
+    await declare(MINOR);
+    expect((await upgrade()).plan.refusals).toMatchObject([{ code: 'servers-first' }]);
+    await followAdvice(world);
+    expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, MINOR]);
+  });
+
+  test.each([MINOR, NEXT])('an outdated agent replaces a dead server while %s is declared', async (version) => {
+    const { world, merge, apply, happen, running } = fleet();
+    happen(powerOff, 'n4', 'n5');
+    await merge(MINOR);
+    happen(powerOff, 'n3');
+    happen(reconnect, 'n4');
+    await world.commit(withLost(withRoles(world.inventory, { n3: 'agent', n4: 'server' }), 'n3'));
+    const [refusal] = (await merge(version)).plan.refusals;
+    expect(refusal.message).toMatch(/version-skew.*"fleet-role upgrade n4"/);
+    const catchUp = await world.run(refusal.remedy.actions[0]);
+    expect([catchUp.succeeded, courseOf(catchUp), running()[3]]).toEqual([true, 'n4', MINOR]);
+    expect((await apply()).succeeded).toBe(true);
+    expect([votersOf(world.state, 0).map(({ host }) => host), running()[3]]).toEqual([['n1', 'n2', 'n4'], version]);
+  });
+
+  test.each([{ host: 'n4' }, null])(
+    'an interrupted catch-up is finished without a second restart: %o',
+    async (fields) => {
+      const { world, merge, apply, upgrade, happen } = fleet();
+      happen(powerOff, 'n4');
+      await merge(MINOR);
+      happen(reconnect, 'n4');
+      await upgrade({ host: 'n4' }, failsAt('await-ready', 'n4'));
+      const run = await (fields ? upgrade(fields) : apply());
+      expect([run.succeeded, courseOf(run), world.state.nodes.n4.cordoned]).toEqual([true, '', false]);
+    },
+  );
+
+  test.each([MINOR, OLD])(
+    'only the agents go back from a release that fails on one, with %s declared',
+    async (version) => {
+      const { world, merge, breakRelease, running } = fleet();
+      breakRelease(MINOR, true);
+      const text = textOf(await merge(MINOR)) + textOf(await merge(version));
+      expect(text).toContain(`declare ${OLD} again for n4 and n5 only`);
+      expect(text).not.toMatch(/by.snapshot/);
+      await followAdvice(world);
+      expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, OLD]);
+    },
+  );
+
+  test('a SQLite server is sent to its backup, but only if the record has one', async () => {
+    const saved = await fleet('SA', { sqlite: true }).merge(MINOR, failsAt('await-workloads', 'n1'));
+    expect(textOf(saved)).toMatch(/SQLite backup from before it began is n1:\/backups.*#restore-a-sqlite-backup/);
+    expect(textOf(saved)).not.toContain('snapshot');
+
+    const { world, merge } = fleet('SA', { sqlite: true });
+    const verifyLock = (log) => ({ ok: !log.includes('restart-service n1'), reason: 'the lock is lost' });
+    await merge(MINOR, { verifyLock });
+    const { message } = (await world.status()).problems.find(({ code }) => code === 'maintenance-pending');
+    expect(message).toContain('no backup is on record');
+  });
+
+  test.each([true, false])('an only server that crashes gets its old release back (SQLite: %s)', async (sqlite) => {
+    const { world, merge, breakRelease, running } = fleet('SA', { sqlite });
+    breakRelease(MINOR);
+    expect(textOf(await merge(MINOR))).toContain(
+      `no longer starts, restore the ${sqlite ? 'SQLite backup' : 'snapshot'}`,
+    );
+    await followAdvice(world);
+    expect([running(), world.state.former]).toEqual([[OLD, OLD], undefined]);
+  });
+
+  test('after abandon, a crashed server goes back although a role change is pending', async () => {
+    const { world, merge, upgrade, apply, breakRelease } = fleet();
+    breakRelease(PATCH);
+    await merge(PATCH);
+    await upgrade({ abandon: true });
+    await world.commit({ ...withRoles(world.inventory, { n3: 'agent', n4: 'server' }), version: OLD });
+    expect([(await upgrade({ host: 'n2' })).succeeded, (await apply()).succeeded]).toEqual([true, true]);
+  });
+
+  test('a server that is ahead of the others is not demoted', async () => {
+    const { world, merge, apply } = fleet();
+    await merge(MINOR, failsAt('drain', 'n3'));
+    await world.commit(withRoles(world.inventory, { n2: 'agent', n4: 'server' }));
+    const { plan } = await apply();
+    expect(plan.refusals.map(({ message }) => message)).toEqual([expect.stringContaining('Revert the role change')]);
+  });
+
+  test('a revert upgrades the nodes that are behind it, and leaves those that are ahead', async () => {
+    const { world, merge, running } = fleet();
+    await world.commit({ ...world.inventory, versions: { n5: OLD } });
+    await merge(FIX);
+    await world.commit({ ...world.inventory, versions: {} });
+    expect((await merge(MINOR)).succeeded).toBe(true);
+    expect(running()).toEqual([FIX, FIX, FIX, FIX, MINOR]);
+  });
+
+  test('an apply that had to wait for the API still upgrades', async () => {
+    const { world, merge, running } = fleet();
+    world.slow = { machine: 'n1', lasts: 1 };
+    await merge(PATCH);
+    expect(new Set(running())).toEqual(new Set([PATCH]));
+  });
+
+  test('an upgrade stops if an agent that it finished long ago crashes', async () => {
+    const run = await fleet('SAAAAA').merge(
+      PATCH,
+      ahead('drain', 'n5', (state) => crashLoop(state, 'n2', 'agent')),
+    );
+    expect([courseOf(run), textOf(run)]).toEqual(['snapshot n1 n2 n3 n4', expect.stringContaining('exiting on n2')]);
+  });
+
+  test('an agent that has fallen asleep since the start is not drained', async () => {
+    const sleep = ahead('drain', 'n2', (state) => ['n4', 'n5'].reduce(powerOff, state));
+    const run = await fleet('SAAAAA').merge(PATCH, sleep);
+    expect([run.succeeded, courseOf(run)]).toEqual([true, 'snapshot n1 n2 n3 n6']);
+  });
+});
+
+test.each([0, 120])('each further agent costs the same number of observations, at %i s per step', async (seconds) => {
+  const [five, six, seven] = await Promise.all([5, 6, 7].map((hosts) => countObservations('upgrade', hosts, seconds)));
+  expect(seven - six).toBe(six - five);
+});

@@ -123,6 +123,8 @@ interface StopService {
   readonly stopsPods?: true;
   /** Set if the container is up but runs no k3s. Stopping it disrupts nothing; see `stopsIdleService`. */
   readonly isIdle?: true;
+  /** Set before a migration to etcd. The SQLite datastore and the token are copied once k3s has stopped. */
+  readonly backsUp?: true;
 }
 
 /** Recreates the service with the guards, and starts it from its existing datastore. */

@@ -1,5 +1,6 @@
 import { wrongClock } from '../diagnosis/cluster/clocks.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
+import type { Step } from '../operations/step.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observed/known.js';
 import { type HostProbes, measured } from '../state/observed/preflight-evidence.js';
@@ -36,12 +37,14 @@ function notMeasured(code: CheckCode, host: HostFacts, what: string, why: string
   return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
 
+const backsUp = (step: Pick<Step, 'action'>): boolean => 'backsUp' in step;
+
 export function checkDiskSpace(scope: Scope, probes: HostProbes): readonly CheckResult[] {
   const serverProbes = scope.servers.map(({ name }) => probes.get(name));
   const sizes = serverProbes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0));
   const datastoreBytes = Math.max(0, ...sizes);
   return scope.facts.hosts
-    .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'))
+    .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot', backsUp))
     .filter((host) => !scope.isStoppedForChange(host))
     .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
@@ -51,8 +54,8 @@ function checkHostDisk(scope: Scope, probes: HostProbes, host: HostFacts, datast
   const disk = measured(probes, host.name, (evidence) => evidence.disk);
   if (disk.kind === 'unknown') return notMeasured('disk-space', host, 'free disk space', disk.why);
   const { path, freeBytes } = disk.value;
-  const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
-  const { bytes, purpose } = estimateSpace(startsEtcd, scope.has(host, 'snapshot'), datastoreBytes);
+  const startsEtcd = scope.joining.includes(host) || scope.has(host, (step) => 'toEtcd' in step);
+  const { bytes, purpose } = estimateSpace(startsEtcd, scope.stepsOf(host), datastoreBytes);
   const need = `${purpose} needs ${formatBytes(bytes)}`;
   const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
   const fix = 'Free some space there, or enlarge the file system.';
@@ -67,10 +70,16 @@ export const estimateSpaceOfMember = (datastoreBytes: number): number => WAL_BYT
 
 function estimateSpace(
   startsEtcd: boolean,
-  savesSnapshot: boolean,
+  steps: readonly Step[],
   datastoreBytes: number,
 ): { readonly bytes: number; readonly purpose: string } {
-  if (startsEtcd) return { bytes: estimateSpaceOfMember(datastoreBytes), purpose: 'a new etcd member' };
+  const memberBytes = estimateSpaceOfMember(datastoreBytes);
+  if (steps.some(backsUp)) {
+    if (startsEtcd) return { bytes: memberBytes + datastoreBytes, purpose: 'the migration to etcd with its backup' };
+    return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the SQLite backup' };
+  }
+  if (startsEtcd) return { bytes: memberBytes, purpose: 'a new etcd member' };
+  const savesSnapshot = steps.some(({ action }) => action === 'snapshot');
   if (savesSnapshot) return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
   return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
 }

@@ -39,14 +39,18 @@ const STEPS: { readonly [A in Action]: StepInfo<A> } = {
   },
   'start-service': { describe: ({ host, role }) => `Start the k3s ${role} on ${host}`, seconds: 15 },
   'stop-service': {
-    describe: ({ host, role, stopsPods, isIdle }) =>
-      isIdle
-        ? `Stop the idle ${role} container on ${host}`
-        : `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
+    describe: ({ host, role, stopsPods, isIdle, backsUp }) => {
+      if (isIdle) return `Stop the idle ${role} container on ${host}`;
+      if (backsUp) return `Stop the k3s ${role} on ${host} and back up its SQLite datastore`;
+      return `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`;
+    },
     seconds: 10,
   },
   'restart-service': {
-    describe: ({ host, role, version }) => `Restart the k3s ${role} on ${host}${version ? ` with ${version}` : ''}`,
+    describe: ({ host, role, version, backsUp }) => {
+      const restart = `Restart the k3s ${role} on ${host}${version ? ` with ${version}` : ''}`;
+      return backsUp ? `${restart}, after a backup of its SQLite datastore` : restart;
+    },
     seconds: 30,
   },
   'run-command': { describe: ({ host }) => `Run the command for ${host}`, seconds: 60 },

@@ -4,11 +4,11 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
+import { toStepResult } from '../data-directory/sqlite-backup.js';
 import { upgradeScript } from '../format-migration/compose.js';
 import { buildRecoveryFile } from '../recovery/files.js';
-import { describeFailure, onHostError } from '../remote/command.js';
+import { onHostError } from '../remote/command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
-import type { Result } from '../ssh/connection.js';
 import { writeRoleFilesScript } from './files.js';
 import { inspectStart } from './image.js';
 import { inspectProject } from './inspect-project.js';
@@ -141,8 +141,4 @@ function readBackScript(role: Role | '' | null, { services }: ReachedHost): stri
 
 async function runInProject({ connection, host }: ConnectedHost, script: string, seconds = 60): Promise<StepResult> {
   return toStepResult(await connection.run(projectPreamble(host) + script, '', seconds));
-}
-
-function toStepResult(result: Result): StepResult {
-  return result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
 }

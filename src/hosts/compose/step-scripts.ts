@@ -15,6 +15,7 @@ import type { ReachedHost, ServiceObservation } from '../../state/observed/host.
 import { valueOr } from '../../state/observed/known.js';
 import { quote } from '../../text/quoting.js';
 import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
+import { BACKUP_SECONDS, backUpScript } from '../data-directory/sqlite-backup.js';
 import { K3S_CONTAINERD, releaseVirtualAddressScript } from '../pods/pod-processes.js';
 import { remoteScript } from '../remote/script.js';
 import type { HostStep, PrepareStep } from '../runtime.js';
@@ -40,7 +41,8 @@ import {
   type Project,
 } from './project.js';
 import { declaredNames, editsForServerSettings } from './server-settings.js';
-import { installImageScript } from './upgrade-image.js';
+import { installImageScript, requireImageScript } from './upgrade-image.js';
+import { HELPER_OPTIONS } from './volumes/helper-container.js';
 import { recordHolderScript } from './volumes/owning-role.js';
 
 /** k3s stops etcd first and the rest five seconds later. Pods on a busy node can take longer. */
@@ -56,6 +58,8 @@ export type ProjectStep = Exclude<
   RecoveryFileAction | DatastoreAction | { readonly action: 'purge-keys' | 'carry-volumes' }
 >;
 
+type StepOf<A> = Extract<ProjectStep, { readonly action: A }>;
+
 export interface WorkContext {
   readonly host: Host;
   /** The state from which the step was planned. */
@@ -68,6 +72,7 @@ export interface WorkContext {
 
 const NOTHING_TO_DO: Work = { result: OK };
 const refuse = (reason: string): Work => ({ result: failed(reason) });
+const NO_SERVER_TO_BACK_UP = refuse('The datastore cannot be backed up, because the server has no container.');
 
 export function planWork(step: ProjectStep, context: WorkContext): Work {
   const { observed, project } = context;
@@ -87,9 +92,9 @@ export function planWork(step: ProjectStep, context: WorkContext): Work {
     case 'start-service':
       return startService(context, step.role);
     case 'stop-service':
-      return refuseIfStartedSince(context, step.role) ?? stopService(context, step.role);
+      return refuseIfStartedSince(context, step.role) ?? stopService(context, step);
     case 'restart-service':
-      return refuseIfStartedSince(context, step.role) ?? restartService(context, step.role, step.version);
+      return refuseIfStartedSince(context, step.role) ?? restartService(context, step);
     case 'set-datastore-aside':
       return setDatastoreAside(context);
     case 'remove-guards':
@@ -160,8 +165,11 @@ function refuseIfStartedSince(context: WorkContext, role: Role): Work | null {
   );
 }
 
-function stopService({ observed, project }: WorkContext, role: Role): Work {
-  const stop = stopScript(project.containers[role]);
+function stopService({ observed, project }: WorkContext, { role, backsUp }: StepOf<'stop-service'>): Work {
+  const container = project.containers[role];
+  if (backsUp)
+    return container ? { script: stopAndBackUpScript(container), seconds: BACKUP_SECONDS } : NO_SERVER_TO_BACK_UP;
+  const stop = stopScript(container);
   if (stop === '') return NOTHING_TO_DO;
   // Once a fenced host has stopped, only the holder file shows which role has its volumes (see owning-role.ts).
   const lacksHolderFile = project.files.get('role') === '' && !project.files.has(HOLDER_FILE);
@@ -170,13 +178,30 @@ function stopService({ observed, project }: WorkContext, role: Role): Work {
 }
 
 /** Recreates the container, so that it gets the current image, mounts and variables. An upgrade has a `version`. */
-function restartService({ host, project }: WorkContext, role: Role, version: string | undefined): Work {
+function restartService({ host, project }: WorkContext, { role, version, backsUp }: StepOf<'restart-service'>): Work {
   const edits = role === 'server' ? editsForServerSettings(host, project) : [];
-  const configure =
-    version === undefined ? editEnvScript(edits) : installImageScript({ host, project, role, version }, edits);
+  const upgrade = version === undefined ? null : { host, project, role, version };
+  const requireImage = upgrade === null ? '' : requireImageScript(upgrade);
+  const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
   const recordServers = role === 'server' ? recordServersScript(host) : '';
-  const recreate = createContainerScript(project, role);
-  return { script: configure + recordServers + recreate + startScript(role), seconds: BUILD_SECONDS };
+  let recreate = configure + recordServers + createContainerScript(project, role);
+  if (backsUp) {
+    if (project.containers.server === null) return NO_SERVER_TO_BACK_UP;
+    recreate = stopAndBackUpScript(project.containers.server, recreate);
+  }
+  return { script: requireImage + recreate + startScript(role), seconds: BUILD_SECONDS };
+}
+
+/** On a Mac, only a container can reach the server's volumes. */
+function stopAndBackUpScript({ id, image }: Container, afterCopy = ''): string {
+  const server = {
+    dataDir: CONTAINER_DATA_DIR,
+    shell: `docker run --rm --volumes-from ${id} ${HELPER_OPTIONS} ${quote(image)}`,
+    stop: `${STOP} ${id}`,
+    isStopped: `[ "$(docker inspect --format '{{.State.Running}}' ${id})" = false ]`,
+    start: `docker restart -t 60 ${id}`,
+  };
+  return backUpScript(server, afterCopy);
 }
 
 /** Works in temporary containers that have the volumes of the server's container, which is created if it is missing. */

@@ -93,14 +93,18 @@ function listComposeFiles(host: Host, project: Project): readonly string[] {
   return isDeclared || labelled.length === 0 ? ['docker-compose.yml', ...host.composeFiles] : labelled;
 }
 
+/** Exits unless the host has the new image. It must precede `installImageScript`. */
+export function requireImageScript(upgrade: ImageUpgrade): string {
+  return `${selectImageScript(upgrade)}require_version\n`;
+}
+
 /**
  * Writes the version and renames the staged image, unless that has been done. The running container keeps its image.
  * `edits` are the other changes of `.env`, which is replaced only once.
  */
 export function installImageScript(upgrade: ImageUpgrade, edits: readonly EnvEdit[]): string {
   const staged = ROLES.map((role) => quote(stagedName(upgrade.host, role))).join(' ');
-  return `${selectImageScript(upgrade)}require_version
-${editEnvScript([...edits, ...editsForVersion(upgrade)])}install_image ${staged}\n`;
+  return `${editEnvScript([...edits, ...editsForVersion(upgrade)])}install_image ${staged}\n`;
 }
 
 /** The collection's `.env` always has the line. Another gets it only if the service reads the variable. */

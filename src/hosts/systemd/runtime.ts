@@ -2,7 +2,7 @@ import type { Role } from '../../fleet/fleet.js';
 import { assertNever } from '../../messages/errors.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import type { HostAction } from '../../operations/step.js';
-import { OK } from '../../operations/step-result.js';
+import { OK, type StepResult } from '../../operations/step-result.js';
 import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
 import { known } from '../../state/observed/known.js';
 import { UNAFFECTED_STORAGE } from '../../state/volumes.js';
@@ -25,9 +25,17 @@ import { checkPreparation, prepare } from './role-change/prepare.js';
 import { cleanAgent } from './role-change/server-leftovers.js';
 import { withSans } from './role-change/tls-sans.js';
 import { agentCommands } from './role-change/unit-commands.js';
-import { restartService, setDatastoreAside, startService, stopPods, stopService } from './service.js';
+import {
+  restartService,
+  restartWithBackup,
+  setDatastoreAside,
+  startService,
+  stopPods,
+  stopService,
+  stopWithBackup,
+} from './service.js';
 import { newRoleToken, restartToken } from './start-token.js';
-import { type Installation, inspectBinary, installBinary } from './upgrade-binary.js';
+import { type Installation, inspectBinary, installBinary, prepareInstallScript } from './upgrade-binary.js';
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
 export const systemd: Runtime = {
@@ -37,7 +45,12 @@ export const systemd: Runtime = {
     ),
 
   async executeStep({ connection, host }, step, observed, peer) {
-    await executeAction(await inspectMachine(connection, host), step, observed, (role) => inspectTemplate(peer, role));
+    const machine = await inspectMachine(connection, host);
+    const obstacle = explainUnchangeable(machine);
+    if (obstacle !== null) throw new HostError(`${host.name} cannot be changed. ${obstacle}`);
+    if (step.action === 'stop-service' && step.backsUp) return stopWithBackup(machine, observed);
+    if (step.action === 'restart-service' && step.backsUp) return upgradeWithBackup(machine, step.version);
+    await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
     return OK;
   },
 
@@ -91,6 +104,14 @@ function describeInstallation(machine: Machine, role: Role): Installation {
   return { name: host.name, connection, dataDir, pin, program: observeService(machine, role).program ?? 'k3s' };
 }
 
+/** Without a `version`, the operator's command installs the release in a later step. */
+async function upgradeWithBackup(machine: Machine, version: string | undefined): Promise<StepResult> {
+  if (version === undefined) return restartWithBackup(machine, ':');
+  const isCrashLooping = observeService(machine, 'server').isCrashLooping === true;
+  const install = await prepareInstallScript(describeInstallation(machine, 'server'), version, isCrashLooping);
+  return restartWithBackup(machine, install);
+}
+
 /** The peer from which a host copies its configuration for `role`. Null unless that peer runs under systemd too. */
 async function inspectTemplate(peer: ConnectedHost | null, role: Role): Promise<Machine | null> {
   if (peer?.host.runtime !== 'native') return null;
@@ -103,8 +124,6 @@ async function executeAction(
   observed: ReachedHost,
   templateFor: (role: Role) => Promise<Machine | null>,
 ): Promise<void> {
-  const obstacle = explainUnchangeable(machine);
-  if (obstacle !== null) throw new HostError(`${machine.host.name} cannot be changed. ${obstacle}`);
   switch (step.action) {
     case 'install-guards':
       return installGuards(machine);

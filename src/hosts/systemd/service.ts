@@ -1,15 +1,17 @@
-// Starts, restarts and stops k3s under systemd. Failures throw a HostError.
+// Starts, restarts and stops k3s under systemd. Failures throw a HostError, unless the function returns a result.
 
 import type { Role } from '../../fleet/fleet.js';
 import { toolOf } from '../../fleet/tools/tools.js';
 import { manualLink } from '../../messages/manual.js';
+import { OK, type StepResult } from '../../operations/step-result.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { realSleep, waitFor } from '../../system/wait.js';
-import { quoteWords } from '../../text/quoting.js';
+import { quote, quoteWords } from '../../text/quoting.js';
 import { SET_DATASTORE_ASIDE } from '../data-directory/set-datastore-aside.js';
+import { BACKUP_SECONDS, backUpScript, type SqliteServer, toStepResult } from '../data-directory/sqlite-backup.js';
 import { releaseVirtualAddressScript, stopPodsScript } from '../pods/pod-processes.js';
 import { readLog } from '../probes/logs.js';
-import { HostError, run } from '../remote/command.js';
+import { asFailure, HostError, run } from '../remote/command.js';
 import { firstLine } from '../remote/output.js';
 import { findContainerdSocket } from './config/service-settings.js';
 import { hasGuards, installGuards, isGuarded } from './guards.js';
@@ -28,17 +30,22 @@ export async function startService(machine: Machine, role: Role): Promise<void> 
     throw new HostError(
       `${other.unit} is still running k3s ${other.runs}, which uses the same ports and data. Stop it, then retry.`,
     );
-  const found = persistentUnits(machine).findLast((each) => each.role === role);
-  if (found === undefined)
-    throw new HostError(
-      `${machine.host.name} has no unit that starts k3s ${role}. Install k3s there as ${manualLink(toolOf(machine.host).guide)} describes, then retry.`,
-    );
+  const found = findUnitToStart(machine, role);
   const { unit } = found;
   // The unit may be new, or use a different data directory than the installed guards.
   if (!isGuarded(found) || !hasGuards(machine)) await installGuards(machine);
   await systemctl(machine, 'enable', unit);
   if (found.runs === role) return;
   await launch(machine, unit);
+}
+
+function findUnitToStart(machine: Machine, role: Role): Unit {
+  const found = persistentUnits(machine).findLast((each) => each.role === role);
+  if (found === undefined)
+    throw new HostError(
+      `${machine.host.name} has no unit that starts k3s ${role}. Install k3s there as ${manualLink(toolOf(machine.host).guide)} describes, then retry.`,
+    );
+  return found;
 }
 
 /** If the role file does not allow the role, as on a fenced host, the service is stopped and stays down. */
@@ -69,6 +76,35 @@ async function restartUnit(machine: Machine, { unit, properties }: Unit): Promis
   });
   if (hasRestarted) return watchStart(machine, unit);
   throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
+}
+
+/** Restarts a SQLite server. `install` is a script, which runs between the backup and the start. */
+export async function restartWithBackup(machine: Machine, install: string): Promise<StepResult> {
+  const server = describeSqliteServer(machine);
+  const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`);
+  const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
+  if (!result.ok) return result;
+  const started = await watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => OK, asFailure);
+  return { ...result, ...started };
+}
+
+/** The host keeps its role, so the unit stays enabled. */
+export async function stopWithBackup(machine: Machine, observed: ReachedHost): Promise<StepResult> {
+  throwIfStartedSince(machine, 'server', observed);
+  return toStepResult(await machine.connection.run(backUpScript(describeSqliteServer(machine)), '', BACKUP_SECONDS));
+}
+
+function describeSqliteServer(machine: Machine): SqliteServer {
+  const units = findUnitsInRole(machine, 'server').map(({ unit }) => quote(unit));
+  const unit = quote(findUnitToStart(machine, 'server').unit);
+  return {
+    dataDir: machine.dataDir,
+    shell: 'sh',
+    stop: `systemctl stop ${units.join(' ')}`,
+    isStopped: `[ "$(systemctl show --value -p MainPID ${unit})" = 0 ]`,
+    // `launch` explains both commands.
+    start: `systemctl reset-failed ${unit} 2>/dev/null; systemctl start --no-block ${unit}`,
+  };
 }
 
 /** The units that run k3s in `role`, and the stopped ones that would. */
@@ -115,18 +151,21 @@ async function startError({ connection, host }: Machine, unit: string, problem: 
   );
 }
 
-export async function stopService(machine: Machine, role: Role, observed: ReachedHost): Promise<void> {
-  const units = findUnitsInRole(machine, role);
+function throwIfStartedSince(machine: Machine, role: Role, observed: ReachedHost): void {
   const before = observed.services.kind === 'known' ? observed.services.value[role].instance : '';
   // NRestarts counts automatic restarts, and a manual start resets it.
   const wasStartedExternally = ({ runs, properties }: Unit): boolean =>
     runs !== null && properties.get('InvocationID') !== before && properties.get('NRestarts') === '0';
-  const other = units.find(wasStartedExternally);
+  const other = findUnitsInRole(machine, role).find(wasStartedExternally);
   if (other !== undefined)
     throw new HostError(
       `${other.unit} was started after this run observed the host. Retry to plan from the current state.`,
     );
-  for (const { unit, path } of units) {
+}
+
+export async function stopService(machine: Machine, role: Role, observed: ReachedHost): Promise<void> {
+  throwIfStartedSince(machine, role, observed);
+  for (const { unit, path } of findUnitsInRole(machine, role)) {
     // Disable the unit first, so that a reboot cannot start it again.
     if (!path.startsWith('/run/')) await systemctl(machine, 'disable', unit);
     await systemctl(machine, 'stop', unit, 120).catch(async (error: unknown) => {

@@ -35,14 +35,14 @@ const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
 const UPLOAD_SECONDS = 1800;
 
-/** Runs one function of upgrade-binary.sh. `words` are its name and its arguments. */
-function callFunction(
-  { connection, program }: Installation,
-  version: string,
-  ...words: readonly string[]
-): Promise<string> {
+/** Calls one function of upgrade-binary.sh. `words` are its name and its arguments. */
+function functionScript({ program }: Installation, version: string, ...words: readonly string[]): string {
   const functions = remoteScript('hosts/systemd/upgrade-binary.sh', { EXEC_START: program, VERSION: version, UPLOADS });
-  return run(connection, `${functions}${words.map(quote).join(' ')}`, [], HASH_SECONDS);
+  return `${functions}${words.map(quote).join(' ')}`;
+}
+
+function callFunction(installation: Installation, version: string, ...words: readonly string[]): Promise<string> {
+  return run(installation.connection, functionScript(installation, version, ...words), [], HASH_SECONDS);
 }
 
 /**
@@ -153,9 +153,23 @@ export async function installBinary(
   version: string,
   isCrashLooping: boolean,
 ): Promise<void> {
+  await run(
+    installation.connection,
+    await prepareInstallScript(installation, version, isCrashLooping),
+    [],
+    HASH_SECONDS,
+  );
+}
+
+/** Verifies the staged binary against the inventory's checksum, and returns the script that installs it. */
+export async function prepareInstallScript(
+  installation: Installation,
+  version: string,
+  isCrashLooping: boolean,
+): Promise<string> {
   if (await violatesPin(installation, releaseOf(version)))
     throw new HostError(
       `The binary of k3s ${version} is missing or does not match ${K3S_SHA256}. Run the upgrade again.`,
     );
-  await callFunction(installation, releaseOf(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
+  return functionScript(installation, releaseOf(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
 }

@@ -1,6 +1,7 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
 import { addStaleIdentityAdvice } from '../../diagnosis/advice/stale-identity.js';
+import { manualLink } from '../../messages/manual.js';
 import { commandFor, optionValue } from '../../messages/option-names.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
@@ -50,7 +51,8 @@ export const checkUsableServer: ResetCheck = (facts, survivor, { snapshot }) => 
     return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
   }
   if (survivor.isOnSqlite) {
-    return unusable(`${name} uses SQLite, which has no quorum.`, 'Restore server/db from a backup, and start k3s.');
+    const fix = `Restore a backup as ${manualLink('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
+    return unusable(`${name} uses SQLite, which has no quorum.`, fix);
   }
   if (snapshot === null) {
     if (!survivor.hasEtcdDatastore) return unusable(`${name} has no etcd datastore.`, orSnapshot);

@@ -111,11 +111,9 @@ export function describeAvailability({ steps, impact: { availability } }: Cluste
 function describeOutage(servers: readonly string[], steps: readonly PlannedStep[]): string {
   const restart = servers.length === 1 ? 'restarts' : 'restart';
   const outage = `The API is unavailable for about a minute while ${formatList(servers)} ${restart}.`;
-  if (!steps.some((step) => 'toEtcd' in step)) return outage;
-  return (
-    `${outage} Back up server/db and server/token in its k3s data directory first: ` +
-    'the migration from SQLite cannot be undone.'
-  );
+  if (!steps.some((step) => 'backsUp' in step)) return outage;
+  const reason = steps.some((step) => 'toEtcd' in step) ? ', because k3s cannot migrate back from etcd' : '';
+  return `${outage} Its SQLite datastore and token are first copied to a backup on that host${reason}.`;
 }
 
 function describeFaultTolerance(availability: Availability, steps: readonly PlannedStep[]): string {

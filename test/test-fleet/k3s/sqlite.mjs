@@ -8,7 +8,8 @@ import { fatal, log, SERVER } from './settings.mjs';
 
 /** An empty file at k3s's path. The data in the directory beside it counts only while this file exists. */
 const DATABASE = `${SERVER}/db/state.db`;
-export const DIRECTORY = `${SERVER}/db/kine`;
+/** Named like SQLite's own companion files, such as state.db-wal, so that a backup has to treat it as one. */
+export const DIRECTORY = `${DATABASE}-kine`;
 export const KINE_URL = 'http://127.0.0.1:2399';
 
 export const hasSqlite = () => existsSync(DATABASE);

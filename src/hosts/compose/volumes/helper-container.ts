@@ -15,6 +15,9 @@ import type { StoragePlaces } from './mounts.js';
 /** The exit status of `stage` if the copy does not fit. */
 export const NO_SPACE = 28;
 const SIDES = ['from', 'to'] as const;
+/** An image that Compose built has the project's label, with which a temporary container would count as a service. */
+export const HELPER_OPTIONS =
+  '--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh';
 
 export const STORAGE_SCRIPT =
   DIRECTORY_FUNCTIONS +
@@ -46,9 +49,7 @@ export function runArguments(
     return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
   });
   const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
-  // An image that Compose built has the project's label, with which this container would count as a service.
-  const options = `--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh`;
-  return `${options} ${[...mounts, container.image, ...program].map(quote).join(' ')}`;
+  return `${HELPER_OPTIONS} ${[...mounts, container.image, ...program].map(quote).join(' ')}`;
 }
 
 /** A command for the operator to paste on the host. The inner shell reads a line continuation within the script. */

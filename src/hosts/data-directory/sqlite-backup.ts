@@ -1,0 +1,38 @@
+// Backs up a SQLite datastore under either runtime. The server is the cluster's only one, so a single script stops it,
+// copies the files and installs any new release. If that script fails or loses its connection, it starts k3s again.
+
+import { failed, OK, type StepResult } from '../../operations/step-result.js';
+import { quote } from '../../text/quoting.js';
+import { describeFailure } from '../remote/command.js';
+import { remoteScript } from '../remote/script.js';
+import type { Result } from '../ssh/connection.js';
+
+export const BACKUP_SECONDS = 900;
+
+/** A server's data directory, and the shell commands that control it. */
+export interface SqliteServer {
+  readonly dataDir: string;
+  /** Runs `sh` where the data directory can be reached. */
+  readonly shell: string;
+  readonly stop: string;
+  readonly isStopped: string;
+  /** Must also work while k3s is still stopping. */
+  readonly start: string;
+}
+
+/** Leaves k3s stopped if it succeeds. `afterCopy` runs once the copy is whole, and has to exit if it fails. */
+export function backUpScript(server: SqliteServer, afterCopy = ''): string {
+  const copy = quote(remoteScript('hosts/data-directory/sqlite-copy.sh'));
+  return `datastore() { ${server.shell} -c ${copy} sh ${quote(`${server.dataDir}/server`)} "$@"; }
+stop_k3s() { ${server.stop}; }
+is_stopped() { ${server.isStopped}; }
+${remoteScript('hosts/data-directory/sqlite-backup.sh', { START: server.start })}${afterCopy}
+trap - EXIT\n`;
+}
+
+/** The result of a step's script. It names any backup that the script has made, even if a later command failed. */
+export function toStepResult(result: Result): StepResult {
+  const outcome = result.kind === 'done' ? OK : failed(`${describeFailure(result)}.`);
+  const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
+  return backup === undefined ? outcome : { ...outcome, backup };
+}

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { readableSecret } from '../upgrade/releases.js';
-import { instances, joinUrls, readableTokens, restartedSince, untilScriptsEnd } from './host-state.js';
+import { instances, joinUrls, readableTokens, restartedSince, runInNode, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { describeRun, expectResult, SERVER_START, stages, stepsOf } from './scenario.js';
 
@@ -25,11 +25,18 @@ afterAll(() => managed?.close());
 
 stage('one server grows to three, although the first run is killed', async () => {
   expect(await managed.apply()).toMatch(/exit 0$/);
+  const inDatastore = (script: string) =>
+    runInNode(fleet.machine('mini-1'), tool, 'server', `cd /var/lib/rancher/k3s/server/db; ${script}`);
+  const wasOnSqlite = (await inDatastore('ls')).includes('state.db');
   // On SQLite, the only server is stopped at this point for its migration to etcd.
   expect(await managed.apply(THREE, {}, SERVER_START)).toMatch(/exit null$/);
   await untilScriptsEnd(fleet);
   expect(await managed.apply(THREE)).toMatch(/exit 0$/);
   for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
+  if (wasOnSqlite) {
+    const inspect = 'cmp token ../../token && stat -c %a . && ls state.db';
+    expect(await inDatastore(`cd fleet-role-backup-* && ${inspect}`)).toBe('700\nstate.db\n');
+  }
   for (const name of tool === 'k3s-ansible' || tool === 'pyratlabs' ? HOSTS : []) {
     const { found, wanted } = await fleet.files(name, THREE);
     expect.soft(found, name).toEqual(wanted);

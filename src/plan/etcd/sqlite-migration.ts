@@ -25,8 +25,9 @@ export function planEtcdMigration(host: HostFacts): HostPlan {
   if (!host.isDrained) return proceed([step(host, host.drainAction, why)]);
   const { tlsSans } = host.host;
   return proceed([
+    // Once the server is prepared, any start migrates it, even that of a reboot. So the backup comes first.
+    step(host, { action: 'stop-service', role: 'server', backsUp: true }, why),
     step(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
-    step(host, { action: 'stop-service', role: 'server' }, why),
     step(host, { action: 'start-service', role: 'server' }, why),
     step(host, { action: 'await-ready', role: 'server' }, why),
   ]);

@@ -1,8 +1,12 @@
-import { expect, inject, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
+import { Mirror, standInRelease } from '../helpers/mirror.js';
+import { DIRECTORY, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
+import { nodeStates } from './api-writer.js';
 import { instances, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
-import { expectResult } from './scenario.js';
+import { expectResult, stages } from './scenario.js';
+import { expectMergeToBackUp, expectWayBack, readRestoreCommands } from './sqlite-backup.js';
 
 const tool = 'collection-mac';
 
@@ -11,13 +15,22 @@ const DATASTORES = [
   ['etcd', 'etcd/member'],
 ];
 
+/** The real kubelet reports another version only if that differs in nothing but the k3s revision. */
+const nextRevision = (version: string): string => version.replace('+k3s1', '+k3s2');
+const asTag = (version: string): string => version.replace('+', '-');
+
 // In the default suite, `mac-faults` adopts and restarts an only server on etcd.
-test.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))(
-  'the only server is adopted and rolled out on %s',
-  async ([datastore, path]) => {
+describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac on %s', ([datastore, path]) => {
+  const stage = stages();
+  let managed: ManagedFleet;
+  beforeAll(async () => {
     const env = { K3S_DATASTORE: datastore };
     // Without its controller the collection lists no override, so only a new container has active guards.
-    const managed = await ManagedFleet.create({ tool, servers: 1, agents: 0, env, hasController: false });
+    managed = await ManagedFleet.start({ tool, servers: 1, agents: 0, env, hasController: false });
+  });
+  afterAll(() => managed?.close());
+
+  stage('the only server is adopted and rolled out', async () => {
     const { fleet } = managed;
     await managed.setHostVariables('mini-1', { github_runner_cluster_datastore: datastore });
     const inServer = (script: string) => runInNode(fleet.machine('mini-1'), tool, 'server', script);
@@ -40,5 +53,44 @@ test.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))(
 
     expectResult(await managed.dispatch({}, rollout), 'unchanged');
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
-  },
-);
+  });
+
+  if (datastore !== 'sqlite') return;
+
+  stage('a merge upgrades it, and a deleted object comes back from the backup', async () => {
+    const { fleet } = managed;
+    const [{ version }] = await nodeStates(fleet);
+    for (const each of [version, nextRevision(version)]) await publishBaseImage(fleet.machine('mini-1'), asTag(each));
+    const declare = (release: string) =>
+      managed.addFile(
+        'inventory/group_vars/github_runner_cluster.yml',
+        `github_runner_cluster_k3s_version: ${asTag(release)}\nfleet_role_upgrade: true\n`,
+      );
+    const subject = { managed, inputs: {}, declare };
+    await declare(version);
+    expectResult(await managed.dispatch({}), 'unchanged');
+    const backup = await expectMergeToBackUp(subject, nextRevision(version));
+    expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
+
+    const { restore, start } = readRestoreCommands('compose', backup);
+    const editEnv = `cd ${DIRECTORY} && /bin/sed -i 's/^K3S_VERSION=.*/K3S_VERSION=${asTag(version)}/' .env\n`;
+    await expectWayBack(subject, version, restore + editEnv + start);
+  });
+});
+
+test.runIf(inject('isFullSuite'))('under systemd, a server and its agent are upgraded and taken back', async () => {
+  const mirror = await Mirror.start();
+  onTestFinished(() => mirror.close());
+  const managed = await ManagedFleet.create({ tool: 'k3s-ansible', servers: 1, agents: 1 });
+  const [{ version }] = await nodeStates(managed.fleet);
+  for (const each of [version, nextRevision(version)]) mirror.publish(each, standInRelease(each));
+  const declare = (release: string) =>
+    managed.addFile('inventory/group_vars/k3s_cluster.yml', `k3s_version: ${release}\nfleet_role_upgrade: true\n`);
+  const subject = { managed, inputs: { 'k3s-mirror': mirror.url }, declare };
+  await declare(version);
+  expectResult(await managed.dispatch({}), 'applied');
+
+  const backup = await expectMergeToBackUp(subject, nextRevision(version));
+  const { restore, start } = readRestoreCommands('systemd', backup);
+  await expectWayBack(subject, version, restore + start);
+});

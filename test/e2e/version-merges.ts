@@ -23,6 +23,8 @@ export interface UpgradingFleet {
   countStarts(host: string): Promise<number>;
 }
 
+type Workflow = Pick<UpgradingFleet, 'managed' | 'inputs'>;
+
 /** Merges a release that works. `options` are those of the push's run, which is returned. */
 export async function expectMergeToUpgrade(
   subject: UpgradingFleet,
@@ -119,7 +121,7 @@ function merge(
   return managed.merge(proposal, { ...options, inputs: { ...REVIEWED, ...inputs } });
 }
 
-async function dispatch({ managed, inputs }: UpgradingFleet, form: Record<string, string>): Promise<ActionResult> {
+async function dispatch({ managed, inputs }: Workflow, form: Record<string, string>): Promise<ActionResult> {
   const event = plainEvent('workflow_dispatch', await managed.git('rev-parse', 'main'));
   return managed.run(event, { inputs: { ...REVIEWED, ...inputs, ...form } });
 }
@@ -138,7 +140,7 @@ async function watchStarts({ managed, countStarts }: UpgradingFleet): Promise<()
 }
 
 /** Asserts that every node is in service on this version, and that no upgrade or commit is left to finish. */
-async function expectHealthy(subject: UpgradingFleet, version: string): Promise<void> {
+export async function expectHealthy(subject: Workflow, version: string): Promise<void> {
   const { managed } = subject;
   expect(await nodeStates(managed.fleet)).toEqual(
     Array(managed.fleet.machines.size).fill({ version, cordoned: false }),

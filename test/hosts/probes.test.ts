@@ -1,10 +1,11 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { reachUrl } from '../../src/hosts/probes/join-urls.js';
 import { nodeFactsFunction, parseNodeFacts } from '../../src/hosts/probes/node-facts.js';
+import { probeHost } from '../../src/hosts/probes/preflight.js';
 import type { PrepareStep } from '../../src/hosts/runtime.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
 import { checkPreparation } from '../../src/hosts/systemd/role-change/prepare.js';
@@ -23,6 +24,17 @@ async function emptyFolder(): Promise<string> {
   onTestFinished(() => rm(folder, { recursive: true }));
   return folder;
 }
+
+test('the size of a SQLite datastore includes its write-ahead log, if it has one', async () => {
+  const dataDir = await emptyFolder();
+  await mkdir(`${dataDir}/server/db`, { recursive: true });
+  const target = { connection, execPrefix: [], program: 'true', dataDir };
+  for (const [index, name] of ['state.db', 'state.db-wal'].entries()) {
+    await writeFile(`${dataDir}/server/db/${name}`, randomBytes(2 ** 20));
+    const { value } = await probeHost(target, { endpoints: [], etcd: false, clock: Date.now });
+    expect(value.datastoreBytes / 2 ** 20).toBeCloseTo(index + 1, 1);
+  }
+});
 
 test('a URL answers only while its port is open', async () => {
   const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');

@@ -3,7 +3,8 @@ import type { Host } from '../../../src/fleet/fleet.js';
 import type { ProbeRequest } from '../../../src/hosts/probes/preflight.js';
 import { makePlan } from '../../../src/plan/make-plan.js';
 import { IGNORABLE_CHECKS } from '../../../src/preflight/check.js';
-import type { Scope } from '../../../src/preflight/scope.js';
+import { checkDiskSpace } from '../../../src/preflight/hosts.js';
+import { Scope } from '../../../src/preflight/scope.js';
 import type { Clients } from '../../../src/reconcile/clients.js';
 import { runPreflight } from '../../../src/reconcile/preflight/run-checks.js';
 import { describePurpose } from '../../../src/report/summary/purpose.js';
@@ -17,6 +18,7 @@ import {
 import { NO_WORKLOADS, type Workloads } from '../../../src/state/pods/workloads.js';
 import type { ConfigProblem } from '../../../src/state/role-change/config-problem.js';
 import { applyToModel } from '../../model/apply.js';
+import { onSqlite } from '../../model/events.js';
 import { type State, withMachine } from '../../model/fleet.js';
 import { INTENT } from '../../model/requests.js';
 import { clusterStateOf, desiredOf, fleetOf } from '../../model/run.js';
@@ -86,6 +88,24 @@ async function apply(faults: Faults, scenario: Parameters<typeof applyToModel>[1
   const findings = run.plan.preflight.results.filter(({ status }) => status !== 'pass');
   return { ...run, runs, findings: [...new Set(findings.map(({ code, status }) => `${code} ${status}`))] };
 }
+
+test.each([
+  { steps: [{ action: 'restart-service', backsUp: true }], needed: 116, otherwise: 'pass' },
+  {
+    steps: [
+      { action: 'stop-service', backsUp: true },
+      { action: 'prepare-service', toEtcd: true },
+    ],
+    needed: 812,
+    otherwise: 'warning',
+  },
+])('a backup of 100 MiB of SQLite in $steps.0.action needs $needed MiB', ({ steps, needed, otherwise }) => {
+  const state = clusterStateOf(onSqlite(fleetOf(['SS']), 'n1'), desiredOf(['SS']), INTENT, []);
+  const scope = new Scope(state, { steps: steps.map((step) => ({ ...step, host: 'n1' })), refusals: [] });
+  const check = (mebibytes: number) =>
+    checkDiskSpace(scope, new Map([['n1', known({ ...free(mebibytes), datastoreBytes: 100 * 2 ** 20 })]]));
+  expect([needed - 1, needed].flatMap(check)).toMatchObject([{ status: 'failure' }, { status: otherwise }]);
+});
 
 const MISSING_FILE = { reason: 'missing-file', severity: 'failure', evidence: 'No file.', fix: 'Add it.' } as const;
 

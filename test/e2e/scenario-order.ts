@@ -16,7 +16,7 @@ const WAITING: Readonly<Record<string, number>> = {
   rollback: 235,
   upgrade: 223,
   drain: 198,
-  'single-server': 98,
+  'single-server': 188,
 };
 
 /** These keep the CPU busy, mostly by starting Docker, Ansible or the bundle. */

@@ -417,7 +417,7 @@ const CHECKS = {
 const CHECK_CODES = Object.keys(CHECKS);
 const IGNORABLE_CHECKS = [
     ...CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory'),
-    ..._state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTART_CHECKS */ .Qf,
+    ..._state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTART_CHECKS */ .Q,
 ];
 const NOT_RUN = { ran: false, results: [] };
 function isBlocked({ results }) {
@@ -751,18 +751,12 @@ function listSecretInputs(read) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Qf: () => (/* binding */ RESTART_CHECKS),
-/* harmony export */   YH: () => (/* binding */ ignoresCheck),
-/* harmony export */   bz: () => (/* binding */ formatIgnoreOption)
+/* harmony export */   Q: () => (/* binding */ RESTART_CHECKS),
+/* harmony export */   Y: () => (/* binding */ ignoresCheck)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-
 const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'];
 function ignoresCheck({ ignorePreflight }, check) {
     return ignorePreflight?.includes(check) === true;
-}
-function formatIgnoreOption(check) {
-    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .optionValue */ .TN)('ignore-preflight', check);
 }
 
 

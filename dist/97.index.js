@@ -525,7 +525,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 15005:
+/***/ 1036:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -662,8 +662,13 @@ function parseBeforeRestart(text) {
     if (text === null)
         return undefined;
     try {
-        const { version, address, reachesKubelet } = JSON.parse(text);
-        return { version: asSafeWord(version), address: asSafeWord(address), reachesKubelet: reachesKubelet === true };
+        const { version, target, address, reachesKubelet } = JSON.parse(text);
+        return {
+            version: asSafeWord(version),
+            target: asSafeWord(target),
+            address: asSafeWord(address),
+            reachesKubelet: reachesKubelet === true,
+        };
     }
     catch {
         return {};
@@ -717,14 +722,14 @@ function syncLabels(servers, node, { add, remove }) {
     return patchNode(servers, node, { metadata: { labels } });
 }
 
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/state/pods/dns.js
 var pods_dns = __webpack_require__(46585);
 // EXTERNAL MODULE: ./lib/state/pods/scheduling.js
 var scheduling = __webpack_require__(33166);
 // EXTERNAL MODULE: ./lib/state/pods/workloads.js
 var workloads = __webpack_require__(39556);
-// EXTERNAL MODULE: ./lib/state/restart/overridable-checks.js
-var overridable_checks = __webpack_require__(36084);
 // EXTERNAL MODULE: ./lib/cluster/kubectl/poll.js
 var poll = __webpack_require__(95770);
 ;// CONCATENATED MODULE: ./lib/cluster/pods/workloads.js
@@ -945,7 +950,7 @@ class DnsHandover {
         const result = await this.#untilReadyElsewhere((dns) => this.#startReplacement(dns));
         if (result.ok || !result.hasTimedOut)
             return result;
-        return (0,step_result/* failed */.g)(`${result.reason} No pod was evicted. Fix the cause, or add ${(0,overridable_checks/* formatIgnoreOption */.bz)('cluster-dns')} to leave the DNS pod on ${this.#node}. That pod survives a restart of the systemd unit, but any other stop interrupts DNS for the jobs on all nodes.`);
+        return (0,step_result/* failed */.g)(`${result.reason} No pod was evicted. Fix the cause, or add ${(0,option_names/* formatIgnoreOption */.bz)('cluster-dns')} to leave the DNS pod on ${this.#node}. That pod survives a restart of the systemd unit, but any other stop interrupts DNS for the jobs on all nodes.`);
     }
     async afterEviction() {
         if (this.#awaitsReplacement)
@@ -1098,8 +1103,6 @@ async function uncordon(servers, node, keepsBaseline) {
 
 // EXTERNAL MODULE: external "node:events"
 var external_node_events_ = __webpack_require__(78474);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/system/running-time.js
 var running_time = __webpack_require__(77254);
 // EXTERNAL MODULE: ./lib/system/wait.js
@@ -2583,7 +2586,7 @@ async function awaitKubelet(servers, node, options) {
     const last = await reachKubelet(servers, node);
     if (last.ok || options.signal.aborted)
         return last;
-    return (0,step_result/* failed */.g)(`The API could reach the kubelet of ${node} before its restart, but cannot now: ${last.reason}. "kubectl logs" fails for its pods. Repair the kubelet's address or certificate, or accept the fault with ${(0,overridable_checks/* formatIgnoreOption */.bz)('node-address')}.`);
+    return (0,step_result/* failed */.g)(`The API could reach the kubelet of ${node} before its restart, but cannot now: ${last.reason}. "kubectl logs" fails for its pods. Repair the kubelet's address or certificate, or accept the fault with ${(0,option_names/* formatIgnoreOption */.bz)('node-address')}.`);
 }
 function reachKubelet(servers, node) {
     return servers.execute(['get', '--raw', `/api/v1/nodes/${node}/proxy/healthz`]);
@@ -2748,8 +2751,9 @@ async function readUpgrades(kubectl) {
         return (0,known/* unknown */.L5)(result?.why ?? 'the query was not sent');
     try {
         const plans = JSON.parse(result.text).items;
-        return (0,known/* known */.eO)(plans.map(({ metadata, status }) => ({
+        return (0,known/* known */.eO)(plans.map(({ metadata, spec, status }) => ({
             name: `${metadata.namespace}/${metadata.name}`,
+            image: spec?.upgrade?.image ?? '',
             applying: status?.applying ?? [],
         })));
     }
@@ -4371,6 +4375,26 @@ function withEntrypointDifference(observed, project) {
     return { ...observed, hasGuards: false, hasEarlierGuards: false, guardDifferences };
 }
 
+;// CONCATENATED MODULE: ./lib/hosts/data-directory/sqlite-backup.js
+
+
+
+
+const BACKUP_SECONDS = 900;
+function backUpScript(server, afterCopy = '') {
+    const copy = (0,quoting/* quote */.hD)((0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-copy.sh'));
+    return `datastore() { ${server.shell} -c ${copy} sh ${(0,quoting/* quote */.hD)(`${server.dataDir}/server`)} "$@"; }
+stop_k3s() { ${server.stop}; }
+is_stopped() { ${server.isStopped}; }
+${(0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-backup.sh', { START: server.start })}${afterCopy}
+trap - EXIT\n`;
+}
+function toStepResult(result) {
+    const outcome = result.kind === 'done' ? step_result.OK : (0,step_result/* failed */.g)(`${describeFailure(result)}.`);
+    const backup = 'stdout' in result ? /^backup (.+)$/m.exec(result.stdout)?.[1] : undefined;
+    return backup === undefined ? outcome : { ...outcome, backup };
+}
+
 // EXTERNAL MODULE: ./lib/state/observed/preflight-evidence.js
 var preflight_evidence = __webpack_require__(25551);
 ;// CONCATENATED MODULE: ./lib/hosts/sha256.js
@@ -4551,10 +4575,12 @@ function listComposeFiles(host, project) {
     const isDeclared = list === undefined && host.composeFiles.length > 0;
     return isDeclared || labelled.length === 0 ? ['docker-compose.yml', ...host.composeFiles] : labelled;
 }
+function requireImageScript(upgrade) {
+    return `${selectImageScript(upgrade)}require_version\n`;
+}
 function installImageScript(upgrade, edits) {
     const staged = fleet/* ROLES */.gg.map((role) => (0,quoting/* quote */.hD)(stagedName(upgrade.host, role))).join(' ');
-    return `${selectImageScript(upgrade)}require_version
-${editEnvScript([...edits, ...editsForVersion(upgrade)])}install_image ${staged}\n`;
+    return `${editEnvScript([...edits, ...editsForVersion(upgrade)])}install_image ${staged}\n`;
 }
 function editsForVersion({ project: { env, definitions }, role, version }) {
     const variable = variableIn(env, 'K3S_VERSION');
@@ -5268,7 +5294,61 @@ function releaseVirtualAddressScript(socket) {
     return `${podFunctions(socket)}${(0,remote_script/* remoteScript */.m)('hosts/pods/release-virtual-address.sh')}`;
 }
 
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
+;// CONCATENATED MODULE: ./lib/hosts/compose/volumes/helper-container.js
+
+
+
+
+
+
+
+const NO_SPACE = 28;
+const SIDES = ['from', 'to'];
+const HELPER_OPTIONS = '--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh';
+const STORAGE_SCRIPT = DIRECTORY_FUNCTIONS +
+    (0,remote_script/* remoteScript */.m)('hosts/compose/volumes/storage.sh', { RETIRED: volumes/* RETIRED_STORAGE */.eE, NO_SPACE: String(NO_SPACE) });
+const directoryOf = (places, side) => external_node_path_.posix.join('/', side, places[side].path);
+const mountedSides = (places) => SIDES.filter((side) => places[side].state === 'known');
+function runArguments(container, operation) {
+    const isReading = operation === 'list' || operation.startsWith('measure');
+    const mounts = mountedSides(container).map((side) => {
+        const { source } = container[side];
+        if (isReading && source.startsWith('/'))
+            return `--mount=type=bind,"source=${source}",target=/${side},readonly`;
+        const isReadOnly = isReading || (side === 'from' && operation !== 'publish');
+        return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
+    });
+    const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
+    return `${HELPER_OPTIONS} ${[...mounts, container.image, ...program].map(quoting/* quote */.hD).join(' ')}`;
+}
+function printedCommand(host, container, steps, names) {
+    const mounts = mountedSides(container).flatMap((side) => ['-v', `${container[side].source}:/${side}`]);
+    const run = [...(0,fleet/* dockerCommand */.Q2)(host), 'run', '--rm', '--network=none', ...mounts, '--entrypoint', 'sh'];
+    const operands = names.length === 0 ? '' : ` sh ${(0,remedy/* shellWords */.CH)(names)}`;
+    return `${(0,remedy/* shellWords */.CH)([...run, container.imageName])} -ec ${(0,quoting/* quote */.hD)(steps.join('; '))}${operands}`;
+}
+function reclaimCommand(host, container) {
+    const copies = mountedSides(container).map((side) => `${(0,remedy/* shellWords */.CH)([directoryOf(container, side)])}/${volumes/* RETIRED_STORAGE */.eE}*`);
+    return printedCommand(host, container, [`rm -rf ${copies.join(' ')}`], []);
+}
+function leftoverCommand(host, container, names, restores) {
+    const [from, to] = SIDES.map((side) => (0,remedy/* shellWords */.CH)([directoryOf(container, side)]));
+    const restore = [
+        `mkdir -pm700 ${to}/storage`,
+        `t=$(mktemp -d ${to}/${volumes/* RETIRED_STORAGE */.eE}.XXX)`,
+        'cp -at "$t" -- "$@"',
+        '(cd "$t"; mv -t ../storage -- "$@")',
+        'rmdir "$t"',
+    ];
+    const retire = `mv -t "$(mktemp -d ../${volumes/* RETIRED_STORAGE */.eE}.XXX)" -- "$@"`;
+    return printedCommand(host, container, [`cd ${from}/storage`, ...(restores ? restore : []), retire], names);
+}
+
 ;// CONCATENATED MODULE: ./lib/hosts/compose/step-scripts.js
+
+
 
 
 
@@ -5290,6 +5370,7 @@ const CONTAINER_FUNCTIONS = (0,remote_script/* remoteScript */.m)('hosts/compose
 const IDENTITY_DIRECTORIES = ['/etc/rancher/node', '/var/lib/tailscale'];
 const NOTHING_TO_DO = { result: step_result.OK };
 const refuse = (reason) => ({ result: (0,step_result/* failed */.g)(reason) });
+const NO_SERVER_TO_BACK_UP = refuse('The datastore cannot be backed up, because the server has no container.');
 function planWork(step, context) {
     const { observed, project } = context;
     const error = project.dockerError ?? project.composeError;
@@ -5309,9 +5390,9 @@ function planWork(step, context) {
         case 'start-service':
             return startService(context, step.role);
         case 'stop-service':
-            return refuseIfStartedSince(context, step.role) ?? stopService(context, step.role);
+            return refuseIfStartedSince(context, step.role) ?? stopService(context, step);
         case 'restart-service':
-            return refuseIfStartedSince(context, step.role) ?? restartService(context, step.role, step.version);
+            return refuseIfStartedSince(context, step.role) ?? restartService(context, step);
         case 'set-datastore-aside':
             return setDatastoreAside(context);
         case 'remove-guards':
@@ -5368,20 +5449,40 @@ function refuseIfStartedSince(context, role) {
         return null;
     return refuse(`The container ${container.name} was started after this run observed the host. Retry to plan from the current state.`);
 }
-function stopService({ observed, project }, role) {
-    const stop = stopScript(project.containers[role]);
+function stopService({ observed, project }, { role, backsUp }) {
+    const container = project.containers[role];
+    if (backsUp)
+        return container ? { script: stopAndBackUpScript(container), seconds: BACKUP_SECONDS } : NO_SERVER_TO_BACK_UP;
+    const stop = stopScript(container);
     if (stop === '')
         return NOTHING_TO_DO;
     const lacksHolderFile = project.files.get('role') === '' && !project.files.has(HOLDER_FILE);
     const recordHolder = lacksHolderFile ? recordHolderScript(observed) : '';
     return { script: recordHolder + stop, seconds: 120 };
 }
-function restartService({ host, project }, role, version) {
+function restartService({ host, project }, { role, version, backsUp }) {
     const edits = role === 'server' ? editsForServerSettings(host, project) : [];
-    const configure = version === undefined ? editEnvScript(edits) : installImageScript({ host, project, role, version }, edits);
+    const upgrade = version === undefined ? null : { host, project, role, version };
+    const requireImage = upgrade === null ? '' : requireImageScript(upgrade);
+    const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
     const recordServers = role === 'server' ? recordServersScript(host) : '';
-    const recreate = createContainerScript(project, role);
-    return { script: configure + recordServers + recreate + startScript(role), seconds: BUILD_SECONDS };
+    let recreate = configure + recordServers + createContainerScript(project, role);
+    if (backsUp) {
+        if (project.containers.server === null)
+            return NO_SERVER_TO_BACK_UP;
+        recreate = stopAndBackUpScript(project.containers.server, recreate);
+    }
+    return { script: requireImage + recreate + startScript(role), seconds: BUILD_SECONDS };
+}
+function stopAndBackUpScript({ id, image }, afterCopy = '') {
+    const server = {
+        dataDir: CONTAINER_DATA_DIR,
+        shell: `docker run --rm --volumes-from ${id} ${HELPER_OPTIONS} ${(0,quoting/* quote */.hD)(image)}`,
+        stop: `${STOP} ${id}`,
+        isStopped: `[ "$(docker inspect --format '{{.State.Running}}' ${id})" = false ]`,
+        start: `docker restart -t 60 ${id}`,
+    };
+    return backUpScript(server, afterCopy);
 }
 function setDatastoreAside(context) {
     const { project } = context;
@@ -5438,58 +5539,6 @@ function isStartedSince(before, container) {
 
 // EXTERNAL MODULE: ./lib/text/sentences.js
 var sentences = __webpack_require__(69549);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var remedy = __webpack_require__(26884);
-;// CONCATENATED MODULE: ./lib/hosts/compose/volumes/helper-container.js
-
-
-
-
-
-
-
-const NO_SPACE = 28;
-const SIDES = ['from', 'to'];
-const STORAGE_SCRIPT = DIRECTORY_FUNCTIONS +
-    (0,remote_script/* remoteScript */.m)('hosts/compose/volumes/storage.sh', { RETIRED: volumes/* RETIRED_STORAGE */.eE, NO_SPACE: String(NO_SPACE) });
-const directoryOf = (places, side) => external_node_path_.posix.join('/', side, places[side].path);
-const mountedSides = (places) => SIDES.filter((side) => places[side].state === 'known');
-function runArguments(container, operation) {
-    const isReading = operation === 'list' || operation.startsWith('measure');
-    const mounts = mountedSides(container).map((side) => {
-        const { source } = container[side];
-        if (isReading && source.startsWith('/'))
-            return `--mount=type=bind,"source=${source}",target=/${side},readonly`;
-        const isReadOnly = isReading || (side === 'from' && operation !== 'publish');
-        return `--volume=${source}:/${side}${isReadOnly ? ':ro' : ''}`;
-    });
-    const program = ['-c', STORAGE_SCRIPT, 'sh', operation, ...SIDES.map((side) => directoryOf(container, side))];
-    const options = `--pull never --network none --user 0 --label com.docker.compose.project= --entrypoint /bin/sh`;
-    return `${options} ${[...mounts, container.image, ...program].map(quoting/* quote */.hD).join(' ')}`;
-}
-function printedCommand(host, container, steps, names) {
-    const mounts = mountedSides(container).flatMap((side) => ['-v', `${container[side].source}:/${side}`]);
-    const run = [...(0,fleet/* dockerCommand */.Q2)(host), 'run', '--rm', '--network=none', ...mounts, '--entrypoint', 'sh'];
-    const operands = names.length === 0 ? '' : ` sh ${(0,remedy/* shellWords */.CH)(names)}`;
-    return `${(0,remedy/* shellWords */.CH)([...run, container.imageName])} -ec ${(0,quoting/* quote */.hD)(steps.join('; '))}${operands}`;
-}
-function reclaimCommand(host, container) {
-    const copies = mountedSides(container).map((side) => `${(0,remedy/* shellWords */.CH)([directoryOf(container, side)])}/${volumes/* RETIRED_STORAGE */.eE}*`);
-    return printedCommand(host, container, [`rm -rf ${copies.join(' ')}`], []);
-}
-function leftoverCommand(host, container, names, restores) {
-    const [from, to] = SIDES.map((side) => (0,remedy/* shellWords */.CH)([directoryOf(container, side)]));
-    const restore = [
-        `mkdir -pm700 ${to}/storage`,
-        `t=$(mktemp -d ${to}/${volumes/* RETIRED_STORAGE */.eE}.XXX)`,
-        'cp -at "$t" -- "$@"',
-        '(cd "$t"; mv -t ../storage -- "$@")',
-        'rmdir "$t"',
-    ];
-    const retire = `mv -t "$(mktemp -d ../${volumes/* RETIRED_STORAGE */.eE}.XXX)" -- "$@"`;
-    return printedCommand(host, container, [`cd ${from}/storage`, ...(restores ? restore : []), retire], names);
-}
-
 ;// CONCATENATED MODULE: ./lib/hosts/compose/volumes/inspect.js
 
 
@@ -5748,6 +5797,7 @@ async function copy_to_new_role_run({ connection, host }, container, script, sec
 
 
 
+
 const compose = {
     observe: observe,
     inspectStart: inspectStart,
@@ -5835,9 +5885,6 @@ function readBackScript(role, { services }) {
 }
 async function runInProject({ connection, host }, script, seconds = 60) {
     return toStepResult(await connection.run(projectPreamble(host) + script, '', seconds));
-}
-function toStepResult(result) {
-    return result.kind === 'done' ? step_result.OK : (0,step_result/* failed */.g)(`${describeFailure(result)}.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/compose/entrypoint.js
@@ -8413,6 +8460,8 @@ async function preparedToken(machine, step, peer) {
 
 
 
+
+
 const START_SECONDS = 20;
 const STEADY_SECONDS = 4;
 const STOP_SECONDS = 120;
@@ -8420,9 +8469,7 @@ async function service_startService(machine, role) {
     const other = machine.units.find(({ runs }) => runs !== null && runs !== role);
     if (other !== undefined)
         throw new HostError(`${other.unit} is still running k3s ${other.runs}, which uses the same ports and data. Stop it, then retry.`);
-    const found = persistentUnits(machine).findLast((each) => each.role === role);
-    if (found === undefined)
-        throw new HostError(`${machine.host.name} has no unit that starts k3s ${role}. Install k3s there as ${(0,manual/* manualLink */.RV)((0,tools/* toolOf */.wS)(machine.host).guide)} describes, then retry.`);
+    const found = findUnitToStart(machine, role);
     const { unit } = found;
     if (!isGuarded(found) || !hasGuards(machine))
         await installGuards(machine);
@@ -8430,6 +8477,12 @@ async function service_startService(machine, role) {
     if (found.runs === role)
         return;
     await launch(machine, unit);
+}
+function findUnitToStart(machine, role) {
+    const found = persistentUnits(machine).findLast((each) => each.role === role);
+    if (found === undefined)
+        throw new HostError(`${machine.host.name} has no unit that starts k3s ${role}. Install k3s there as ${(0,manual/* manualLink */.RV)((0,tools/* toolOf */.wS)(machine.host).guide)} describes, then retry.`);
+    return found;
 }
 async function service_restartService(machine, role, { roleFile }) {
     const units = findUnitsInRole(machine, role);
@@ -8458,6 +8511,30 @@ async function restartUnit(machine, { unit, properties }) {
     if (hasRestarted)
         return watchStart(machine, unit);
     throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
+}
+async function restartWithBackup(machine, install) {
+    const server = describeSqliteServer(machine);
+    const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`);
+    const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
+    if (!result.ok)
+        return result;
+    const started = await watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => step_result.OK, asFailure);
+    return { ...result, ...started };
+}
+async function stopWithBackup(machine, observed) {
+    throwIfStartedSince(machine, 'server', observed);
+    return toStepResult(await machine.connection.run(backUpScript(describeSqliteServer(machine)), '', BACKUP_SECONDS));
+}
+function describeSqliteServer(machine) {
+    const units = findUnitsInRole(machine, 'server').map(({ unit }) => (0,quoting/* quote */.hD)(unit));
+    const unit = (0,quoting/* quote */.hD)(findUnitToStart(machine, 'server').unit);
+    return {
+        dataDir: machine.dataDir,
+        shell: 'sh',
+        stop: `systemctl stop ${units.join(' ')}`,
+        isStopped: `[ "$(systemctl show --value -p MainPID ${unit})" = 0 ]`,
+        start: `systemctl reset-failed ${unit} 2>/dev/null; systemctl start --no-block ${unit}`,
+    };
 }
 function findUnitsInRole({ units }, role) {
     return units.filter((unit) => unit.runs === role || (unit.runs === null && unit.role === role));
@@ -8490,14 +8567,16 @@ async function startError({ connection, host }, unit, problem) {
     const output = (0,remote_output/* firstLine */.T)(line);
     return new HostError(`${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details.`);
 }
-async function service_stopService(machine, role, observed) {
-    const units = findUnitsInRole(machine, role);
+function throwIfStartedSince(machine, role, observed) {
     const before = observed.services.kind === 'known' ? observed.services.value[role].instance : '';
     const wasStartedExternally = ({ runs, properties }) => runs !== null && properties.get('InvocationID') !== before && properties.get('NRestarts') === '0';
-    const other = units.find(wasStartedExternally);
+    const other = findUnitsInRole(machine, role).find(wasStartedExternally);
     if (other !== undefined)
         throw new HostError(`${other.unit} was started after this run observed the host. Retry to plan from the current state.`);
-    for (const { unit, path } of units) {
+}
+async function service_stopService(machine, role, observed) {
+    throwIfStartedSince(machine, role, observed);
+    for (const { unit, path } of findUnitsInRole(machine, role)) {
         if (!path.startsWith('/run/'))
             await systemctl(machine, 'disable', unit);
         await systemctl(machine, 'stop', unit, 120).catch(async (error) => {
@@ -8655,9 +8734,12 @@ const UPLOADS = '/var/tmp';
 const UNPACKED_RATIO = 4;
 const HASH_SECONDS = 300;
 const UPLOAD_SECONDS = 1800;
-function callFunction({ connection, program }, version, ...words) {
+function functionScript({ program }, version, ...words) {
     const functions = (0,remote_script/* remoteScript */.m)('hosts/systemd/upgrade-binary.sh', { EXEC_START: program, VERSION: version, UPLOADS });
-    return run(connection, `${functions}${words.map(quoting/* quote */.hD).join(' ')}`, [], HASH_SECONDS);
+    return `${functions}${words.map(quoting/* quote */.hD).join(' ')}`;
+}
+function callFunction(installation, version, ...words) {
+    return run(installation.connection, functionScript(installation, version, ...words), [], HASH_SECONDS);
 }
 async function inspectBinary(installation, request) {
     const target = request.step.action === 'restart-service' ? request.step.version : undefined;
@@ -8754,9 +8836,12 @@ async function stage(installation, version, binary, digest) {
     }
 }
 async function installBinary(installation, version, isCrashLooping) {
+    await run(installation.connection, await prepareInstallScript(installation, version, isCrashLooping), [], HASH_SECONDS);
+}
+async function prepareInstallScript(installation, version, isCrashLooping) {
     if (await violatesPin(installation, (0,k3s_version/* releaseOf */.l7)(version)))
         throw new HostError(`The binary of k3s ${version} is missing or does not match ${variables/* K3S_SHA256 */.GD}. Run the upgrade again.`);
-    await callFunction(installation, (0,k3s_version/* releaseOf */.l7)(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
+    return functionScript(installation, (0,k3s_version/* releaseOf */.l7)(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/systemd/runtime.js
@@ -8788,7 +8873,15 @@ async function installBinary(installation, version, isCrashLooping) {
 const systemd = {
     observe: (own) => runtime_observe(own).catch(onHostError((error) => error.unreachable ?? unknownObservation(error.message, own.host.dataDir))),
     async executeStep({ connection, host }, step, observed, peer) {
-        await executeAction(await inspectMachine(connection, host), step, observed, (role) => inspectTemplate(peer, role));
+        const machine = await inspectMachine(connection, host);
+        const obstacle = observation_explainUnchangeable(machine);
+        if (obstacle !== null)
+            throw new HostError(`${host.name} cannot be changed. ${obstacle}`);
+        if (step.action === 'stop-service' && step.backsUp)
+            return stopWithBackup(machine, observed);
+        if (step.action === 'restart-service' && step.backsUp)
+            return upgradeWithBackup(machine, step.version);
+        await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
         return step_result.OK;
     },
     async inspectStart(own, request, peer) {
@@ -8829,15 +8922,19 @@ function describeInstallation(machine, role) {
     const pin = host.k3sVersion?.pin;
     return { name: host.name, connection, dataDir, pin, program: observation_observeService(machine, role).program ?? 'k3s' };
 }
+async function upgradeWithBackup(machine, version) {
+    if (version === undefined)
+        return restartWithBackup(machine, ':');
+    const isCrashLooping = observation_observeService(machine, 'server').isCrashLooping === true;
+    const install = await prepareInstallScript(describeInstallation(machine, 'server'), version, isCrashLooping);
+    return restartWithBackup(machine, install);
+}
 async function inspectTemplate(peer, role) {
     if (peer?.host.runtime !== 'native')
         return null;
     return peer.inspections?.template(role) ?? inspectMachine(peer.connection, peer.host);
 }
 async function executeAction(machine, step, observed, templateFor) {
-    const obstacle = observation_explainUnchangeable(machine);
-    if (obstacle !== null)
-        throw new HostError(`${machine.host.name} cannot be changed. ${obstacle}`);
     switch (step.action) {
         case 'install-guards':
             return installGuards(machine);
@@ -10203,7 +10300,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 55606:
+/***/ 50742:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -10219,8 +10316,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 124 modules
-var clients = __webpack_require__(15005);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 125 modules
+var clients = __webpack_require__(1036);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -10716,6 +10813,24 @@ class RunLock {
 
 // EXTERNAL MODULE: ./lib/reconcile/observe/observe-cluster.js + 5 modules
 var observe_cluster = __webpack_require__(28362);
+;// CONCATENATED MODULE: ./lib/reconcile/executor/idle-agents.js
+
+
+function listIdleAgents(facts, steps) {
+    const host = facts.host(steps[0]?.host ?? '');
+    if (host === undefined || steps.some((step) => step.host !== host.name || step.action === 'end-maintenance'))
+        return new Set();
+    const isRollout = isAgent(host) && (host.pendingActivation !== null || host.node?.beforeRestart !== undefined);
+    if (!isRollout && facts.state.intent.maintenance === undefined)
+        return new Set();
+    const previous = facts.state.observed.done.findLast(step_properties/* restartsService */.qM);
+    const others = facts.hosts.filter((each) => each !== host && each.name !== previous?.host && isAgent(each));
+    return new Set((0,lists/* namesOf */.eZ)(others.filter((each) => (each.current !== null) === (each.node?.ready === true))));
+}
+function isAgent({ desiredRole, isMember }) {
+    return desiredRole === 'agent' && !isMember;
+}
+
 // EXTERNAL MODULE: ./lib/operations/step.js
 var operations_step = __webpack_require__(98474);
 // EXTERNAL MODULE: ./lib/state/observed/known.js
@@ -10994,6 +11109,8 @@ class ReusedAnswers {
 
 
 
+
+
 const MAX_AGE_MILLISECONDS = 60_000;
 class RunObserver {
     #view;
@@ -11001,6 +11118,7 @@ class RunObserver {
     #options;
     #answers = new ReusedAnswers();
     #hasReusedHosts = false;
+    #skipped = [];
     #completedAt;
     #hasSlept;
     #lacksBase;
@@ -11023,7 +11141,13 @@ class RunObserver {
         return this.hasSlept || age < 0 || age >= MAX_AGE_MILLISECONDS;
     }
     isFreshEnoughFor(steps) {
-        return this.#answers.sufficeFor(steps);
+        return this.#answers.sufficeFor(steps) && this.#listMissedHosts(steps).length === 0;
+    }
+    #listMissedHosts(steps) {
+        if (this.#skipped.length === 0 || steps.length === 0)
+            return [];
+        const idle = listIdleAgents(this.#view.facts(), steps);
+        return this.#skipped.filter((name) => !idle.has(name));
     }
     noteRecordWrite() {
         this.#answers.noteRecordWrite();
@@ -11032,14 +11156,26 @@ class RunObserver {
         this.#view.replan(latest);
         this.#answers.noteObservation(undefined);
         this.#hasReusedHosts = false;
+        this.#skipped = [];
         this.#noteCompletion();
     }
     #noteCompletion() {
         this.#completedAt = this.#options.clock();
         this.#hasSlept = (0,running_time/* sleptFromNow */.Zb)(this.#options);
     }
-    observeServers() {
-        return this.#observe(this.#view.assessment.observed.hosts);
+    observeServers(steps = []) {
+        const missed = new Set(this.#listMissedHosts(steps));
+        return this.#observe(new Map([...this.#view.assessment.observed.hosts].filter(([name]) => !missed.has(name))));
+    }
+    renew(steps) {
+        const { hosts } = this.#view.assessment.observed;
+        return this.#observeExceptIdle(steps, hosts, this.#selectSleepingHosts(hosts));
+    }
+    #observeExceptIdle(steps, hosts, asleep, done = []) {
+        const idle = listIdleAgents(this.#view.facts(), this.hasSlept ? [] : steps);
+        const kept = [...hosts].filter(([name]) => idle.has(name));
+        this.#skipped = kept.map(([name]) => name);
+        return this.#observe(new Map([...asleep, ...kept]), done);
     }
     observeAwakeHosts() {
         return this.#observe(this.#selectSleepingHosts(this.#view.assessment.observed.hosts));
@@ -11051,8 +11187,13 @@ class RunObserver {
         if (this.#hasDrainedReplacement(done))
             return this.#assessAgain(done);
         const [nextStep] = this.#steps.remaining.steps;
-        if (nextStep === undefined || this.isOutdated)
-            return this.#observe(this.#selectSleepingHosts(unchangedHosts), done);
+        const asleep = () => this.#selectSleepingHosts(unchangedHosts);
+        if (nextStep === undefined)
+            return this.#observe(asleep(), done);
+        if (steps.some((step) => this.#precedesRestartChecks(step)))
+            return this.#observeExceptIdle(steps, unchangedHosts, new Map(), done);
+        if (this.isOutdated)
+            return this.#observeExceptIdle(steps, unchangedHosts, asleep(), done);
         if (!mayReuseAnswers)
             return this.#observe(unchangedHosts, done);
         const answers = this.#answers.select(this.#view.assessment.observed, steps, nextStep);
@@ -11063,10 +11204,13 @@ class RunObserver {
         const previous = assessment.observed;
         const history = { ...previous, done: [...previous.done, ...newlyDone] };
         const observed = await (0,observe_cluster/* observe */.l)(assessment.input.desired, this.#options, history, reusedHosts, reusedAnswers);
-        this.#hasReusedHosts = this.#selectSleepingHosts(reusedHosts).size < reusedHosts.size;
+        const asleep = this.#selectSleepingHosts(reusedHosts);
+        this.#hasReusedHosts = asleep.size < reusedHosts.size;
+        this.#skipped = this.#skipped.filter((name) => reusedHosts.has(name));
+        const isComplete = new Set([...asleep.keys(), ...this.#skipped]).size === reusedHosts.size;
         const leader = history.done.length === 0 ? previous.leader : undefined;
         this.#view.replan({ ...assessment, observed: { ...observed, leader } });
-        if (!this.#hasReusedHosts && !reusedAnswers?.keepsHealth)
+        if (isComplete && !reusedAnswers?.keepsHealth)
             this.#noteCompletion();
         this.#answers.noteObservation(reusedAnswers);
         if (this.#lacksBase && this.#view.facts().members.isApiUp)
@@ -11081,6 +11225,12 @@ class RunObserver {
         await this.#assessAgain();
         this.#view.resetStart();
         this.#lacksBase = !this.#view.facts().members.isApiUp;
+    }
+    #precedesRestartChecks(step) {
+        if (step.action !== 'drain')
+            return false;
+        const facts = this.#view.facts();
+        return (0,run_kind/* isNodeOperation */.os)(facts.state.intent) || facts.host(step.host)?.pendingActivation != null;
     }
     #hasDrainedReplacement(done) {
         const drained = done.filter(({ action }) => action === 'drain').map(({ host }) => host);
@@ -11487,8 +11637,6 @@ var reconcile_clients = __webpack_require__(43920);
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/state/observed/host.js
 var observed_host = __webpack_require__(39162);
-// EXTERNAL MODULE: ./lib/state/restart/overridable-checks.js
-var overridable_checks = __webpack_require__(36084);
 // EXTERNAL MODULE: ./lib/state/volumes.js
 var volumes = __webpack_require__(52498);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/certificate-names.js + 1 modules
@@ -11509,9 +11657,8 @@ function createInterruptSignal({ signal, clients }) {
 
 const RESTART_SECONDS = 180;
 async function withCheckpoints(step, host, context, execute) {
-    const record = (0,maintenance_progress/* currentMaintenance */.hy)(context.facts);
-    const isRestartOrUpgrade = context.facts.state.intent.maintenance !== undefined;
-    if (!isRestartOrUpgrade || record === null)
+    const record = (0,maintenance_progress/* ownMaintenance */.wI)(context.facts);
+    if (record === null)
         return execute();
     if ((0,step_properties/* restartsService */.qM)(step))
         return restartWithCheckpoints(step, host, record, context, execute);
@@ -11528,7 +11675,10 @@ async function markLateOnFailure(host, record, context, execute) {
 }
 async function restartWithCheckpoints(step, host, record, context, execute) {
     const { facts, clients } = context;
-    const checkpoint = (active) => storeMaintenance({ ...record, active }, host, context);
+    const checkpoint = (active) => {
+        const backup = host.isOnSqlite ? context.snapshots.at(-1) : undefined;
+        return storeMaintenance({ ...record, snapshot: backup ?? record.snapshot, active }, host, context);
+    };
     const reachesKubelet = await clients.cluster.reachesKubelet(apiServersFor(facts, host.name), host.host.nodeName ?? '');
     const before = { reachesKubelet, ...(0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) };
     const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
@@ -11661,7 +11811,6 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
-
 async function executeStep(step, context) {
     const host = context.facts.hosts.find(({ name }) => name === step.host);
     if (host === undefined)
@@ -11669,9 +11818,6 @@ async function executeStep(step, context) {
     const recorded = await recordBaselineIfNotDrained(step, host, context);
     if (!recorded.ok)
         return recorded;
-    const isNodeRestart = (0,run_kind/* isNodeOperation */.os)(context.facts.state.intent) || host.pendingActivation !== null;
-    if (step.action === 'drain' && isNodeRestart)
-        context.observations.clear();
     if (step.action === 'record-maintenance')
         discardStaleObservations(step.record.pending, context);
     return withCheckpoints(step, host, context, async () => {
@@ -11728,6 +11874,8 @@ async function executeOnHost(step, host, context) {
         return (0,step_result/* failed */.g)('This machine slept before the step began. Run this again.');
     observations.delete(step.host);
     const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+    if (result.backup !== undefined)
+        noteBackup(step.host, result.backup, context);
     if (!result.ok)
         return result;
     if (step.action === 'purge-keys')
@@ -11735,6 +11883,11 @@ async function executeOnHost(step, host, context) {
     if (step.action === 'carry-volumes' && !result.wasIdle)
         context.notes.push(describeCopiedVolumes(step));
     return result;
+}
+function noteBackup(host, path, { snapshots, notes }) {
+    snapshots.push(`${host}:${path}`);
+    const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
+    notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
 async function verifyKeysAreDeleted(host, { clients }) {
     const keys = await clients.hosts.listKeys(host);
@@ -11766,7 +11919,7 @@ async function executeThroughApi(step, host, context) {
 function reportUnreadyWorkloads(step, reason, { notes }) {
     const message = `${reason} "kubectl describe pod" shows why a pod is not ready.`;
     if (step.ifUnready === 'fails')
-        return (0,step_result/* failed */.g)(`${message} To continue regardless, add ${(0,overridable_checks/* formatIgnoreOption */.bz)('workloads')}.`);
+        return (0,step_result/* failed */.g)(`${message} To continue regardless, add ${(0,option_names/* formatIgnoreOption */.bz)('workloads')}.`);
     notes.push({ code: 'workloads-not-ready', message, hosts: [step.host] });
     return step_result.OK;
 }
@@ -11823,8 +11976,8 @@ function collectNotes({ steps, view, notes }) {
     return [...planned, ...(0,playbooks/* provisioningNotes */.T)(view.start.facts), ...notes];
 }
 
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
-var next_steps = __webpack_require__(55719);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
+var next_steps = __webpack_require__(26118);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
@@ -12031,8 +12184,8 @@ function listNodesThatMayStop(facts, stepsByHost) {
 }
 async function executeStepsOfHost(run, batch, host, steps) {
     const firstDisruption = steps.find((step) => (0,step_properties/* isDisruptive */.Oy)(step) || needsAuthorization(step));
-    for (const step of steps) {
-        if (!isStartAfterStop(step, batch.done)) {
+    for (const [index, step] of steps.entries()) {
+        if (!isStartAfterStop(step, steps[index - 1])) {
             if (run.options.signal.aborted)
                 return;
             if (!batch.isApiDown) {
@@ -12058,6 +12211,8 @@ async function executeStepsOfHost(run, batch, host, steps) {
         reportProgress(run);
         if (!result.ok) {
             handleFailure(run, batch, step, result.reason);
+            if ('toEtcd' in step)
+                continue;
             break;
         }
         batch.done.push({ action: step.action, host });
@@ -12083,8 +12238,12 @@ async function setAsideIfInterrupted({ options, lock, steps }, running) {
     steps.interrupt(running);
     return true;
 }
-function isStartAfterStop(step, done) {
-    return step.action === 'start-service' && done.findLast(({ host }) => host === step.host)?.action === 'stop-service';
+function isStartAfterStop(step, previous) {
+    if (previous === undefined)
+        return false;
+    if (step.action === 'start-service')
+        return previous.action === 'stop-service' || 'toEtcd' in previous;
+    return 'toEtcd' in step && previous.action === 'stop-service';
 }
 async function authorizeOrAbort({ view, outcome, options }, step) {
     if (outcome.hasFailure('not-authorized'))
@@ -12303,6 +12462,7 @@ function describeUnschedulablePods(workloads) {
 
 
 
+
 async function noteFailureLogs({ view, steps, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
@@ -12343,9 +12503,12 @@ function noteNodeStates({ view, steps, outcome, lock, notes }) {
     notes.unshift(...nodeStates, ...memberCountNotes(facts));
     const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
     const before = view.start.facts.host(upgraded?.host ?? '');
+    const hasBackup = notes.some(({ code }) => code === 'snapshot-saved') || Boolean((0,maintenance_progress/* currentMaintenance */.hy)(view.start.facts)?.snapshot);
     if (before !== undefined && !facts.members.isApiUp)
-        notes.push((0,go_back/* manualWayBackNote */.hQ)(before));
-    steps.replaceRemainingNotes(steps.remaining.notes.flatMap((note) => (isMaintenanceProgress(note) ? (0,unfinished/* maintenanceNotes */.PL)(facts) : note)));
+        notes.push((0,go_back/* manualWayBackNote */.hQ)(before, hasBackup));
+    const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);
+    const kept = steps.remaining.notes.filter((note) => note === progress || !isMaintenanceProgress(note));
+    steps.replaceRemainingNotes(kept.flatMap((note) => (note === progress ? (0,unfinished/* maintenanceNotes */.PL)(facts) : note)));
 }
 function isMaintenanceProgress({ code }) {
     return code === 'maintenance-pending';
@@ -12391,7 +12554,7 @@ async function converge(run) {
     while (mayTakeSteps(run)) {
         next = (0,plan_steps/* planRound */.uB)(view.state);
         if (!observer.isFreshEnoughFor(next.steps)) {
-            await observer.observeServers();
+            await observer.observeServers(next.steps);
             continue;
         }
         next = await holdBackForPreflight(run, next);
@@ -12443,7 +12606,7 @@ async function planAgain({ view, observer, outcome }, batch) {
         return [];
     const summarize = (steps) => [hasUsableApi(view.facts()), ...steps.map(step_properties/* confirmationKey */.bK)].join();
     const before = summarize((0,plan_steps/* planRound */.uB)(view.state).steps);
-    await observer.observeAwakeHosts();
+    await observer.renew(batch);
     const { steps } = (0,plan_steps/* planRound */.uB)(view.state);
     if (summarize(steps) !== before)
         return [];
@@ -12741,7 +12904,7 @@ async function applyAndUpgrade(context, access, assessments) {
         return withUpgrades(new Map());
     const refused = applies.find(({ cluster, refusals }) => cluster.settings?.upgradesOnApply && refusals.length > 0);
     if (refused !== undefined) {
-        const held = [...forecasts].map(([name, plan]) => [name, holdBack(plan, refused, 'upgrade')]);
+        const held = [...forecasts].map(([name, plan]) => [name, plan && holdBack(plan, refused, 'upgrade')]);
         return withUpgrades(new Map(held));
     }
     return (await upgrade(context, access, applies, forecasts)) ?? withUpgrades(new Map());
@@ -12758,7 +12921,7 @@ async function forecastUpgrades({ settings, io }, access, assessments) {
         const forecast = isShownFirst
             ? await io.during('Running the preflight checks', () => (0,run_checks/* planUpgradeWithPreflight */.Dl)(assessment, apply, access.clients()))
             : (0,apply_and_upgrade/* forecastUpgrade */.S)(input, intent, observed, apply);
-        if (forecast !== null)
+        if (forecast !== null || apply.refusals.length > 0)
             forecasts.set(apply.cluster.name, forecast);
     }
     return forecasts;
@@ -12789,7 +12952,7 @@ async function upgrade(request, applyAccess, applies, forecasts) {
         ...(ignorePreflight.length > 0 && { ignorePreflight }),
     });
     const shown = due.map(({ input }) => forecasts.get(input.desired.cluster.name));
-    const wasConfirmed = shown.every((plan) => plan !== undefined && plan.steps.length > 0 && !(0,run_checks/* isFullyBlocked */.P3)(plan));
+    const wasConfirmed = shown.every((plan) => plan != null && plan.steps.length > 0 && !(0,run_checks/* isFullyBlocked */.P3)(plan));
     return reconcileFleet(context, access, due, {
         advice: RESUME_MAINTENANCE,
         repeat,
@@ -14191,14 +14354,16 @@ var publish = __webpack_require__(55617);
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/messages/manual.js
 var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/settings/deprecated-inputs.js
 var deprecated_inputs = __webpack_require__(72488);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
 var settings_settings = __webpack_require__(96955);
-// EXTERNAL MODULE: ./lib/commands/shared/dispatch.js + 61 modules
-var dispatch = __webpack_require__(55606);
+// EXTERNAL MODULE: ./lib/commands/shared/dispatch.js + 62 modules
+var dispatch = __webpack_require__(50742);
 // EXTERNAL MODULE: ./lib/git/refs.js
 var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/report/verdict.js
@@ -14263,6 +14428,7 @@ var progress_log = __webpack_require__(89212);
 
 
 
+
 async function invoke(frontEnd) {
     const { readInput, onSecretFiles = () => { }, onCheckRun, operator, finish, terminal } = frontEnd;
     for (const secret of (0,settings_settings/* listSecretInputs */.Q1)(readInput))
@@ -14283,6 +14449,7 @@ async function invoke(frontEnd) {
     });
     try {
         const settings = (0,settings_settings/* readSettings */.sb)(readInput);
+        (0,option_names/* setIgnoredChecks */.WN)(settings.ignorePreflight);
         for (const notice of (0,deprecated_inputs/* deprecationNotices */.AS)(readInput, (0,github_logger/* isOnRunner */.qf)()))
             logger.warning(notice);
         const event = (0,events/* readEvent */.j)(process.env, payload, settings);
@@ -14805,7 +14972,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15005);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1036);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -15799,15 +15966,17 @@ function describeUnknownNodes(names) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3401);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82709);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(82709);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
+
 
 
 
@@ -15818,38 +15987,41 @@ function describeUnknownNodes(names) {
 
 
 function findVersionDifferences(facts, versions) {
-    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.target)
+    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
-    const hosts = facts.hosts.filter((host) => !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isDeferred */ .uF)(facts, host));
+    const hosts = facts.hosts.filter((host) => !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
-        if (!declared || !running || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .versionsDiffer */ .Oi)(declared.text, running))
+        if (!declared || !running || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .versionsDiffer */ .Oi)(declared.text, running))
             return [];
         return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(group) };
     });
 }
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host));
     if (faults.some(({ kind }) => kind === 'downgrade'))
-        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
+        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
+    const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq));
+    if (tooOld !== undefined)
+        return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (faults[0] !== undefined)
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .upgradesOnApply */ .$c)(facts))
-        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')}.`;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
-        return `That upgrade was given up. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')}.`;
-    return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts))
+        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
+        return `That upgrade was given up. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
 
@@ -17604,7 +17776,7 @@ const formerName = (facts, host) => {
 
 /***/ }),
 
-/***/ 28137:
+/***/ 67943:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -17633,133 +17805,10 @@ var manual_actions = __webpack_require__(38044);
 var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/beyond-repair.js
 var beyond_repair = __webpack_require__(95621);
-// EXTERNAL MODULE: ./lib/state/etcd/server-faults.js
-var server_faults = __webpack_require__(11747);
-// EXTERNAL MODULE: ./lib/text/sentences.js
-var sentences = __webpack_require__(69549);
-// EXTERNAL MODULE: ./lib/diagnosis/advice/stale-identity.js
-var stale_identity = __webpack_require__(66194);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/lost-quorum.js
+var lost_quorum = __webpack_require__(57305);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/recovery-source.js
 var recovery_source = __webpack_require__(594);
-;// CONCATENATED MODULE: ./lib/diagnosis/outage/lost-quorum.js
-
-
-
-
-
-
-
-
-
-
-
-
-
-function adviseLostQuorum(facts, evidence) {
-    const fix = chooseFix(facts, evidence);
-    const advice = { ...fix, text: [...describeFaults(facts, evidence), fix.text].join(' ') };
-    const { certain, possible } = (0,voters/* estimateMembership */.B7)(facts);
-    const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
-    return mayBeSqlite ? (0,stale_identity/* addStaleIdentityAdvice */.d)(facts, advice) : advice;
-}
-function describeFaults(facts, evidence) {
-    const damaged = listVotersWithFault('damaged', facts, evidence);
-    const crashing = listVotersWithFault('crashing', facts, evidence);
-    const sentences = [];
-    if (damaged.length > 0)
-        sentences.push(`The etcd database is damaged on ${(0,lists/* listOf */.c3)(damaged)}.`);
-    if (crashing.length > 0)
-        sentences.push(`k3s keeps exiting on ${(0,lists/* listOf */.c3)(crashing)}.`);
-    return sentences;
-}
-function chooseFix(facts, evidence) {
-    const { possible } = (0,voters/* estimateMembership */.B7)(facts);
-    const unreachable = possible.filter((host) => host.current === null);
-    const running = (0,regaining_quorum/* runningMajority */.D)(facts, (host) => (0,server_faults/* findServerFault */.tZ)(host, evidence) === 'damaged');
-    const rebuild = (0,recovery_source/* adviseRebuild */.s)(facts, evidence);
-    const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
-    if (running.length === 0)
-        return adviseWithoutMajority(outage);
-    const mayLackVoters = unreachable.length > 0 && running.length < (0,members/* quorumOf */.N)(possible.length);
-    if (mayLackVoters && !hasManagedHost(facts))
-        return adviseReconnectBeforeAdoption(outage);
-    const faultless = (0,regaining_quorum/* runningMajority */.D)(facts, (host) => (0,server_faults/* findServerFault */.tZ)(host, evidence) !== null);
-    if (running.length > 1 && faultless.length === 0)
-        return adviseFixingCrashes(outage, listVotersWithFault('crashing', facts, evidence));
-    return adviseCheckingPeers(outage, mayLackVoters);
-}
-function listLastResort(unreachable, rebuild) {
-    if (unreachable.length === 0)
-        return rebuild.shown;
-    const forced = rebuild.shown.map((action) => action.kind === 'recover' ? { ...action, forceUnreachable: true } : action);
-    return [...unreachable.map(manual_actions/* powerOff */.DI), ...forced];
-}
-function adviseWithoutMajority({ unreachable, rebuild, lastResort }) {
-    if (unreachable.length === 0)
-        return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
-    const reach = (0,sentences/* capitalize */.ZH)(describeHowToReach(unreachable));
-    const them = unreachable.length === 1 ? 'it' : 'them';
-    const text = `${reach}. Only if that is impossible, keep ${them} powered off and add ${(0,option_names/* flagOf */.iP)('force-unreachable')} ` +
-        `to rebuild the control plane ${rebuild.text}`;
-    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(manual_actions/* reconnect */.M6), fallback: lastResort } };
-}
-function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }) {
-    const logs = running.map(host_commands/* readLog */.x6);
-    const text = `If you can, first ${describeHowToReach(unreachable)} and run this again: ` +
-        `no host has recorded which datastore is the cluster's. ${describeLastResort(rebuild)} ` +
-        'Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
-    const actions = [...unreachable.map(manual_actions/* reconnect */.M6), remedy/* STATUS */.XQ];
-    return { text, shown: logs, remedy: { actions, fallback: [...logs, ...lastResort] } };
-}
-function adviseFixingCrashes(outage, crashing) {
-    const { unreachable, running, rebuild, lastResort } = outage;
-    const hasSurvivor = crashing.length < running.length;
-    const ifBroken = hasSurvivor ? ' power off any server whose disk has failed, and' : '';
-    const parts = [
-        'Try to fix that first, because a rebuild can lose the latest writes.',
-        `Only if you cannot,${ifBroken} rebuild the control plane ${(0,operations_advice/* inlineCommands */.i5)(rebuild).message}`,
-        'To avoid that,',
-    ];
-    if (unreachable.length > 0)
-        parts.push(`${describeHowToReach(unreachable)}, or`);
-    if (!hasSurvivor)
-        parts.push('check that TCP port 2380 is open between the servers, and');
-    parts.push('fix the error in the k3s log:');
-    const advice = (0,operations_advice/* advise */.TH)(parts.join(' '), ...unreachable.map(manual_actions/* reconnect */.M6), ...crashing.map(host_commands/* readLog */.x6));
-    return (0,operations_advice/* withFallback */.hv)(advice, ...lastResort);
-}
-function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayLackVoters) {
-    const logs = running.map(host_commands/* readLog */.x6);
-    const check = 'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
-    if (!mayLackVoters) {
-        const ifMoved = `If the servers' addresses have changed, restore them, or rebuild the control plane ${(0,operations_advice/* inlineCommands */.i5)(rebuild).message}`;
-        const text = `If servers were deleted from the inventory during the outage, put them back. ${ifMoved} ${check}`;
-        return (0,operations_advice/* withFallback */.hv)((0,operations_advice/* advise */.TH)(text, ...logs), ...lastResort);
-    }
-    const bringBack = `Bring back ${(0,lists/* listOf */.c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
-    const text = `${describeLastResort(rebuild)} ${bringBack} ${check}`;
-    return (0,operations_advice/* withFallback */.hv)((0,operations_advice/* advise */.TH)(text, ...unreachable.map(manual_actions/* reconnect */.M6), ...logs), ...lastResort);
-}
-function describeLastResort(rebuild) {
-    return `Only if a majority is permanently lost, run ${(0,remedy/* quoteCommands */.PH)(...rebuild.shown)}.`;
-}
-function listVotersWithFault(fault, facts, evidence) {
-    return (0,voters/* estimateMembership */.B7)(facts).certain.filter((host) => (0,server_faults/* findServerFault */.tZ)(host, evidence) === fault);
-}
-function describeHowToReach(hosts) {
-    const silent = hosts.filter((host) => !host.answersSsh);
-    const answering = hosts.filter((host) => host.answersSsh);
-    const clauses = [];
-    if (silent.length > 0)
-        clauses.push(`wake or reconnect ${(0,lists/* listOf */.c3)(silent)}`);
-    if (answering.length > 0)
-        clauses.push(`fix the error reported for ${(0,lists/* listOf */.c3)(answering)}`);
-    return clauses.join(' and ');
-}
-function hasManagedHost({ hosts }) {
-    return hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
-}
-
 ;// CONCATENATED MODULE: ./lib/diagnosis/outage/broken-servers.js
 
 
@@ -17807,7 +17856,7 @@ function adviseGivingUp(facts, evidence, broken) {
     const rebuild = (0,recovery_source/* adviseRebuild */.s)(facts, evidence);
     const text = `${describePowerOff(lost)} and add ${(0,option_names/* flagOf */.iP)('force-unreachable')} ` +
         `to rebuild the control plane ${rebuild.text}`;
-    return { text, shown: rebuild.shown, remedy: { actions: listLastResort(lost, rebuild) } };
+    return { text, shown: rebuild.shown, remedy: { actions: (0,lost_quorum/* listLastResort */.EP)(lost, rebuild) } };
 }
 function describePowerOff(hosts) {
     const [are, them] = hosts.length === 1 ? ['is', 'it'] : ['are', 'them'];
@@ -17846,7 +17895,7 @@ function adviseOutage(facts, evidence) {
         if (advice !== null)
             return advice;
     }
-    return adviseLostQuorum(facts, evidence);
+    return (0,lost_quorum/* adviseLostQuorum */.IU)(facts, evidence);
 }
 function adviseRecreatingContainers(facts) {
     const actions = (0,voters/* estimateMembership */.B7)(facts).possible.flatMap((host) => (0,host_commands/* chooseActionForMissingContainer */.Yy)(host) ?? []);
@@ -17869,19 +17918,19 @@ function adviseStartingServers(facts, evidence) {
         return null;
     const starts = (0,host_commands/* startServers */.B_)(stopped);
     const unobserved = expected.filter((host) => !(0,voters/* isObserved */.XJ)(host) && !stopped.includes(host));
-    const isAdopted = hasManagedHost(facts);
+    const isAdopted = (0,lost_quorum/* hasManagedHost */.q5)(facts);
     if (isAdopted || unobserved.length === 0) {
         const start = (0,operations_advice/* advise */.TH)(`Start ${(0,lists/* listOf */.c3)(stopped)} to restore it:`, ...starts);
         return stopped.every(isDownWithObstacle) ? addWayPastServers(facts, evidence, stopped, start) : start;
     }
-    const text = `If you can, first ${describeHowToReach(unobserved)}: no host has recorded which datastore is the ` +
+    const text = `If you can, first ${(0,lost_quorum/* describeHowToReach */.My)(unobserved)}: no host has recorded which datastore is the ` +
         `cluster's. Otherwise, start ${(0,lists/* listOf */.c3)(stopped)} to restore the API:`;
     const reconnects = unobserved.filter((host) => !host.answersSsh).map(manual_actions/* reconnect */.M6);
     return { text, shown: starts, remedy: { actions: [...reconnects, remedy/* STATUS */.XQ], fallback: starts } };
 }
 function listVotersWorthStarting(facts, evidence) {
     const { certain, expected } = (0,voters/* estimateMembership */.B7)(facts);
-    const corrupt = listVotersWithFault('damaged', facts, evidence);
+    const corrupt = (0,lost_quorum/* listVotersWithFault */.w6)('damaged', facts, evidence);
     const intactCount = certain.length - corrupt.length;
     const wasRecovered = facts.members.recoveries.lastReset !== null;
     const quorum = wasRecovered ? 1 : (0,members/* quorumOf */.N)(expected.length);
@@ -17893,7 +17942,7 @@ function adviseFixingSqliteServer(facts) {
     const servers = listSqliteServers(facts);
     if (servers.length === 0)
         return null;
-    return (0,operations_advice/* advise */.TH)('Fix the error in the k3s log:', ...servers.map(host_commands/* readLog */.x6));
+    return (0,operations_advice/* advise */.TH)(`${(0,lost_quorum/* suggestFailedUpgrade */.oV)(servers)}Fix the error in the k3s log:`, ...servers.map(host_commands/* readLog */.x6));
 }
 function listSqliteServers(facts) {
     return (0,voters/* estimateMembership */.B7)(facts).datastore === 'sqlite' ? (0,voters/* findSqliteServers */.cs)(facts) : [];
@@ -17982,6 +18031,170 @@ function adviseUnlistedMajority(names = []) {
     const text = `The etcd members ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .LOST_HOSTS */ .jA}. Otherwise, declare them as servers again, and run:`;
     const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)({ name }, 'server')), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)(advice, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)({ name })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+}
+
+
+/***/ }),
+
+/***/ 57305:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EP: () => (/* binding */ listLastResort),
+/* harmony export */   IU: () => (/* binding */ adviseLostQuorum),
+/* harmony export */   My: () => (/* binding */ describeHowToReach),
+/* harmony export */   oV: () => (/* binding */ suggestFailedUpgrade),
+/* harmony export */   q5: () => (/* binding */ hasManagedHost),
+/* harmony export */   w6: () => (/* binding */ listVotersWithFault)
+/* harmony export */ });
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82304);
+/* harmony import */ var _state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95234);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(69549);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(38044);
+/* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66194);
+/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(594);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function adviseLostQuorum(facts, evidence) {
+    const fix = chooseFix(facts, evidence);
+    const hint = suggestFailedUpgrade(listVotersWithFault('crashing', facts, evidence));
+    const advice = { ...fix, text: [...describeFaults(facts, evidence), hint + fix.text].join(' ') };
+    const { certain, possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
+    const mayBeSqlite = certain.length === 0 && possible.some((host) => host.isOnSqlite);
+    return mayBeSqlite ? (0,_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .addStaleIdentityAdvice */ .d)(facts, advice) : advice;
+}
+function describeFaults(facts, evidence) {
+    const damaged = listVotersWithFault('damaged', facts, evidence);
+    const crashing = listVotersWithFault('crashing', facts, evidence);
+    const sentences = [];
+    if (damaged.length > 0)
+        sentences.push(`The etcd database is damaged on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(damaged)}.`);
+    if (crashing.length > 0)
+        sentences.push(`k3s keeps exiting on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(crashing)}.`);
+    return sentences;
+}
+function chooseFix(facts, evidence) {
+    const { possible } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
+    const unreachable = possible.filter((host) => host.current === null);
+    const running = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) === 'damaged');
+    const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseRebuild */ .s)(facts, evidence);
+    const outage = { unreachable, running, rebuild, lastResort: listLastResort(unreachable, rebuild) };
+    const crashing = listVotersWithFault('crashing', facts, evidence);
+    if (crashing.some((host) => isOnlyServer(facts, host))) {
+        const text = `Only if its datastore is at fault, rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message} Fix the error in the k3s log:`;
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6)), ...outage.lastResort);
+    }
+    if (running.length === 0)
+        return adviseWithoutMajority(outage);
+    const mayLackVoters = unreachable.length > 0 && running.length < (0,_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_5__/* .quorumOf */ .N)(possible.length);
+    if (mayLackVoters && !hasManagedHost(facts))
+        return adviseReconnectBeforeAdoption(outage);
+    const faultless = (0,_state_etcd_regaining_quorum_js__WEBPACK_IMPORTED_MODULE_6__/* .runningMajority */ .D)(facts, (host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) !== null);
+    if (running.length > 1 && faultless.length === 0)
+        return adviseFixingCrashes(outage, crashing);
+    return adviseCheckingPeers(outage, mayLackVoters);
+}
+function isOnlyServer(facts, host) {
+    const { certain, expected } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
+    return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isObserved */ .XJ));
+}
+function suggestFailedUpgrade(servers) {
+    if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null))
+        return '';
+    return `If that began with an upgrade, put the old release back on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(servers)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
+}
+function listLastResort(unreachable, rebuild) {
+    if (unreachable.length === 0)
+        return rebuild.shown;
+    const forced = rebuild.shown.map((action) => action.kind === 'recover' ? { ...action, forceUnreachable: true } : action);
+    return [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .powerOff */ .DI), ...forced];
+}
+function adviseWithoutMajority({ unreachable, rebuild, lastResort }) {
+    if (unreachable.length === 0)
+        return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
+    const reach = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_14__/* .capitalize */ .ZH)(describeHowToReach(unreachable));
+    const them = unreachable.length === 1 ? 'it' : 'them';
+    const text = `${reach}. Only if that is impossible, keep ${them} powered off and add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .flagOf */ .iP)('force-unreachable')} ` +
+        `to rebuild the control plane ${rebuild.text}`;
+    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), fallback: lastResort } };
+}
+function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }) {
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6);
+    const text = `If you can, first ${describeHowToReach(unreachable)} and run this again: ` +
+        `no host has recorded which datastore is the cluster's. ${describeLastResort(rebuild)} ` +
+        'Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
+    const actions = [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ];
+    return { text, shown: logs, remedy: { actions, fallback: [...logs, ...lastResort] } };
+}
+function adviseFixingCrashes(outage, crashing) {
+    const { unreachable, running, rebuild, lastResort } = outage;
+    const hasSurvivor = crashing.length < running.length;
+    const ifBroken = hasSurvivor ? ' power off any server whose disk has failed, and' : '';
+    const parts = [
+        'Try to fix that first, because a rebuild can lose the latest writes.',
+        `Only if you cannot,${ifBroken} rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message}`,
+        'To avoid that,',
+    ];
+    if (unreachable.length > 0)
+        parts.push(`${describeHowToReach(unreachable)}, or`);
+    if (!hasSurvivor)
+        parts.push('check that TCP port 2380 is open between the servers, and');
+    parts.push('fix the error in the k3s log:');
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)(advice, ...lastResort);
+}
+function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayLackVoters) {
+    const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6);
+    const check = 'Check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
+    if (!mayLackVoters) {
+        const ifMoved = `If the servers' addresses have changed, restore them, or rebuild the control plane ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .inlineCommands */ .i5)(rebuild).message}`;
+        const text = `If servers were deleted from the inventory during the outage, put them back. ${ifMoved} ${check}`;
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...logs), ...lastResort);
+    }
+    const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
+    const text = `${describeLastResort(rebuild)} ${bringBack} ${check}`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), ...logs), ...lastResort);
+}
+function describeLastResort(rebuild) {
+    return `Only if a majority is permanently lost, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...rebuild.shown)}.`;
+}
+function listVotersWithFault(fault, facts, evidence) {
+    return (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts).certain.filter((host) => (0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerFault */ .tZ)(host, evidence) === fault);
+}
+function describeHowToReach(hosts) {
+    const silent = hosts.filter((host) => !host.answersSsh);
+    const answering = hosts.filter((host) => host.answersSsh);
+    const clauses = [];
+    if (silent.length > 0)
+        clauses.push(`wake or reconnect ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(silent)}`);
+    if (answering.length > 0)
+        clauses.push(`fix the error reported for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(answering)}`);
+    return clauses.join(' and ');
+}
+function hasManagedHost({ hosts }) {
+    return hosts.some(({ current }) => current?.clusterId != null || current?.roleFile != null);
 }
 
 
@@ -20183,15 +20396,18 @@ function versionEdits(edit) {
     }
     return { changes, warnings: changes.length > 0 ? warnings : newSettingWarnings(edit) };
 }
-function upgradePathWarnings({ before, kept }, pairs, change) {
+function upgradePathWarnings({ before, after, kept }, pairs, change) {
     const { from, to, hosts } = change;
     if (from === null || to === null)
         return [];
     const { file, line } = pairs[0]?.host.k3sVersion ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    const exposures = (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host));
+    const context = {
+        ...(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host)),
+        upgradesOnApply: after.settings?.upgradesOnApply,
+    };
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
     const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngrade */ .gV)(from, to, datastore)}`;
-    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', exposures).map((fault) => {
+    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return { code: 'upgrade-path', message, file, line, hosts };
     });
@@ -20213,11 +20429,17 @@ function versionChangeWarning(edit, pairs, { from, to, hosts }, hasFault) {
 function adviseOnVersion({ after }, pairs, version, hasFault) {
     if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
+    const [tooOld] = pairs.filter(({ old }) => oldVersionWarnings([old]).length > 0);
+    if (tooOld !== undefined)
+        return (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (hasFault)
         return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
     const order = after.settings?.upgradesOnApply
-        ? 'An apply ends by upgrading the nodes that run an older release. Do not run your playbook until then.'
+        ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
         : `fleet-role apply does not upgrade k3s. After the apply, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')} before your playbook.`;
+    const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUncheckedRelease */ .hM)(version);
+    if (unchecked !== null)
+        return `${order} ${unchecked.cause} ${unchecked.fix}`;
     const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .listExposures */ .v7)(host, undefined)).length > 0);
     if (!hasKnownIssue)
         return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md')}.`;
@@ -20233,8 +20455,11 @@ function newSettingWarnings({ before, after }) {
         const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
-    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}. To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
+    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
     return [{ code: 'version-change', message, file, line, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
+}
+function describeOutage({ servers }) {
+    return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 function isChanged(from, to) {
     return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
@@ -22093,6 +22318,7 @@ function withWarnings(candidate, warnings) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $t: () => (/* binding */ parseK3sVersion),
 /* harmony export */   Oi: () => (/* binding */ versionsDiffer),
+/* harmony export */   TW: () => (/* binding */ oldestOf),
 /* harmony export */   UM: () => (/* binding */ isOlderThan),
 /* harmony export */   YM: () => (/* binding */ compareK3sVersions),
 /* harmony export */   l7: () => (/* binding */ releaseOf),
@@ -22129,6 +22355,9 @@ function isOlderThan(version, other) {
 }
 function versionsDiffer(one, other) {
     return compareTexts(one, other) !== 0;
+}
+function oldestOf(versions) {
+    return [...versions].filter((each) => parseK3sVersion(each) !== null).sort(compareTexts)[0] ?? '';
 }
 function minorReleaseOf(text) {
     return (parseK3sVersion(text) ?? parseK3sVersion(`${text}.0`))?.minor ?? null;
@@ -22294,6 +22523,7 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony export */   Aj: () => (/* binding */ reinstallServer),
 /* harmony export */   BQ: () => (/* binding */ adviseIfServerDown),
 /* harmony export */   Br: () => (/* binding */ adviseAgainstPlaybook),
+/* harmony export */   Hy: () => (/* binding */ adviseOnOldVersion),
 /* harmony export */   K3: () => (/* binding */ addAgents),
 /* harmony export */   dx: () => (/* binding */ upgradeOneHost),
 /* harmony export */   jy: () => (/* binding */ canRunOneAtATime),
@@ -22305,9 +22535,11 @@ function checkPlaybookDir({ entries }, { playbookDir }) {
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96252);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
 /* harmony import */ var _collection_override_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(83115);
 /* harmony import */ var _token_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(11173);
 /* harmony import */ var _tools_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(31747);
+
 
 
 
@@ -22362,6 +22594,9 @@ function upgradeOneHost(host) {
 function spellForInventory(host, version) {
     const variable = host.k3sVersion?.variable ?? (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).versionVariable;
     return variable === _tools_js__WEBPACK_IMPORTED_MODULE_5__/* .TOOLS */ .It.collection.versionVariable ? version.replace('+', '-') : version;
+}
+function adviseOnOldVersion(host) {
+    return `fleet-role cannot upgrade k3s older than ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .OLDEST_SUPPORTED */ .nq}. Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)((0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).guide)}.`;
 }
 function declareVersion(host, example) {
     const release = `to an exact release, such as ${spellForInventory(host, example)}, and commit it.`;
@@ -24467,6 +24702,7 @@ function problemAtVariable(host, code, short, message, hosts = [host.name]) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CE: () => (/* binding */ nodeIpAdvice),
 /* harmony export */   Ot: () => (/* binding */ KNOWN_ISSUES_GUIDE),
+/* harmony export */   hM: () => (/* binding */ describeUncheckedRelease),
 /* harmony export */   sQ: () => (/* binding */ issuesIn),
 /* harmony export */   v7: () => (/* binding */ listExposures)
 /* harmony export */ });
@@ -24497,6 +24733,15 @@ const KNOWN_ISSUES = {
         ],
     },
 };
+const NEWEST_CHECKED_MINOR = 37;
+function describeUncheckedRelease(version) {
+    if (((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorReleaseOf */ .oG)(version) ?? 0) <= NEWEST_CHECKED_MINOR)
+        return null;
+    return {
+        cause: `k3s ${version} is newer than v1.${NEWEST_CHECKED_MINOR}, the last release whose known issues and upgrade path fleet-role can check.`,
+        fix: 'Update fleet-role, or read the release notes first.',
+    };
+}
 function declaresNoNodeIp({ tool, role, provisioning }) {
     if (tool === 'collection')
         return role === 'agent';
@@ -24536,20 +24781,28 @@ function issuesIn(version, exposures) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Au: () => (/* binding */ checkUpgradePath),
-/* harmony export */   XZ: () => (/* binding */ BY_SNAPSHOT),
+/* harmony export */   Gk: () => (/* binding */ BACKUPS),
 /* harmony export */   gV: () => (/* binding */ adviseDowngrade),
 /* harmony export */   gZ: () => (/* binding */ exposuresByRole),
+/* harmony export */   hO: () => (/* binding */ adviseManualUpgrade),
+/* harmony export */   pz: () => (/* binding */ PUT_BACK_GUIDE),
 /* harmony export */   rc: () => (/* binding */ mayGoBackInPlace)
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50278);
-/* harmony import */ var _known_issues_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40937);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(89441);
+/* harmony import */ var _known_issues_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(40937);
 
 
 
 
-const BY_SNAPSHOT = 'docs/upgrade-k3s.md#go-back-by-snapshot';
+
+const BACKUPS = {
+    etcd: { name: 'snapshot', guide: 'docs/upgrade-k3s.md#go-back-by-snapshot' },
+    sqlite: { name: 'SQLite backup', guide: 'docs/recovery.md#restore-a-sqlite-backup' },
+};
+const PUT_BACK_GUIDE = 'docs/upgrade-k3s.md#put-the-old-release-back-on-a-host';
 const ETCD_BOUNDARIES = [
     {
         since: 'v1.33.11-rc1',
@@ -24568,20 +24821,18 @@ const ETCD_BOUNDARIES = [
 ];
 function exposuresByRole(hosts, vpnOf = () => undefined) {
     const of = (role) => {
-        const all = hosts.filter((host) => host.role === role).flatMap((host) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .listExposures */ .v7)(host, vpnOf(host)));
+        const all = hosts.filter((host) => host.role === role).flatMap((host) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .listExposures */ .v7)(host, vpnOf(host)));
         return [...new Map(all.map((each) => [each.issue, each])).values()];
     };
     return { server: of('server'), agent: of('agent') };
 }
-function checkUpgradePath(from, to, hasEtcd, exposures = { server: [], agent: [] }) {
-    const [fromMinor, toMinor] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(to)];
+function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }) {
+    const [fromMinor, toMinor] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(to)];
     if (fromMinor === null || toMinor === null)
         return [];
-    if (toMinor < fromMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(to, from)) {
-        const way = mayGoBackInPlace(from, to, hasEtcd)
-            ? 'back up the datastore first'
-            : `go back by snapshot: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(BY_SNAPSHOT)}`;
-        const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}, or ${way}.`;
+    if (toMinor < fromMinor || (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, from)) {
+        const way = mayGoBackInPlace(from, to, hasEtcd) ? '.' : `, or ${adviseRestore(hasEtcd ? 'etcd' : 'sqlite')}`;
+        const message = `${from} to ${to} is a downgrade, and the older release may not read the datastore. Keep ${from}${way}`;
         return [{ kind: 'downgrade', message }];
     }
     const faults = [];
@@ -24589,43 +24840,50 @@ function checkUpgradePath(from, to, hasEtcd, exposures = { server: [], agent: []
         const message = `${from} to ${to} skips a minor release, which Kubernetes does not support. Upgrade to v1.${fromMinor + 1} first.`;
         faults.push({ kind: 'skipped-minor', message });
     }
-    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(`${to}.0`)];
+    const [start, end] = [(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(from), (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(to) ?? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(`${to}.0`)];
     if (!hasEtcd || start === null || end === null)
         return faults;
     for (const boundary of ETCD_BOUNDARIES) {
-        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(end.text, boundary.since);
+        const crossesBoundary = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(from, boundary.since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(end.text, boundary.since);
         if (!crossesBoundary)
             continue;
         const stone = findMissedSteppingStone(start, boundary);
         if (stone === null)
             continue;
-        const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, exposures)}`;
+        const message = `${from} to ${to} reaches etcd ${boundary.etcd} without passing through etcd ${boundary.requires}, so ${boundary.risk}. ${adviseSteppingStone(stone.text, context)}`;
         faults.push({ kind: 'etcd-stepping-stone', message });
     }
     return faults;
 }
 function mayGoBackInPlace(from, to, hasEtcd) {
-    const crossesEtcd = ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(to, since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(from, since));
-    return (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(from) === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .minorReleaseOf */ .oG)(to) && !(hasEtcd && crossesEtcd);
+    const crossesEtcd = ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(from, since));
+    return (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(from) === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(to) && !(hasEtcd && crossesEtcd);
 }
 function adviseDowngrade(from, to, datastore) {
     if (datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd'))
-        return `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('ignore-preflight'), 'upgrade-path')}.`;
-    return `restore the snapshot from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(BY_SNAPSHOT)}.`;
+        return `run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('ignore-preflight'), (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .withIgnoredChecks */ .Mt)('upgrade-path').join())}.`;
+    return adviseRestore(datastore);
 }
-function adviseSteppingStone(stone, exposures) {
-    const isAffected = (role) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .issuesIn */ .sQ)(stone, exposures[role]).length > 0;
-    const preparation = isAffected('server') ? (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeIpAdvice */ .CE)(exposures.server) : '';
+function adviseRestore(datastore) {
+    const { name, guide } = BACKUPS[datastore];
+    return `restore the ${name} from before the upgrade, if one was saved: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(guide)}.`;
+}
+function adviseManualUpgrade({ upgradesOnApply }) {
+    return upgradesOnApply ? ` Set ${_variables_js__WEBPACK_IMPORTED_MODULE_2__/* .UPGRADE */ .XU}: false while the intermediate release is declared.` : '';
+}
+function adviseSteppingStone(stone, context) {
+    const isAffected = (role) => (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .issuesIn */ .sQ)(stone, context[role]).length > 0;
+    const preparation = isAffected('server') ? (0,_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeIpAdvice */ .CE)(context.server) : '';
     if (preparation === null)
-        return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
+        return `The releases in between have a known issue on these servers, whose etcd is outside the tailnet, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
     const upgrade = isAffected('agent')
-        ? `Upgrade only the servers to ${stone} on the way: declare it and run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', 'HOST')}. The agents must skip it: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`
+        ? `Upgrade only the servers to ${stone} on the way: declare it and run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade', 'HOST')}.${adviseManualUpgrade(context)} The agents must skip it: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_known_issues_js__WEBPACK_IMPORTED_MODULE_3__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`
         : `Upgrade to ${stone} on the way.`;
     return `${preparation} ${upgrade}`.trim();
 }
 function findMissedSteppingStone(from, { steppingStones }) {
-    const stone = steppingStones.flatMap((text) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(text) ?? []).find(({ minor }) => minor >= from.minor);
-    return stone !== undefined && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .compareK3sVersions */ .YM)({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
+    const stone = steppingStones.flatMap((text) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(text) ?? []).find(({ minor }) => minor >= from.minor);
+    return stone !== undefined && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareK3sVersions */ .YM)({ ...from, revision: from.revision ?? 1 }, stone) < 0 ? stone : null;
 }
 
 
@@ -30209,8 +30467,6 @@ var node_operations = __webpack_require__(59598);
 var preflight_scope = __webpack_require__(94080);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var variables = __webpack_require__(89441);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/preflight/check.js
 var check = __webpack_require__(43719);
 ;// CONCATENATED MODULE: ./lib/preflight/upgrade/offline.js
@@ -30218,7 +30474,7 @@ var check = __webpack_require__(43719);
 
 
 
-
+const IF_ALREADY_RUNNING = `If the nodes already run the declared release, set ${variables/* UPGRADE */.XU}: false in this commit.`;
 function checkUpgradeOffline(scope, edit) {
     return [...(0,node_operations/* checkNodeOperation */.a)(scope), ...checkChecksums(edit)].map(judgeOffline);
 }
@@ -30237,10 +30493,10 @@ function checkChecksums({ hosts }) {
 function judgeOffline(result) {
     if (result.status !== 'failure')
         return result;
-    if (result.code !== 'api-outage')
-        return { ...result, namesOverride: true };
-    const fix = `${result.fix} The apply upgrades no node unless it has ${(0,option_names/* optionValue */.TN)('ignore-preflight', 'api-outage')}.`;
-    return { ...result, status: 'warning', fix };
+    const fix = result.code === 'binary' || `${result.evidence}${result.fix}`.includes(variables/* UPGRADE */.XU)
+        ? result.fix
+        : `${result.fix} ${IF_ALREADY_RUNNING}`;
+    return { ...result, fix, namesOverride: true };
 }
 
 // EXTERNAL MODULE: ./lib/state/desired.js
@@ -31408,8 +31664,8 @@ function planEtcdMigration(host) {
         return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, host.drainAction, why)]);
     const { tlsSans } = host.host;
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .proceed */ .rj)([
+        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'server', backsUp: true }, why),
         (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
-        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'server' }, why),
         (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'start-service', role: 'server' }, why),
         (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'await-ready', role: 'server' }, why),
     ]);
@@ -32043,8 +32299,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
-var next_steps = __webpack_require__(55719);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
+var next_steps = __webpack_require__(26118);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
 var join_urls = __webpack_require__(74848);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
@@ -32848,7 +33104,7 @@ function findChangeSituation(input, scope, isLocked) {
 
 /***/ }),
 
-/***/ 55719:
+/***/ 26118:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -33260,13 +33516,22 @@ var remedy = __webpack_require__(26884);
 var overridable_checks = __webpack_require__(36084);
 // EXTERNAL MODULE: ./lib/state/upgrade/faults.js
 var faults = __webpack_require__(82709);
+// EXTERNAL MODULE: ./lib/state/upgrade/out-of-turn.js
+var out_of_turn = __webpack_require__(68384);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 // EXTERNAL MODULE: ./lib/plan/rules/drain.js
 var drain = __webpack_require__(59089);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart-checks.js
 var node_restart_checks = __webpack_require__(85315);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/go-back.js
+var go_back = __webpack_require__(3681);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
 var select_hosts = __webpack_require__(93041);
 ;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/checks.js
+
+
+
 
 
 
@@ -33336,23 +33601,37 @@ function checkUpgrade(facts, { mode }, host, queue) {
         const message = `The inventory declares ${declared?.text ?? 'no k3s version'} for ${name}. ${fix}`;
         return (0,node_restart_checks/* refuse */.TR)('no-target-version', host, message);
     }
-    if (role === 'server')
+    if (role === 'server' || (0,node_restart_checks/* runsVersion */.hu)(host, target) || (0,progress/* runsNewerVersion */.iM)(host))
         return [];
-    const finalVersion = (each) => {
-        const version = queue.includes(each) ? (0,select_hosts/* targetVersionOf */.FO)(each) : each.node?.version;
-        return version ?? '';
-    };
-    const older = facts.hosts.find((each) => each.desiredRole === 'server' && (0,k3s_version/* isOlderThan */.UM)(finalVersion(each), target));
-    if (older === undefined)
+    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name && queue[0] === host)
+        return checkAgentAheadOfServers(facts, host);
+    for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
+        const queued = queue.find((each) => each.name === server);
+        const version = (queued && (0,select_hosts/* targetVersionOf */.FO)(queued)) ?? running;
+        if (!(0,k3s_version/* isOlderThan */.UM)(version, target))
+            continue;
+        const message = `The agent ${name} cannot run ${target} while the server ${server} runs ${version}. Upgrade the servers to that version first.`;
+        return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
+    }
+    return [];
+}
+function checkAgentAheadOfServers(facts, host) {
+    const target = (0,select_hosts/* targetVersionOf */.FO)(host) ?? '';
+    const oldest = (0,k3s_version/* oldestOf */.TW)((0,out_of_turn/* serverVersions */.H)(facts).values());
+    if (host.isMember || host.isOnSqlite || ((0,k3s_version/* minorReleaseOf */.oG)(target) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? 0))
         return [];
-    const message = `The agent ${name} cannot run ${target} while the server ${older.name} runs ${finalVersion(older)}. Upgrade the servers to that version first.`;
+    const previous = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.version ?? host.node?.version ?? oldest;
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,go_back/* declareAgainFor */.eh)([host], previous)}, and run ${(0,option_names/* commandFor */.Fw)('upgrade')}.`;
     return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
 }
 function checkPathOfFailedNode(facts, host) {
-    const [fault] = (0,overridable_checks/* ignoresCheck */.YH)(facts.state.intent, 'upgrade-path') ? [] : (0,faults/* findUpgradeFaults */.VH)(facts, host);
+    const ahead = (0,progress/* runsOlderVersion */.BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
+    if (ahead.length > 0 || (0,overridable_checks/* ignoresCheck */.Y)(facts.state.intent, 'upgrade-path'))
+        return ahead;
+    const [fault] = [...(0,faults/* findUpgradeFaults */.VH)(facts, host), ...(0,faults/* findPeerFaults */.F9)(facts, host)];
     if (fault === undefined)
         return [];
-    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,overridable_checks/* formatIgnoreOption */.bz)('upgrade-path')}.`;
+    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,option_names/* formatIgnoreOption */.bz)('upgrade-path')}.`;
     return (0,node_restart_checks/* refuse */.TR)('preflight', host, message);
 }
 function isUnchanged(host, { instance }) {
@@ -33435,11 +33714,79 @@ function planTakeOut(facts, host, isBrokenAgent) {
 var recovery_blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(52260);
-// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
-var progress = __webpack_require__(27611);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/build-restart.js
+
+
+
+
+function describeReason(host, { mode }) {
+    if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
+        return 'A restart was requested.';
+    const target = (0,select_hosts/* targetVersionOf */.FO)(host);
+    const running = host.node?.version;
+    const isOther = running && !(0,node_restart_checks/* runsVersion */.hu)(host, target);
+    const source = host.entry.isOutOfTurn ? 'The host needs' : 'The inventory declares';
+    return `${source} k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
+}
+function buildRestart(host, request) {
+    const { mode, usesCommand, timeoutSeconds } = request;
+    const { role } = host.host;
+    const version = command_properties/* COMMANDS */.Lo[mode].upgrades ? (0,select_hosts/* targetVersionOf */.FO)(host) : null;
+    const service = version === null ? { role } : { role, version };
+    const action = usesCommand
+        ? { action: 'run-command', ...service, timeoutSeconds }
+        : { action: 'restart-service', ...service };
+    const isRepair = version !== null && !usesCommand && host.keepsExiting;
+    const backsUp = host.isOnSqlite && (0,select_hosts/* needsUpgrade */.CN)(host, request);
+    return { host, why: describeReason(host, request), action, isRepair, backsUp };
+}
+function planSnapshot(facts, request, queue) {
+    const { upgrades } = command_properties/* COMMANDS */.Lo[request.mode];
+    const first = queue.find((host) => host.isMember && !(upgrades && (0,node_restart_checks/* runsVersion */.hu)(host, (0,select_hosts/* targetVersionOf */.FO)(host))));
+    if (first === undefined || facts.hosts.some((host) => host.did('snapshot')))
+        return [];
+    const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
+    return server === undefined ? [] : [(0,host_plan/* step */.PM)(server, { action: 'snapshot' }, describeReason(first, request))];
+}
+
+;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/out-of-turn.js
+
+
+
+
+
+
+
+
+function planOutOfTurn(facts, request, host) {
+    const restart = { ...buildRestart(host, request), isRepair: true };
+    if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
+        const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
+        if (refused.length > 0)
+            return (0,host_plan/* stop */.ds)(refused);
+        const snapshot = planSnapshot(facts, request, [host]);
+        if (snapshot.length > 0)
+            return (0,host_plan/* runSteps */.rl)(snapshot);
+        const before = { ...(0,maintenance_progress/* nodeBeforeRestart */.Lb)(host), target: restart.action.version };
+        const preparation = host.did('record-node') ? [] : [{ action: 'record-node', before }];
+        return (0,node_restart/* beginRestart */.D5)(facts, { ...restart, preparation });
+    }
+    const before = host.node?.beforeRestart ?? {};
+    const hasBegun = host.wasStarted || before.target !== undefined;
+    if (!hasBegun || host.isTakenOut || host.did('await-workloads'))
+        return (0,host_plan/* stop */.ds)([]);
+    return (0,node_restart/* verifyRestart */.Nb)(facts, restart, before) ?? (0,host_plan/* batch */.vA)(host.name, restart.why, ...(0,node_restart_finish/* finishRestart */.B)(facts, host));
+}
+
 ;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/restart-and-upgrade.js
+
+
+
+
 
 
 
@@ -33461,6 +33808,9 @@ function planMaintenance(facts, contacted, request) {
         return (0,host_plan/* stop */.ds)(blockers);
     if (request.abandons)
         return (0,host_plan/* stop */.ds)([]);
+    const named = facts.host(request.host ?? '');
+    if (named?.entry.isOutOfTurn)
+        return planOutOfTurn(facts, request, named);
     const hasBegun = facts.state.observed.done.length > 0;
     const needsOperator = request.followsApply && !hasBegun ? (0,after_apply/* checkUnattended */.Je)(facts) : [];
     if (needsOperator.length > 0)
@@ -33474,16 +33824,9 @@ function planMaintenance(facts, contacted, request) {
 function anyServerName({ members }) {
     return members.apiServers[0]?.name ?? '';
 }
-function describeReason(host, { mode }) {
-    if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
-        return 'A restart was requested.';
-    const target = (0,select_hosts/* targetVersionOf */.FO)(host);
-    const running = host.node?.version;
-    const isOther = running && !(0,node_restart_checks/* runsVersion */.hu)(host, target);
-    return `The inventory declares k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
-}
-function planBeginning(facts, contacted, request) {
-    const otherHosts = contacted.filter(({ name }) => name !== request.host);
+function planBeginning(facts, contacted, request, failed) {
+    const cordoned = failed?.isInService && failed.isCordonedByUs ? failed : undefined;
+    const otherHosts = contacted.filter((host) => host.name !== request.host && host !== cordoned);
     const unconverged = checkConverged(facts, otherHosts);
     if (unconverged.length > 0)
         return (0,host_plan/* stop */.ds)(unconverged);
@@ -33495,25 +33838,29 @@ function planBeginning(facts, contacted, request) {
     const refused = checkQueue(facts, request, available);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
-    const why = describeReason(first, request);
-    const writeRecord = { action: 'record-maintenance', record: buildRecord(facts, request, queue) };
-    const snapshotServer = first.isMember ? [first, ...facts.hosts].find((host) => host.isHealthyVoter) : undefined;
-    if (snapshotServer === undefined)
-        return (0,host_plan/* batch */.vA)(first.name, why, writeRecord);
-    return (0,host_plan/* batch */.vA)(snapshotServer.name, why, { action: 'snapshot' }, writeRecord);
+    const uncordon = cordoned ? [(0,host_plan/* step */.PM)(cordoned, { action: 'uncordon' }, 'The node runs pods until its next turn.')] : [];
+    return (0,host_plan/* runSteps */.rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
+}
+function writeRecord(facts, request, first, record) {
+    const snapshot = planSnapshot(facts, request, (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record));
+    const host = snapshot[0]?.host ?? first.name;
+    return [...snapshot, { action: 'record-maintenance', record, host, why: describeReason(first, request) }];
 }
 function buildRecord(facts, request, queue) {
     return {
         ...(0,select_hosts/* buildInvocation */.J8)(facts, request),
         ...(request.allowsUnchanged && { allowsUnchanged: true }),
         clusters: request.clusters,
-        snapshot: null,
+        snapshot: (0,go_back/* findSnapshotToKeep */.KN)(facts, queue),
         finished: [],
         pending: queue.map(({ name }) => name),
         active: null,
     };
 }
 function planNewTarget(facts, contacted, request, earlier) {
+    const waiting = awaitDeadline(facts, earlier);
+    if (waiting !== null)
+        return waiting;
     const failed = (0,progress/* findFailedNode */.zu)(facts);
     const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request);
     if (failed === undefined || failed.desiredRole === 'nobody') {
@@ -33525,28 +33872,40 @@ function planNewTarget(facts, contacted, request, earlier) {
             record,
         });
     }
+    const unseen = (0,host_blockers/* accessBlocker */.fo)(facts, failed);
+    if (unseen !== null)
+        return (0,host_plan/* stop */.ds)([unseen]);
+    if (failed.isInService && (0,progress/* runsOlderVersion */.BE)(failed))
+        return planBeginning(facts, contacted, request, failed);
     const queue = [failed, ...outdated.filter((host) => host !== failed)];
     const refused = checkPathOfFailedNode(facts, failed);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
     const needsRestart = !failed.isInService || (0,select_hosts/* needsUpgrade */.CN)(failed, request);
     const active = { ...(earlier.active ?? (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, failed)), failed: needsRestart, isLate: false };
-    const record = { ...buildRecord(facts, request, queue), snapshot: earlier.snapshot, active };
-    return (0,host_plan/* batch */.vA)(failed.name, describeReason(failed, request), { action: 'record-maintenance', record });
+    return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, failed, { ...buildRecord(facts, request, queue), active }));
+}
+function awaitDeadline(facts, { active }) {
+    const deadline = (0,maintenance_progress/* openDeadline */.LH)(facts);
+    if (deadline === null)
+        return null;
+    const host = facts.host(active?.host ?? '')?.name ?? anyServerName(facts);
+    return (0,host_plan/* batch */.vA)(host, 'Work on a host can outlive the run that began it.', { action: 'await-deadline', deadline });
 }
 function planContinuation(facts, request, record) {
     if (!(0,select_hosts/* continuesRecord */.eq)(facts, request, record))
         return (0,host_plan/* stop */.ds)([(0,maintenance_unfinished/* describeUnfinished */.ds)(facts, record, request)]);
+    const extension = planExtension(facts, request, record);
+    if (extension !== null)
+        return extension;
     const unfinished = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
     const queue = unfinished.filter((each) => !(0,select_hosts/* isLeftForLater */.z4)(facts, each));
     const [host] = queue;
     if (host === undefined)
         return planEnd(facts, record, unfinished);
-    const deadline = (0,maintenance_progress/* openDeadline */.LH)(facts);
-    if (deadline !== null) {
-        const why = 'Work on a host can outlive the run that began it.';
-        return (0,host_plan/* batch */.vA)(host.name, why, { action: 'await-deadline', deadline });
-    }
+    const waiting = awaitDeadline(facts, record);
+    if (waiting !== null)
+        return waiting;
     const { active } = record;
     if (active?.host === host.name) {
         const inProgress = { ...record, active };
@@ -33557,23 +33916,29 @@ function planContinuation(facts, request, record) {
         return finishHost(facts, request, host, record);
     }
     const refused = recheckQueue(facts, request, host, queue);
-    return refused.length > 0 ? (0,host_plan/* stop */.ds)(refused) : (0,node_restart/* beginRestart */.D5)(facts, buildRestart(host, request));
+    if (refused.length > 0)
+        return (0,host_plan/* stop */.ds)(refused);
+    if (record.snapshot === null && record.target !== null && planSnapshot(facts, request, [host]).length > 0)
+        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
+    return (0,node_restart/* beginRestart */.D5)(facts, buildRestart(host, request));
+}
+function planExtension(facts, request, record) {
+    if (record.target === null || facts.state.observed.done.length > 0)
+        return null;
+    const missing = (0,lists/* namesOf */.eZ)((0,select_hosts/* selectHosts */.sd)(facts, request).filter(progress/* runsOlderVersion */.BE)).filter((name) => !record.pending.includes(name));
+    if (missing[0] === undefined)
+        return null;
+    const finished = record.finished.filter((name) => !missing.includes(name));
+    const extended = { ...record, finished, pending: [...record.pending, ...missing] };
+    return (0,host_plan/* batch */.vA)(missing[0], 'The node lacks the declared k3s version.', {
+        action: 'record-maintenance',
+        record: extended,
+    });
 }
 function recheckQueue(facts, request, next, queue) {
     const isEarlyInRun = facts.hosts.filter((each) => each.wasStarted).length <= 1;
     const refused = isEarlyInRun ? checkQueue(facts, request, queue) : checkOwnMachine(request, next);
     return next.isInService ? refused : refused.filter(({ hosts }) => hosts.includes(next.name));
-}
-function buildRestart(host, request) {
-    const { mode, usesCommand, timeoutSeconds } = request;
-    const { role } = host.host;
-    const version = command_properties/* COMMANDS */.Lo[mode].upgrades ? (0,select_hosts/* targetVersionOf */.FO)(host) : null;
-    const service = version === null ? { role } : { role, version };
-    const action = usesCommand
-        ? { action: 'run-command', ...service, timeoutSeconds }
-        : { action: 'restart-service', ...service };
-    const isRepair = version !== null && !usesCommand && host.keepsExiting;
-    return { host, why: describeReason(host, request), action, isRepair };
 }
 function needsRepeat(host, request, record) {
     if (host.wasStarted)
@@ -34824,8 +35189,8 @@ var adoption = __webpack_require__(62801);
 var state_facts = __webpack_require__(51077);
 // EXTERNAL MODULE: ./lib/plan/host-plan.js
 var host_plan = __webpack_require__(66305);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 8 modules
-var next_steps = __webpack_require__(55719);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
+var next_steps = __webpack_require__(26118);
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
@@ -35119,7 +35484,7 @@ function refuse(preflight, result) {
     const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
     const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
     const isIgnorable = check/* IGNORABLE_CHECKS */.OO.includes(code);
-    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,option_names/* optionValue */.TN)('ignore-preflight', code)}.` : '';
+    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${(0,option_names/* formatIgnoreOption */.bz)(code)}.` : '';
     const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
     return {
         code: 'preflight',
@@ -35132,7 +35497,7 @@ function refuseUnread(preflight, results) {
     if (why === undefined)
         return [];
     const codes = [...new Set(results.map(({ code }) => code))];
-    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,option_names/* optionValue */.TN)('ignore-preflight', codes.join())}.`;
+    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${(0,option_names/* formatIgnoreOption */.bz)(...codes)}.`;
     const advice = (0,operations_advice/* withCause */.wD)((0,unknown_state/* describeSlowApi */.lZ)(why), {
         text,
         remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),
@@ -35388,15 +35753,16 @@ function afterRestart(facts, host, step) {
         trustedCa: undefined,
     };
     let change = members.nodes === null ? {} : { nodes: (0,known/* known */.eO)(members.nodes) };
-    const maintenance = state.intent.maintenance && (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    if (!maintenance) {
+    if (state.intent.maintenance === undefined) {
         const stopsApi = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;
         return stopsApi ? { onHost, servers: (0,api/* withoutServer */.AX)(facts, host, (0,api/* changeApiResponses */.PD)(facts, change)) } : { onHost };
     }
     if (step.version !== undefined)
         change = { nodes: (0,api/* nodesWith */.eT)(facts, host, { version: step.version }) };
-    const record = (0,api/* recordWith */.S4)(facts, { ...maintenance, active: (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) });
-    const servers = (0,api/* changeApiResponses */.PD)(facts, { ...change, record });
+    const record = (0,maintenance_progress/* ownMaintenance */.wI)(facts);
+    if (record !== null)
+        change = { ...change, record: (0,api/* recordWith */.S4)(facts, { ...record, active: (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) }) };
+    const servers = (0,api/* changeApiResponses */.PD)(facts, change);
     return { onHost, servers: step.role === 'server' ? (0,api/* withoutServer */.AX)(facts, host, servers) : servers };
 }
 function afterAwaitReady(facts, host, role) {
@@ -36992,19 +37358,21 @@ function planStart(facts, survivor) {
 /* harmony import */ var _diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25535);
 /* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74189);
 /* harmony import */ var _diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66194);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96278);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(11747);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(41165);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88313);
-/* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99180);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(69549);
-/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(2776);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(58114);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(13570);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(88313);
+/* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(99180);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(69549);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17457);
+/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(2776);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(58114);
+/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(13570);
+
 
 
 
@@ -37024,31 +37392,32 @@ function planStart(facts, survivor) {
 const checkSurvivorAccess = (facts, survivor) => {
     const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
     const hint = survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_8__/* .checkAccess */ .x)(facts, survivor), hint));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_9__/* .checkAccess */ .x)(facts, survivor), hint));
 };
 const checkUsableServer = (facts, survivor, { snapshot }) => {
     const { name, current } = survivor;
-    const unusable = (cause, fix = 'Choose another server.') => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
-    const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
+    const unusable = (cause, fix = 'Choose another server.') => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
+    const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
     if (survivor.isUp('agent') && survivor.isUp('server') && survivor.hasEtcdDatastore) {
         const text = `${name} runs an agent next to its server. Stop the agent, then run this again:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
     }
     if (survivor.service('server')?.state === 'absent' || survivor.isUp('agent')) {
         return unusable(`${name} is not set up as a server.`);
     }
-    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_12__/* .valueOr */ .dd)(current.tombstone, false)) {
+    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_13__/* .valueOr */ .dd)(current.tombstone, false)) {
         return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
     }
     if (survivor.isOnSqlite) {
-        return unusable(`${name} uses SQLite, which has no quorum.`, 'Restore server/db from a backup, and start k3s.');
+        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
+        return unusable(`${name} uses SQLite, which has no quorum.`, fix);
     }
     if (snapshot === null) {
         if (!survivor.hasEtcdDatastore)
             return unusable(`${name} has no etcd datastore.`, orSnapshot);
         const hasNewerData = (host) => host !== survivor && host.hasEtcdDatastore && !host.isSuperseded;
         if (survivor.isSuperseded && facts.hosts.some(hasNewerData)) {
-            return unusable((0,_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
+            return unusable((0,_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
         }
     }
     if (current?.hostsHeadscale) {
@@ -37059,7 +37428,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
 const CHECK_ADDRESS = 'Check its address in the inventory, or choose another server.';
 const checkSameCluster = (facts, survivor, request) => {
     const own = survivor.current?.clusterId;
-    const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_6__/* .mayBeServer */ .GC)(host));
+    const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .mayBeServer */ .GC)(host));
     const identities = otherServers.flatMap((host) => host.current?.clusterId ?? []);
     if (differsFromAll(own, identities)) {
         const text = `${survivor.name} belongs to another cluster: the other servers have recorded a different identity. ${CHECK_ADDRESS}`;
@@ -37071,30 +37440,30 @@ const checkSameCluster = (facts, survivor, request) => {
 const checkSameCa = (facts, survivor, request) => {
     const { name } = survivor;
     const { authorities } = request.evidence;
-    const others = facts.hosts.filter((host) => host !== survivor && authorities.has(host.name) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_6__/* .isForeign */ .jq)(facts, host));
+    const others = facts.hosts.filter((host) => host !== survivor && authorities.has(host.name) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isForeign */ .jq)(facts, host));
     const trustedByOthers = others.flatMap((host) => authorities.get(host.name) ?? []);
     if (!differsFromAll(authorities.get(name), trustedByOthers))
         return [];
-    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .listOf */ .c3)(others)}) trust a different CA.`;
+    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .listOf */ .c3)(others)}) trust a different CA.`;
     const agents = others.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0)
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
     const text = `${cause} ${CHECK_ADDRESS} If these agents joined a second cluster instead, stop them and recover. The recovery starts them again:`;
-    const sameCommand = { ...(0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
-    const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
-    return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .inlineCommands */ .i5)(advice) }];
+    const sameCommand = { ...(0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
+    const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
+    return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .inlineCommands */ .i5)(advice) }];
 };
 function differsFromAll(own, others) {
     return own != null && others.length > 0 && !others.includes(own);
 }
 function refuseForeignSurvivor(facts, survivor, text, mismatched) {
-    const advice = (0,_diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .addStaleIdentityAdvice */ .d)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .advise */ .TH)(text), mismatched);
-    return [{ code: 'unusable-survivor', hosts: [survivor.name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .inlineCommands */ .i5)(advice) }];
+    const advice = (0,_diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .addStaleIdentityAdvice */ .d)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .advise */ .TH)(text), mismatched);
+    return [{ code: 'unusable-survivor', hosts: [survivor.name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .inlineCommands */ .i5)(advice) }];
 }
 const checkSource = (facts, survivor, { snapshot, evidence }) => {
     const { name, current } = survivor;
-    const refuse = (code, message) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)(code, [survivor], message);
-    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_10__/* .NOT_INSPECTED */ .AH;
+    const refuse = (code, message) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)(code, [survivor], message);
+    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .NOT_INSPECTED */ .AH;
     if (inspection.kind === 'unknown') {
         const message = `The datastore on ${name} could not be checked: ${inspection.why}. Fix that, then run this again.`;
         return refuse('unknown-state', message);
@@ -37104,10 +37473,10 @@ const checkSource = (facts, survivor, { snapshot, evidence }) => {
     if (damage !== null || inspection.value.isForeign) {
         const problem = damage ?? 'belongs to another cluster';
         if (snapshot !== null) {
-            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_14__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
+            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_15__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
             return refuse('unusable-snapshot', message);
         }
-        const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
+        const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
         if (damage !== null)
             return refuse('unusable-survivor', message);
         return refuseForeignSurvivor(facts, survivor, message, survivor);
@@ -37134,29 +37503,29 @@ function describeDamage(inspection, snapshot) {
 const checkSameDatastore = (facts, survivor, request) => {
     if (request.snapshot !== null)
         return [];
-    if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
+    if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_8__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
         const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_blockers_js__WEBPACK_IMPORTED_MODULE_9__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .STATUS */ .XQ);
     }
-    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_10__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
+    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
         return [];
     const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
 };
 const checkSameMachine = (facts, survivor) => {
     const { marker } = survivor.recovery;
-    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_10__/* .findMovedSurvivor */ .zG)(facts, marker);
+    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .findMovedSurvivor */ .zG)(facts, marker);
     if (moved === undefined)
         return [];
     const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_11__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
 };
 function findOtherSurvivor(facts, request) {
-    const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_15__/* .isCrashingInRecovery */ .um)(host, request.evidence));
-    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_10__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
+    const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_16__/* .isCrashingInRecovery */ .um)(host, request.evidence));
+    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
     const checks = [checkUsableServer, checkSameCluster, checkSource];
     const isUsable = (host) => checks.every((check) => check(facts, host, { ...request, snapshot: null }).length === 0);
-    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_10__/* .listIntactVoters */ .PB)(facts, request)
+    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .listIntactVoters */ .PB)(facts, request)
         .toSorted((a, b) => crashRank(a) - crashRank(b) || lastWrite(b) - lastWrite(a))
         .find((host) => host.name !== facts.state.intent.host && host.desiredRole === 'server' && isUsable(host));
 }
@@ -37172,11 +37541,11 @@ function findOtherSurvivor(facts, request) {
 /* harmony export */   VY: () => (/* binding */ asUpgradeAfterApply),
 /* harmony export */   nc: () => (/* binding */ isUpgradeDue)
 /* harmony export */ });
-/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(26884);
 /* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27611);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3681);
 /* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93041);
 /* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2862);
 
@@ -37188,11 +37557,11 @@ function findOtherSurvivor(facts, request) {
 
 const UPGRADE = { kind: 'maintenance', mode: 'upgrade' };
 function isUpgradeDue(facts) {
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .upgradesOnApply */ .$c)(facts) || facts.state.desired.cluster.isEnabled !== true)
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .upgradesOnApply */ .$c)(facts) || facts.state.desired.cluster.isEnabled !== true)
         return false;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnfinishedUpgrade */ .k2)(facts))
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUnfinishedUpgrade */ .k2)(facts))
         return true;
-    return facts.hosts.some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .isLeftForLater */ .z4)(facts, host));
+    return facts.hosts.some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .isLeftForLater */ .z4)(facts, host));
 }
 function asUpgradeAfterApply(intent, clusters) {
     const maintenance = {
@@ -37210,19 +37579,20 @@ function asUpgradeAfterApply(intent, clusters) {
 }
 function checkUnattended(facts) {
     const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts);
-    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listHaltedHosts */ .UU)(facts);
+    const halted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .listHaltedHosts */ .UU)(facts);
     if (record !== null) {
-        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
+        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findFailedNode */ .zu)(facts);
         const isStillFailed = failed !== undefined && (!failed.isInService || !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .retargetsRecord */ .X4)(facts, record, record));
-        const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .runsNewerVersion */ .iM);
+        const affected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .retargetsRecord */ .X4)(facts, record, record) ? facts.hosts : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .listUnfinishedHosts */ .zK)(facts, record);
+        const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || affected.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM);
         return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinished */ .ds)(facts, record)] : [];
     }
-    const [first] = halted;
+    const [first, ...others] = halted;
     if (first === undefined)
         return [];
-    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
-    const message = `${cause} Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(first.host, first.node?.version ?? '')} again or a later release. To try it again instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(UPGRADE)}.`;
-    return [{ code: 'maintenance-pending', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(halted), remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyOf */ .SM)(UPGRADE) }];
+    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
+    const message = `${cause} ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(UPGRADE)}.`;
+    return [{ code: 'maintenance-pending', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(halted), remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(UPGRADE) }];
 }
 
 
@@ -37232,19 +37602,35 @@ function checkUnattended(facts) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $i: () => (/* binding */ GO_BACK),
 /* harmony export */   EI: () => (/* binding */ adviseGoingBack),
-/* harmony export */   Vo: () => (/* binding */ abandonedReleaseNotes),
-/* harmony export */   hQ: () => (/* binding */ manualWayBackNote),
-/* harmony export */   pg: () => (/* binding */ findPreviousVersion)
+/* harmony export */   In: () => (/* binding */ describeWayBack),
+/* harmony export */   KN: () => (/* binding */ findSnapshotToKeep),
+/* harmony export */   KX: () => (/* binding */ adviseOnHalted),
+/* harmony export */   T4: () => (/* binding */ findServerPastReturn),
+/* harmony export */   X3: () => (/* binding */ adviseKeepingRelease),
+/* harmony export */   ed: () => (/* binding */ strandedReleaseNotes),
+/* harmony export */   eh: () => (/* binding */ declareAgainFor),
+/* harmony export */   hQ: () => (/* binding */ manualWayBackNote)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
-/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(93041);
+/* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87199);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68384);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85315);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
+
+
+
+
+
+
 
 
 
@@ -37254,41 +37640,115 @@ function checkUnattended(facts) {
 
 const GO_BACK = 'docs/upgrade-k3s.md#go-back';
 function findPreviousVersion(facts, record) {
-    const waiting = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnfinishedHosts */ .zK)(facts, record).find((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .isLeftForLater */ .z4)(facts, host));
+    const waiting = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record).find((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host));
     const version = record.active?.version ?? waiting?.node?.version ?? '';
-    return record.target?.split(', ').some((target) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(version, target)) ? version : null;
+    return record.target?.split(', ').some((target) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, target)) ? version : null;
 }
-function adviseGoingBack({ hosts }, upgrade, previousOf, edit = '') {
-    const newer = hosts.filter((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
-    const hasUsedDatastore = (host) => host.desiredRole === 'server' && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(host.node?.version ?? '', previousOf(host), host.isMember);
-    if (newer.some(hasUsedDatastore))
-        return { text: `go back by snapshot: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BY_SNAPSHOT */ .XZ)}.`, remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE };
-    const downgrade = newer.length === 0 ? upgrade : { ...upgrade, ignorePreflight: ['upgrade-path'] };
-    return {
-        text: `${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(GO_BACK)}.`,
-        remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ),
-    };
+function findSnapshotToKeep(facts, queue) {
+    const { snapshot = null, active } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const versions = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()];
+    if (active?.member && active.version && !facts.host(active.host)?.isInService)
+        versions.push(active.version);
+    const isHalfWay = versions.some((each) => !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(each, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)(versions), true));
+    const changesServer = queue.some((host) => !isAgent(host) && !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)));
+    return isHalfWay || !changesServer ? snapshot : null;
 }
-function abandonedReleaseNotes(facts) {
-    return facts.hosts
-        .filter((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .neverStartedRelease */ .Zv)(facts, host))
-        .map((host) => {
-        const previous = host.node?.version ?? '';
-        const edit = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(host) ? `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again, and ` : '';
-        const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ];
-        const message = `An abandoned upgrade has left ${facts.members.record?.haltedUpgrade} on ${host.name}, where it does not start. To go back, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...commands)}.`;
-        return {
-            code: 'maintenance-pending',
-            message,
-            hosts: [host.name],
-            remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(...commands),
-        };
+function isAgent(host) {
+    return !host.isMember && !host.isUp('server');
+}
+function declareAgainFor(hosts, version) {
+    const [{ host }] = hosts;
+    const variable = host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(host).versionVariable;
+    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+}
+function describeWayBack(facts, record, upgrade) {
+    const previous = findPreviousVersion(facts, record);
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
+    if (previous === null || failed === undefined || record.usesCommand)
+        return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
+    if (!isAgent(failed) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(failed) === null) {
+        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(failed.host, previous)} again, and `;
+        return adviseGoingBack(facts, upgrade, () => previous, edit).text;
+    }
+    const waiting = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record).filter((host) => host !== failed && isAgent(host));
+    const agents = [failed, ...waiting];
+    const edit = `${declareAgainFor(agents, previous)}, and `;
+    return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? previous : ''), edit).text;
+}
+function findServerPastReturn(facts, previousOf) {
+    return facts.hosts.find((host) => {
+        const [running, previous] = [host.node?.version ?? '', previousOf(host)];
+        return !isAgent(host) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, running) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(running, previous, host.isMember);
     });
 }
-function manualWayBackNote({ name, node }) {
-    const guide = (0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/upgrade-k3s.md#put-the-old-release-back-on-a-host');
-    const message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${guide}.`;
-    return { code: 'maintenance-pending', message, hosts: [name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE };
+function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
+    if (findServerPastReturn(facts, previousOf) !== undefined) {
+        const forward = `declare a later release that fixes the fault, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
+        const restore = describeRestore(facts);
+        const text = restore === null
+            ? `${forward} The servers cannot go back, because no backup is on record.`
+            : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
+        return { text, remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
+    }
+    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
+    const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
+    return {
+        text: `${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`,
+        remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ),
+    };
+}
+function describeRestore(facts) {
+    if (!(0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts)?.snapshot)
+        return null;
+    const { name, guide } = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
+    return `go back by ${name}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
+}
+function adviseKeepingRelease(facts, server, upgrade) {
+    const running = server.node?.version ?? '';
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findFailedNode */ .zu)(facts);
+    const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
+    const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running));
+    const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
+    if (failed !== undefined && isAgent(failed) && haveServersFinished) {
+        const edit = `${declareAgainFor([server, ...servers], running)}, and `;
+        const declaredOf = (host) => (isAgent(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '') : '');
+        return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
+    }
+    const restore = describeRestore(facts);
+    const keep = `To lose no data, declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again or a later release, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
+    return `${cause} ${keep}${restore === null ? '' : ` Otherwise, ${restore}`}`;
+}
+function adviseOnHalted(facts, halted) {
+    const previous = halted[0].node?.version ?? '';
+    if (halted.every(isAgent))
+        return `Declare a later release, or ${declareAgainFor(halted, previous)}.`;
+    if (findServerPastReturn(facts, () => previous) !== undefined)
+        return 'Declare a later release.';
+    return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(halted[0].host, previous)} again or a later release.`;
+}
+function strandedReleaseNotes(facts) {
+    return facts.hosts.flatMap((host) => {
+        const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findUnstartedRelease */ .VR)(facts, host);
+        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+            return [];
+        const previous = host.node?.version ?? '';
+        const declare = isAgent(host) || findServerPastReturn(facts, () => previous)
+            ? declareAgainFor([host], previous)
+            : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again`;
+        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) ? '' : `${declare}, and `;
+        const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
+        const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To go back, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+        return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
+    });
+}
+function manualWayBackNote(host, hasBackup) {
+    const { name, node, isMember } = host;
+    let message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .PUT_BACK_GUIDE */ .pz)}.`;
+    if (hasBackup && !isAgent(host) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '', node?.version ?? '', isMember)) {
+        const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[isMember ? 'etcd' : 'sqlite'];
+        message += ` If that release no longer starts, restore the ${backup.name}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(backup.guide)}.`;
+    }
+    return { code: 'maintenance-pending', message, hosts: [name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
 }
 
 
@@ -37367,7 +37827,7 @@ function selectHosts(facts, request) {
     const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
     return listCoveredHosts(leaderLast, request.host)
         .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host))
-        .filter((host) => needsMaintenance(host, request));
+        .filter((host) => needsMaintenance(host, request) && !(request.followsApply && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host)));
 }
 function isLeftOutUnlessNamed(facts, host) {
     if (host.current === null)
@@ -37430,21 +37890,17 @@ function retargetsRecord(facts, request, record) {
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65098);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35855);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(69549);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(3681);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93041);
-
-
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54248);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39556);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69549);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3681);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93041);
 
 
 
@@ -37463,8 +37919,8 @@ function resume({ mode, host }) {
 }
 function ownOptions({ allowsUnchanged }) {
     if (!allowsUnchanged)
-        return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionToChange */ .fN)('command')}`;
-    return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')} and ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionToChange */ .fN)('allow-unchanged')}`;
+        return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('command')}`;
+    return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')} and ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
     return { ...resume(record), abandon: true };
@@ -37472,15 +37928,16 @@ function abandon(record) {
 function describeUnfinished(facts, record, request) {
     const { target, pending, active, snapshot } = record;
     const work = target === null ? 'A restart' : `An upgrade to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
         sentences.push(`${activeHost.name} is cordoned.`);
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
+    const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
     if (snapshot !== null)
-        sentences.push(`The etcd snapshot from before it began is ${snapshot}.`);
+        sentences.push(`The ${backup} from before it began is ${snapshot}.`);
     const { text, remedy } = adviseOnRecord(facts, record, request);
     return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
@@ -37488,11 +37945,11 @@ function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
     if (newTarget !== null)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined)
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = request === undefined ? [] : [describeDifference(record, request)];
-    const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     const condition = stoppedAt?.keepsExiting
         ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
         : 'If its run has ended';
@@ -37500,49 +37957,48 @@ function adviseOnRecord(facts, record, request) {
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
-        options = ` without ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')}`;
-    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(resume(record))}${options}`;
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
-        sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`);
+        options = ` without ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}`;
+    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}`;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+        sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${describeWayBack(facts, record)}`);
-    const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+    const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
     return { text: sentences.join(' '), remedy };
 }
-function describeWayBack(facts, record) {
-    const previous = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_9__/* .findPreviousVersion */ .pg)(facts, record);
-    const { host } = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts) ?? facts.hosts[0] ?? {};
-    if (previous === null || host === undefined || record.usesCommand)
-        return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_go_back_js__WEBPACK_IMPORTED_MODULE_9__/* .GO_BACK */ .$i)}.`;
-    return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseGoingBack */ .EI)(facts, resume(record), () => previous, `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .spellForInventory */ .kL)(host, previous)} again, and `).text;
-}
 function adviseOnNewTarget(facts, record, declared) {
-    if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .retargetsRecord */ .X4)(facts, record, record)) {
+    if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record)) {
         const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-        if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+        if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
             return {
-                text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`,
-                remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(abandon(record)),
+                text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`,
+                remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(abandon(record)),
             };
-        const text = `${cause} To go back, ${describeWayBack(facts, record)}`;
-        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
+        const text = `${cause} To go back, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
     }
     return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts);
+    const declaredOf = (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host) ?? '';
+    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerPastReturn */ .T4)(facts, declaredOf);
+    if (server !== undefined) {
+        const text = `The inventory now declares ${declaredOf(server)}, but ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
+    }
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const edit = failed && role && role !== failed.desiredRole
-        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_11__/* .withArticle */ .vJ)(role)} in the inventory, and `
+        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .withArticle */ .vJ)(role)} in the inventory, and `
         : '';
-    const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseGoingBack */ .EI)(facts, resume(record), (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host) ?? '', edit);
-    return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
+    const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
+    return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
 }
 function findNewTarget(facts, record) {
     const { intent } = facts.state;
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .isDriftCheck */ .Ub)(intent) && facts.members.record?.commit !== intent.head)
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && facts.members.record?.commit !== intent.head)
         return null;
-    const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .buildInvocation */ .J8)(facts, record);
+    const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .buildInvocation */ .J8)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -37552,20 +38008,20 @@ function describeDifference(record, request) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
-    return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
+    return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
-    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .uncordon */ .Jz)(name));
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
+    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
     if (uncordons.length > 0) {
-        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...uncordons)}.`);
+        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...uncordons)}.`);
     }
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return {
@@ -37577,43 +38033,43 @@ function describeDeferred(record, hosts) {
     };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_13__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_6__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    return record === null ? (0,_go_back_js__WEBPACK_IMPORTED_MODULE_9__/* .abandonedReleaseNotes */ .Vo)(facts) : [describeUnfinished(facts, record)];
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    return [...(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .strandedReleaseNotes */ .ed)(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .findFailedNode */ .zu)(facts) !== host)
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     if (findNewTarget(facts, record) !== null)
         return { ...describeUnfinished(facts, record), hosts: [host.name] };
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .neverStartedRelease */ .Zv)(facts, host))
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
-    const override = `If its log shows a damaged datastore, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
+    const override = `If its log shows a damaged datastore, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .openDeadline */ .LH)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
-    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)({ kind: 'wait' }), fallback: [abandon(record)] };
+    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`;
+    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)({ kind: 'wait' }), fallback: [abandon(record)] };
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -37639,21 +38095,23 @@ function checkCommandDeadline(facts) {
 /* harmony export */ });
 /* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(988);
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31747);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
-/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35454);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26884);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3401);
-/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(88545);
-/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(36084);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80314);
-/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59089);
-/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68839);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(60217);
+/* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(89441);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96278);
+/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35454);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26884);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3401);
+/* harmony import */ var _state_memoize_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(88545);
+/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(39556);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(36084);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(27611);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80314);
+/* harmony import */ var _rules_drain_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(59089);
+/* harmony import */ var _rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68839);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(60217);
 
 
 
@@ -37671,15 +38129,17 @@ function checkCommandDeadline(facts) {
 
 
 
-function refuse(code, { name }, message, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .MANUAL */ .vE) {
+
+
+function refuse(code, { name }, message, remedy = _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .MANUAL */ .vE) {
     return [{ code, message, hosts: [name], remedy }];
 }
-const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
+const listHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => facts.hosts.filter((host) => {
     if (host.isCordonedByUs)
         return true;
-    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_7__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
+    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) !== null && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_8__/* .findAbsence */ .vl)(facts, host)?.reason !== 'taken-out';
 }));
-const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_13__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
+const checkHostsOutOfService = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_14__/* .memoize */ .B)((facts) => checkHealth(facts, listHostsOutOfService(facts)));
 function checkBeforeRestart(facts, host) {
     const outOfService = listHostsOutOfService(facts);
     const others = outOfService.filter((other) => other !== host);
@@ -37689,14 +38149,14 @@ function checkBeforeRestart(facts, host) {
     return refusals.length > 0 ? refusals : checkQuorumKept(facts, host);
 }
 function checkQuorumKept(facts, host) {
-    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_11__/* .checkVoterRestart */ .S1)(facts, host) : null;
+    const refusal = host.isHealthyVoter ? (0,_rules_etcd_membership_js__WEBPACK_IMPORTED_MODULE_12__/* .checkVoterRestart */ .S1)(facts, host) : null;
     return refusal === null ? [] : [refusal];
 }
 function checkHealth(facts, hosts = facts.hosts) {
     const refused = (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkEndState */ .$j)(facts, hosts);
     if (refused.length > 0)
         return refused;
-    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
+    const finished = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts)?.finished ?? [];
     return hosts.flatMap((host) => {
         const unmet = finished.includes(host.name) && host.current !== null ? (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .findUnmetEndState */ .JJ)(facts, host) : null;
         return unmet === null ? [] : (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseUnmet */ .eq)(facts, host, unmet);
@@ -37704,10 +38164,14 @@ function checkHealth(facts, hosts = facts.hosts) {
 }
 function checkRestartable(facts, host) {
     const { name } = host;
-    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_12__/* .disruptionBlocker */ .C9)(facts, host);
+    const blocker = (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .hostBlocker */ .vy)(facts, host) ?? (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_13__/* .disruptionBlocker */ .C9)(facts, host);
     if (blocker?.code === 'old-k3s') {
-        const message = `${name} runs k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)((0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .toolOf */ .wS)(host.host).guide)}.`;
-        return [(0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .withNewMessage */ .Ev)(blocker, message)];
+        const runs = facts.state.observed.isLive ? 'runs' : 'was declared with';
+        const setting = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .upgradesOnApply */ .$c)(facts)
+            ? ` Set ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_3__/* .UPGRADE */ .XU}: false until a supported release runs and is declared.`
+            : '';
+        const message = `${name} ${runs} k3s ${host.node?.version}, but fleet-role requires ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade it without fleet-role, one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)((0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .toolOf */ .wS)(host.host).guide)}.${setting}`;
+        return [(0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .withNewMessage */ .Ev)(blocker, message)];
     }
     if (blocker !== null)
         return [blocker];
@@ -37717,7 +38181,8 @@ function checkRestartable(facts, host) {
 function checkRole(facts, host) {
     if (!host.isProvisioned)
         return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
-    const roleByDatastore = host.isMember || host.isOnSqlite ? 'server' : 'agent';
+    const failsToJoin = host.entry.isOutOfTurn && host.keepsExiting && host.isUp('server') && host.current?.clusterId;
+    const roleByDatastore = host.isMember || host.isOnSqlite || failsToJoin ? 'server' : 'agent';
     const observedRoles = [host.runningRole, host.current?.roleFile, roleByDatastore];
     const hasOtherRole = observedRoles.some((role) => role != null && role !== host.desiredRole);
     return hasOtherRole ? [refuseUntilApplied([host.name])] : [];
@@ -37725,24 +38190,24 @@ function checkRole(facts, host) {
 function checkOtherServersUncordoned(facts, host) {
     if (host.desiredRole !== 'server')
         return [];
-    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_10__/* .requireNoServerOut */ .A)(facts, host);
+    const takenOut = (0,_rules_drain_js__WEBPACK_IMPORTED_MODULE_11__/* .requireNoServerOut */ .A)(facts, host);
     if (takenOut !== null)
         return [takenOut];
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .ignoresCheck */ .YH)(facts.state.intent, 'cordoned-server'))
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(facts.state.intent, 'cordoned-server'))
         return [];
     const other = facts.hosts.find((each) => each !== host && each.isMember && each.node?.unschedulable && !each.isCordonedByUs);
     if (other === undefined)
         return [];
-    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
+    const message = `The server ${other.name} is cordoned, so another tool may be about to restart it. Let that finish, then run this again. If you keep it cordoned on purpose, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('cordoned-server')}: the cordon stays.`;
     return refuse('cordoned-server', host, message);
 }
 function checkNoCordonLeft(hosts) {
     const cordoned = hosts.filter((host) => host.isCordonedByUs && host.isInService);
-    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_16__/* .namesOf */ .eZ)(cordoned))];
+    return cordoned.length === 0 ? [] : [refuseUntilApplied((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_18__/* .namesOf */ .eZ)(cordoned))];
 }
 function refuseUntilApplied(hosts) {
-    const cause = `An apply has work to do on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_8__/* .listObjects */ .L)(hosts)}.`;
-    return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .APPLY */ .pJ), hosts });
+    const cause = `An apply has work to do on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_9__/* .listObjects */ .L)(hosts)}.`;
+    return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .findingToNotice */ .jO)('pending-change', { ...(0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_0__/* .finding */ .gk)(cause, 'Before you repeat this command, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .APPLY */ .pJ), hosts });
 }
 function checkAfterRestart(facts, host, before, target) {
     const unhealthy = (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host]);
@@ -37750,11 +38215,11 @@ function checkAfterRestart(facts, host, before, target) {
         return unhealthy.map((each) => ({ ...each, retryable: true }));
     if (target !== undefined && !runsVersion(host, target))
         return refuseVersion(host, target);
-    return checkSameNode(facts, host, before, target !== undefined);
+    return checkSameNode(facts, host, before, (target ?? before.target) !== undefined);
 }
 function runsVersion({ node }, target) {
-    const running = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .parseK3sVersion */ .$t)(node?.version ?? '');
-    return target !== null && running !== null && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .versionsDiffer */ .Oi)(target, running.text);
+    const running = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .parseK3sVersion */ .$t)(node?.version ?? '');
+    return target !== null && running !== null && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(target, running.text);
 }
 function refuseVersion(host, target) {
     const message = `${host.name} runs k3s ${host.node?.version ?? 'of an unknown version'} instead of ${target}. Make sure that the command or the image provides that release, then run this again.`;
@@ -37762,14 +38227,14 @@ function refuseVersion(host, target) {
 }
 function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
     const { name, node } = host;
-    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .ignoresCheck */ .YH)(intent, 'version-skew');
-    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_15__/* .versionsDiffer */ .Oi)(before.version ?? '', node?.version ?? '')) {
-        const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
+    const keepsVersion = !isUpgrade && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'version-skew');
+    if (keepsVersion && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(before.version ?? '', node?.version ?? '')) {
+        const message = `k3s on ${name} has changed from ${before.version} to ${node?.version}. To change versions, use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade')}, which checks the path and the order. To accept this version and continue, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('version-skew')}.`;
         return refuse('not-verified', host, message);
     }
-    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .ignoresCheck */ .YH)(intent, 'node-address'))
+    if (before.address === undefined || before.address === node?.address || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_17__/* .ignoresCheck */ .Y)(intent, 'node-address'))
         return [];
-    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .formatIgnoreOption */ .bz)('node-address')}.`;
+    const message = `The Node of ${name} has come back with the address ${node?.address ?? 'missing'} instead of ${before.address}. Restore the address and restart k3s there, or accept the new one with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .formatIgnoreOption */ .bz)('node-address')}.`;
     return refuse('not-verified', host, message);
 }
 
@@ -37784,19 +38249,19 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   E: () => (/* binding */ awaitsWorkloads)
 /* harmony export */ });
 /* harmony import */ var _state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29483);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(36084);
-/* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(17916);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35855);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
+/* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17916);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
 
 
 
 
 function awaitsWorkloads({ state }, host) {
     const isRestartOpen = host.node?.hasBaseline === true || host.node?.beforeRestart !== undefined;
-    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isDriftCheck */ .Ub)(state.intent);
+    return isRestartOpen && host.isInService && !host.isTakenOut && !(0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(state.intent);
 }
 function finishRestart(facts, host) {
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isDriftCheck */ .Ub)(facts.state.intent))
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isDriftCheck */ .Ub)(facts.state.intent))
         return [{ action: 'uncordon' }];
     const wait = buildWorkloadWait(facts, host);
     return host.isCordonedByUs ? [{ action: 'uncordon', precedesWait: true }, wait] : [wait];
@@ -37804,20 +38269,20 @@ function finishRestart(facts, host) {
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
     let wait = { action: 'await-workloads', ifUnready: decideIfUnready(state, host) };
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .ignoresCheck */ .YH)(state.intent, 'pod-placement'))
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
         wait = { ...wait, staysCordoned: true };
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind === 'uncordon' && (0,_state_drain_js__WEBPACK_IMPORTED_MODULE_0__/* .listTakenOutHosts */ .n)(facts).length > 0)
         wait = { ...wait, takenOut: 'other' };
     return wait;
 }
 function decideIfUnready(state, host) {
-    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .ignoresCheck */ .YH)(state.intent, 'workloads')) {
+    if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
         return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
     }
-    const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_2__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .isNodeOperation */ .os)(state.intent) || isRollout ? 'fails' : 'warns';
+    const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
+    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout ? 'fails' : 'warns';
 }
 
 
@@ -37831,27 +38296,33 @@ function decideIfUnready(state, host) {
 /* harmony export */   Nb: () => (/* binding */ verifyRestart),
 /* harmony export */   oh: () => (/* binding */ recordNode)
 /* harmony export */ });
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24136);
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36084);
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66305);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85315);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66305);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85315);
 
 
 
 
 function beginRestart(facts, restart) {
     const { host, why, action } = restart;
-    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkBeforeRestart */ .dT)(facts, host);
+    const refused = restart.isRepair ? (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkQuorumKept */ .Sj)(facts, host) : (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkBeforeRestart */ .dT)(facts, host);
     if (refused.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .stop */ .ds)(refused);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stop */ .ds)(refused);
     const beforeRestart = [];
     if (host.isSteady && !host.isDrained)
         beforeRestart.push(buildDrain(facts, restart));
     beforeRestart.push(...(restart.preparation ?? []));
     if (beforeRestart.length > 0)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .batch */ .vA)(host.name, why, ...beforeRestart);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...beforeRestart);
     const waits = restart.awaitsAtOnce ? awaitReturn(facts, restart, host.node?.beforeRestart ?? {}) : [];
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .batch */ .vA)(host.name, why, action, ...waits);
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...(restart.backsUp ? withBackup(action) : [action]), ...waits);
+}
+function withBackup(action) {
+    if (action.action === 'restart-service')
+        return [{ ...action, backsUp: true }];
+    const role = 'server';
+    return [{ action: 'restart-service', role, backsUp: true }, { action: 'await-ready', role }, action];
 }
 function buildDrain({ members, hosts }, { host, action }) {
     const podsOutliveRestart = action.action === 'restart-service' && host.runsUnderSystemd;
@@ -37863,27 +38334,27 @@ function buildDrain({ members, hosts }, { host, action }) {
     return isOnlyServer ? { ...host.drainAction, keepsDns: true } : host.drainAction;
 }
 function recordNode(host) {
-    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
+    return host.node?.beforeRestart === undefined ? [{ action: 'record-node', before: (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeBeforeRestart */ .Lb)(host) }] : [];
 }
 function verifyRestart(facts, restart, before) {
     const { host, why, action } = restart;
     const wasAwaitedSinceRestart = host.did('await-ready', action.action);
     if (!wasAwaitedSinceRestart)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
-    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
-    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .stop */ .ds)(refused) : null;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .batch */ .vA)(host.name, why, ...awaitReturn(facts, restart, before));
+    const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_1__/* .checkAfterRestart */ .Yy)(facts, host, before, action.version);
+    return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stop */ .ds)(refused) : null;
 }
 function awaitReturn(facts, restart, before) {
     const { role } = restart.host.host;
     const { version } = restart.action;
-    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__/* .ignoresCheck */ .YH)(facts.state.intent, 'node-address');
+    const reachesKubelet = before.reachesKubelet === true && !(0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(facts.state.intent, 'node-address');
     const awaitReady = {
         action: 'await-ready',
         role,
         ...(version !== undefined && { version }),
         ...(reachesKubelet && { reachesKubelet }),
     };
-    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
+    return role === 'server' ? [awaitReady, _host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .SETTLE_AFTER_START */ .wP] : [awaitReady];
 }
 
 
@@ -38168,8 +38639,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/diagnosis/host/installation.js
 var installation = __webpack_require__(32014);
-// EXTERNAL MODULE: ./lib/diagnosis/outage/advice.js + 2 modules
-var advice = __webpack_require__(28137);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/advice.js + 1 modules
+var advice = __webpack_require__(67943);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
 var former_servers = __webpack_require__(85705);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/orphaned-guards.js
@@ -39082,11 +39553,17 @@ function takesOut(scope, host) {
 /* harmony export */   l0: () => (/* binding */ checkUpgradeController),
 /* harmony export */   p1: () => (/* binding */ checkMembership)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88313);
-/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25551);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43719);
+/* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(18297);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25551);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43719);
+
+
+
 
 
 
@@ -39104,7 +39581,7 @@ const MEMBERSHIP_RULES = [
 ];
 const AWAITS_OTHER_SERVER = ['unhealthy-voter', 'no-quorum'];
 function checkMembership(scope) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('membership');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('membership');
     const { hosts, isAdopted } = scope.facts;
     const changesMembers = scope.joining.length > 0 || hosts.some((host) => scope.has(host, 'confirm-removed'));
     const movingHosts = hosts.filter((host) => host.changesMembership);
@@ -39129,24 +39606,24 @@ const ALARMS = {
 };
 const LIST_ALARMS = 'Check the k3s logs. To list the alarms, install etcdctl, which k3s does not include, and run "etcdctl alarm list".';
 function checkEtcdAlarms({ facts, servers }, probes) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('etcd-alarms');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('etcd-alarms');
     if (facts.members.isSqlite)
         return [];
-    const responses = servers.map(({ name }) => (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .measured */ .j)(probes, name, ({ etcd }) => etcd));
-    const health = ['healthy', 'CORRUPT', 'NOSPACE', 'unhealthy'].find((each) => responses.some((response) => (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__/* .valueOr */ .dd)(response, null) === each));
+    const responses = servers.map(({ name }) => (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, name, ({ etcd }) => etcd));
+    const health = ['healthy', 'CORRUPT', 'NOSPACE', 'unhealthy'].find((each) => responses.some((response) => (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(response, null) === each));
     if (health === 'healthy')
         return [result('pass', [], 'etcd has no alarms.')];
     if (health === 'unhealthy')
         return [result('failure', [], ALARMS[health], LIST_ALARMS)];
-    const seeStatus = `Run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')} for the repair.`;
+    const seeStatus = `Run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')} for the repair.`;
     if (health !== undefined)
-        return [{ ...result('failure', [], ALARMS[health], seeStatus), actions: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ] }];
+        return [{ ...result('failure', [], ALARMS[health], seeStatus), actions: [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ] }];
     const why = responses.find((response) => response.kind === 'unknown')?.why ?? 'no server is healthy';
     const fix = "Check that etcd's listen-metrics-urls includes an http URL, by default http://127.0.0.1:2381.";
     return [result('unknown', [], `etcd's health could not be read: ${why}.`, fix)];
 }
 function checkUpgradeController(scope, { upgrades }) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('upgrade-running');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('upgrade-running');
     if (upgrades.kind === 'unknown') {
         const evidence = `The Plans of system-upgrade-controller could not be read: ${upgrades.why}.`;
         const fix = 'Check that "kubectl get plans.upgrade.cattle.io -A" works on a server.';
@@ -39155,8 +39632,19 @@ function checkUpgradeController(scope, { upgrades }) {
     const lost = scope.changing.filter(({ current }) => current === null).map(({ host }) => host.nodeName);
     const running = upgrades.value.filter(({ applying }) => applying.some((node) => !lost.includes(node)));
     if (running.length === 0)
-        return [result('pass', [], 'system-upgrade-controller is not upgrading a running node.')];
+        return [checkIdlePlans(scope, upgrades.value)];
     return running.map(({ name, applying }) => result('failure', [], `system-upgrade-controller is applying the Plan ${name} to ${applying.join(', ')}.`, 'Wait for the upgrade to finish, or delete the Plan if it is stuck.'));
+}
+function checkIdlePlans({ facts }, plans) {
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('upgrade-running');
+    const { mode, maintenance } = facts.state.intent;
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .namesOf */ .eZ)(plans.filter(({ image }) => /k3s[^/]*$/.test(image)));
+    if (names.length === 0 || !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_2__/* .COMMANDS */ .Lo[mode].upgrades)
+        return result('pass', [], 'system-upgrade-controller is not upgrading a running node.');
+    const evidence = `system-upgrade-controller has a Plan for k3s (${names.join(', ')}), so it could restart one server while fleet-role restarts another.`;
+    return maintenance?.followsApply
+        ? result('failure', [], evidence, `Delete its Plans for k3s, or set ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .UPGRADE */ .XU}: false to leave upgrades to it.`)
+        : result('warning', [], evidence, 'Make sure that no Plan gets a new version until this upgrade has finished.');
 }
 
 
@@ -39213,13 +39701,15 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94093);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88313);
-/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25551);
-/* harmony import */ var _state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4219);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25551);
+/* harmony import */ var _state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(4219);
 /* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82106);
 /* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43719);
 /* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94080);
+/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8680);
+
 
 
 
@@ -39243,23 +39733,24 @@ function notMeasured(code, host, what, why) {
         return result('unknown', [host.name], `${lead}: ${why}.`, fix);
     return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
+const backsUp = (step) => 'backsUp' in step;
 function checkDiskSpace(scope, probes) {
     const serverProbes = scope.servers.map(({ name }) => probes.get(name));
     const sizes = serverProbes.map((probe) => (probe?.kind === 'known' ? probe.value.datastoreBytes : 0));
     const datastoreBytes = Math.max(0, ...sizes);
     return scope.facts.hosts
-        .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot'))
+        .filter((host) => scope.joining.includes(host) || scope.has(host, 'prepare-service', 'snapshot', backsUp))
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
-    const startsEtcd = scope.joining.includes(host) || (host.isOnSqlite && host.desiredRole === 'server');
-    const { bytes, purpose } = estimateSpace(startsEtcd, scope.has(host, 'snapshot'), datastoreBytes);
+    const startsEtcd = scope.joining.includes(host) || scope.has(host, (step) => 'toEtcd' in step);
+    const { bytes, purpose } = estimateSpace(startsEtcd, scope.stepsOf(host), datastoreBytes);
     const need = `${purpose} needs ${formatBytes(bytes)}`;
     const evidence = `${host.name} has ${formatBytes(freeBytes)} free in ${path}, and ${need}.`;
     const fix = 'Free some space there, or enlarge the file system.';
@@ -39270,9 +39761,16 @@ function checkHostDisk(scope, probes, host, datastoreBytes) {
     return result('pass', [host.name], evidence);
 }
 const estimateSpaceOfMember = (datastoreBytes) => WAL_BYTES + 2 * datastoreBytes;
-function estimateSpace(startsEtcd, savesSnapshot, datastoreBytes) {
+function estimateSpace(startsEtcd, steps, datastoreBytes) {
+    const memberBytes = estimateSpaceOfMember(datastoreBytes);
+    if (steps.some(backsUp)) {
+        if (startsEtcd)
+            return { bytes: memberBytes + datastoreBytes, purpose: 'the migration to etcd with its backup' };
+        return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the SQLite backup' };
+    }
     if (startsEtcd)
-        return { bytes: estimateSpaceOfMember(datastoreBytes), purpose: 'a new etcd member' };
+        return { bytes: memberBytes, purpose: 'a new etcd member' };
+    const savesSnapshot = steps.some(({ action }) => action === 'snapshot');
     if (savesSnapshot)
         return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the etcd snapshot' };
     return { bytes: MINIMUM_BYTES, purpose: 'its new role' };
@@ -39286,7 +39784,7 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
         const fix = `Install the same k3s version on ${name} and the servers.`;
@@ -39297,8 +39795,8 @@ function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_5__/* .valueOr */ .dd)(probed, null);
+        const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -39306,10 +39804,12 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
-    return result(isAllowed ? 'warning' : 'failure', [name], evidence, fix);
+    if (isAllowed)
+        return result('warning', [name], evidence, fix);
+    return { ...result('failure', [name], evidence, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
 function checkClockSkew(scope, probes) {
@@ -39319,12 +39819,12 @@ function checkClockSkew(scope, probes) {
 }
 function checkHostClock(scope, probes, host) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const own = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_4__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -39343,7 +39843,7 @@ function checkHostClock(scope, probes, host) {
 }
 function checkConfiguration(scope, configs) {
     const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('configuration');
-    const common = (0,_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_7__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    const common = (0,_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
             const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
@@ -39608,14 +40108,16 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
 var k3s_version = __webpack_require__(50278);
-// EXTERNAL MODULE: ./lib/fleet/upgrade/upgrade-path.js
-var upgrade_path = __webpack_require__(87199);
+// EXTERNAL MODULE: ./lib/fleet/variables.js
+var variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/state/pods/workloads.js
 var workloads = __webpack_require__(39556);
 // EXTERNAL MODULE: ./lib/state/upgrade/faults.js
 var upgrade_faults = __webpack_require__(82709);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 // EXTERNAL MODULE: ./lib/preflight/check.js
 var check = __webpack_require__(43719);
 // EXTERNAL MODULE: ./lib/preflight/upgrade/known-issues.js
@@ -39721,6 +40223,7 @@ function checkInlineToken(command, hosts, upgrades) {
 
 
 
+
 function checkNodeOperation(scope) {
     const [takenOut] = scope.changing.filter((host) => scope.has(host, 'take-out'));
     if (takenOut !== undefined)
@@ -39735,30 +40238,30 @@ function checkUpgrade(scope) {
     const paths = (0,check/* mergeByEvidence */.Jr)(scope.changing.flatMap((host) => checkPath(scope, host)));
     return [...paths, ...(0,known_issues/* checkKnownIssues */.wm)(scope)];
 }
-function checkPath({ servers, facts }, upgraded) {
-    const { name, host, node, isMember } = upgraded;
+function checkPath({ facts }, upgraded) {
+    const { name, host, node } = upgraded;
     const result = (0,check/* createResultBuilder */.Vt)('upgrade-path');
     const from = node?.version ?? '';
     const to = host.k3sVersion?.text ?? '';
     if ((0,k3s_version/* parseK3sVersion */.$t)(from) === null)
         return [result('unknown', [name], `The Node of ${name} reports no k3s version.`, 'Check "kubectl get nodes".')];
-    const peerFaults = (isMember ? servers : []).flatMap((peer) => (0,upgrade_path/* checkUpgradePath */.Au)(peer.node?.version ?? '', to, true, (0,upgrade_faults/* observedExposures */.t_)(facts)));
-    const faults = [...(0,upgrade_faults/* findUpgradeFaults */.VH)(facts, upgraded), ...peerFaults.filter(({ kind }) => kind !== 'downgrade')];
+    const faults = [...(0,upgrade_faults/* findUpgradeFaults */.VH)(facts, upgraded), ...(0,upgrade_faults/* findPeerFaults */.F9)(facts, upgraded)];
     if (faults.length === 0)
         return [result('pass', [name], `${from} to ${to} is a supported step.`)];
     const fix = `Change ${host.k3sVersion?.variable} in the inventory.`;
     return faults.map(({ message }) => result('failure', [name], message, fix));
 }
-function checkApiOutage({ facts: { members }, changing }, event) {
+function checkApiOutage({ facts, changing }, event) {
     const result = (0,check/* createResultBuilder */.Vt)('api-outage');
     const names = changing.filter(({ desiredRole }) => desiredRole === 'server').map(({ name }) => name);
     if (names.length === 0)
         return [];
-    if (members.voters.length >= 3)
+    if (facts.members.voters.length >= 3)
         return [result('pass', [], 'etcd keeps its quorum without one server.')];
     const evidence = `With fewer than three servers, the API is unavailable during the ${event} of ${(0,workloads/* listObjects */.L)(names)}.`;
-    const backup = members.isSqlite ? ' SQLite gets no snapshot, so back up server/db and server/token first.' : '';
-    return [result('failure', names, evidence, `Choose a time when that is acceptable.${backup}`)];
+    if (command_properties/* COMMANDS */.Lo[facts.state.intent.mode].upgrades && (0,progress/* upgradesOnApply */.$c)(facts))
+        return [result('pass', names, `${evidence} ${variables/* UPGRADE */.XU} accepts that.`)];
+    return [result('failure', names, evidence, 'Choose a time when that is acceptable.')];
 }
 function checkHeadscale({ name, host, current }) {
     const { headscale, bootstrap } = host;
@@ -40016,7 +40519,14 @@ const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder 
 function checkKnownIssues(scope) {
     const byRole = [...Map.groupBy(scope.changing, ({ isMember }) => isMember).values()];
     const merged = byRole.flatMap((hosts) => (0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .mergeByEvidence */ .Jr)(hosts.flatMap((host) => checkHost(scope, host))));
-    return merged.map((each) => ({ ...each, evidence: `On ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(each.hosts)}, ${each.evidence}` }));
+    const unchecked = scope.changing.flatMap(({ name, host }) => {
+        const found = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_0__/* .describeUncheckedRelease */ .hM)(host.k3sVersion?.text ?? '');
+        return found === null ? [] : result('warning', [name], found.cause, found.fix);
+    });
+    return [
+        ...merged.map((each) => ({ ...each, evidence: `On ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(each.hosts)}, ${each.evidence}` })),
+        ...(0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .mergeByEvidence */ .Jr)(unchecked),
+    ];
 }
 function checkHost({ facts }, host) {
     return (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host).map(({ cause, fix, isInferred }) => result(isInferred ? 'warning' : 'failure', [host.name], cause, fix));
@@ -40052,6 +40562,72 @@ function checkCgroups(scope, probes) {
 
 /***/ }),
 
+/***/ 8680:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   a: () => (/* binding */ checkDemotedVersions),
+/* harmony export */   o: () => (/* binding */ adviseOnSkew)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68384);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43719);
+
+
+
+
+
+function adviseOnSkew(facts, name, installed) {
+    const host = facts.host(name);
+    const running = host?.node?.version;
+    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(running, installed))
+        return null;
+    const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values()];
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(servers);
+    if (host.runningRole === 'agent' &&
+        (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(running) !== (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(oldest) &&
+        (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(running, oldest))
+        return adviseCatchingUp(host, oldest);
+    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)).size < 2)
+        return null;
+    const upgrade = { kind: 'maintenance', mode: 'upgrade' };
+    const reverts = facts.hosts
+        .filter((each) => each.changesMembership)
+        .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }));
+    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
+    return { fix, actions: [...reverts, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, upgrade] };
+}
+function adviseCatchingUp({ name, host }, version) {
+    const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
+    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '');
+    const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
+    if (declared !== null && declared.minor >= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(version) ?? 0))
+        return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
+    return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
+}
+function checkDemotedVersions(scope, imageResults) {
+    const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+    return scope.changing.flatMap((host) => {
+        const { name, node, isMember, desiredRole } = host;
+        const running = node?.version ?? '';
+        const isAhead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(running) ?? 0) > ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity);
+        if (!isAhead || !isMember || desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
+            return [];
+        const advice = adviseOnSkew(scope.facts, name, running);
+        const isReported = imageResults.some(({ status, hosts }) => status === 'failure' && hosts.includes(name));
+        if (advice === null || isReported)
+            return [];
+        const evidence = `${name} would be an agent with k3s ${running}, while a server runs ${oldest}.`;
+        return { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...advice };
+    });
+}
+
+
+/***/ }),
+
 /***/ 15409:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -40071,6 +40647,8 @@ var former_hosts = __webpack_require__(86790);
 var make_plan = __webpack_require__(14751);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(93041);
 // EXTERNAL MODULE: ./lib/state/desired.js
 var state_desired = __webpack_require__(82635);
 // EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
@@ -40285,6 +40863,7 @@ async function findSupersession(fleets) {
 
 
 
+
 function factsOf({ input, intent, observed }) {
     return new facts/* Facts */.A({ desired: input.desired, intent, observed });
 }
@@ -40353,7 +40932,8 @@ function needsLeader(facts, record) {
     const { intent } = facts.state;
     const endsWithUpgrade = ['proposal', 'change'].includes(command_properties/* COMMANDS */.Lo[intent.mode].report) && (0,after_apply/* isUpgradeDue */.nc)(facts);
     const coversAllHosts = intent.maintenance?.host === null || endsWithUpgrade;
-    const hasBegun = record?.maintenance !== undefined;
+    const stored = record?.maintenance;
+    const hasBegun = stored !== undefined && !(0,select_hosts/* retargetsRecord */.X4)(facts, stored, stored);
     return coversAllHosts && !hasBegun && facts.members.apiServers.length > 1;
 }
 async function findLeader(servers, { hosts }) {
@@ -41638,7 +42218,7 @@ function checkVolumes(disruption, displaced) {
         return reportUnread('pods', pods, { isRequired: isRemoved });
     const localVolumes = describeLocalVolumes(disruption, volumes.value, nodes.value, pods.value);
     if (isRemoved) {
-        const override = (0,option_names/* optionValue */.TN)('ignore-preflight', 'local-volumes');
+        const override = (0,option_names/* formatIgnoreOption */.bz)('local-volumes');
         const fix = `Move the data and delete the claims. To abandon the data, set ${override}.`;
         const failures = failIfAny(`${node} is being removed, but these volumes exist only there`, localVolumes, fix);
         return failures.map((failure) => ({ ...failure, namesOverride: true }));
@@ -42076,6 +42656,8 @@ function describeFix({ facts }, { host }, { kind }) {
 
 // EXTERNAL MODULE: ./lib/preflight/upgrade/known-issues.js
 var known_issues = __webpack_require__(27972);
+// EXTERNAL MODULE: ./lib/preflight/upgrade/skew.js
+var skew = __webpack_require__(8680);
 // EXTERNAL MODULE: ./lib/state/volumes.js
 var volumes = __webpack_require__(52498);
 ;// CONCATENATED MODULE: ./lib/preflight/volumes.js
@@ -42152,7 +42734,7 @@ function checkNodeStorage(change, workloads, evidence) {
     const space = copy === null ? [] : [checkSpace(change, copy)];
     return [...space, ...checkLosses(change, uses, evidence.value), ...checkOlderData(change, uses, evidence.value)];
 }
-const describeOverride = () => `To abandon the data, set ${(0,option_names/* optionValue */.TN)('ignore-preflight', 'local-volumes')}.`;
+const describeOverride = () => `To abandon the data, set ${(0,option_names/* formatIgnoreOption */.bz)('local-volumes')}.`;
 function checkSpace({ host: { name }, role }, copy) {
     const result = (0,check/* createResultBuilder */.Vt)('disk-space');
     if (copy === 'unmeasured')
@@ -42324,6 +42906,7 @@ async function checkStorage(scope, workloads, clients) {
 
 
 
+
 async function planWithPreflight(assessment, clients) {
     const plan = (0,assess/* planAssessed */.nZ)(assessment);
     if (!plan.cluster.valid)
@@ -42400,17 +42983,19 @@ async function checkHosts(scope, clients, builds) {
     ]);
     const withImage = starts.filter(({ evidence }) => (0,known/* valueOr */.dd)(evidence, null)?.image !== null).map(({ host }) => host);
     const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
+    const imageResults = checkImages(scope, starts, probes);
     return [
         ...(0,preflight_cluster/* checkEtcdAlarms */.XE)(scope, probes),
         ...(0,preflight_cluster/* checkUpgradeController */.l0)(scope, cluster),
         ...(0,ports/* checkPorts */.v)(scope, cluster, probes),
         ...(0,hosts/* checkDiskSpace */.ek)(scope, probes),
         ...checkInspections(starts),
-        ...checkImages(scope, starts, probes),
+        ...imageResults,
         ...checkBinaries(scope, starts, probes),
         ...(0,known_issues/* checkCgroups */.YV)(scope, probes),
         ...checkTokens(scope, starts, probes),
         ...(0,hosts/* checkVersionSkew */.pJ)(scope, probes, joiningWithoutImage),
+        ...(0,skew/* checkDemotedVersions */.a)(scope, imageResults),
         ...(0,hosts/* checkClockSkew */.zV)(scope, probes),
         ...(0,hosts/* checkConfiguration */.Lq)(scope, configs),
     ];
@@ -42557,10 +43142,12 @@ var views_status = __webpack_require__(11192);
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(74189);
-// EXTERNAL MODULE: ./lib/diagnosis/outage/advice.js + 2 modules
-var advice = __webpack_require__(28137);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/advice.js + 1 modules
+var advice = __webpack_require__(67943);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
 var former_servers = __webpack_require__(85705);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/lost-quorum.js
+var lost_quorum = __webpack_require__(57305);
 // EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
 var blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/notes.js
@@ -42634,6 +43221,7 @@ function explainLostQuorum(facts, evidence) {
 
 
 
+
 function checkAvailability(facts, readings, evidence) {
     const recoveryErrors = listRecoveryErrors(facts);
     if (recoveryErrors.length > 0)
@@ -42690,7 +43278,7 @@ function explainFailingServers(facts, { quorum, datastore }, evidence, blockers)
     if (running.length === 0)
         return blockers;
     const although = quorum ? ', although etcd has a leader' : '';
-    const message = `The Kubernetes API is not ready${although}. Fix the errors in the k3s log:`;
+    const message = `The Kubernetes API is not ready${although}. ${quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(running)}Fix the errors in the k3s log:`;
     return [(0,fault/* error */.z3)('api-unavailable', (0,lists/* namesOf */.eZ)(running), message, ...running.map(host_commands/* readLog */.x6))];
 }
 
@@ -45602,13 +46190,20 @@ const STEPS = {
     },
     'start-service': { describe: ({ host, role }) => `Start the k3s ${role} on ${host}`, seconds: 15 },
     'stop-service': {
-        describe: ({ host, role, stopsPods, isIdle }) => isIdle
-            ? `Stop the idle ${role} container on ${host}`
-            : `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`,
+        describe: ({ host, role, stopsPods, isIdle, backsUp }) => {
+            if (isIdle)
+                return `Stop the idle ${role} container on ${host}`;
+            if (backsUp)
+                return `Stop the k3s ${role} on ${host} and back up its SQLite datastore`;
+            return `Stop the k3s ${role}${stopsPods ? ' and its pods' : ''} on ${host}`;
+        },
         seconds: 10,
     },
     'restart-service': {
-        describe: ({ host, role, version }) => `Restart the k3s ${role} on ${host}${version ? ` with ${version}` : ''}`,
+        describe: ({ host, role, version, backsUp }) => {
+            const restart = `Restart the k3s ${role} on ${host}${version ? ` with ${version}` : ''}`;
+            return backsUp ? `${restart}, after a backup of its SQLite datastore` : restart;
+        },
         seconds: 30,
     },
     'run-command': { describe: ({ host }) => `Run the command for ${host}`, seconds: 60 },
@@ -45814,10 +46409,10 @@ function describeAvailability({ steps, impact: { availability } }) {
 function describeOutage(servers, steps) {
     const restart = servers.length === 1 ? 'restarts' : 'restart';
     const outage = `The API is unavailable for about a minute while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(servers)} ${restart}.`;
-    if (!steps.some((step) => 'toEtcd' in step))
+    if (!steps.some((step) => 'backsUp' in step))
         return outage;
-    return (`${outage} Back up server/db and server/token in its k3s data directory first: ` +
-        'the migration from SQLite cannot be undone.');
+    const reason = steps.some((step) => 'toEtcd' in step) ? ', because k3s cannot migrate back from etcd' : '';
+    return `${outage} Its SQLite datastore and token are first copied to a backup on that host${reason}.`;
 }
 function describeFaultTolerance(availability, steps) {
     const { lowestTolerance, finalTolerance, stepsWithoutTolerance } = availability;
@@ -46009,20 +46604,24 @@ function explainUnmanagedHosts(report, plan) {
         return null;
     return describeNothingToDo(report, plan, describeNotEnabled(plan.cluster));
 }
-function explainVersionChange(_report, { cluster }) {
+function explainVersionChange(report, { cluster }) {
     const changes = cluster.versionChanges ?? [];
     const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(cluster, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions))}`;
+    return `No role changes. ${describeVersionChanges(cluster, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
-function describeVersionChanges({ settings }, changes, versions) {
+function describeVersionChanges({ settings }, changes, versions, isObserved) {
     if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
-    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? '')))
-        return `The declared k3s version goes back (${versions}), but an apply downgrades no node.`;
+    if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
+        const others = settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
+        return `The declared k3s version goes back (${versions}), but an apply downgrades no node.${others}`;
+    }
+    if (changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq)))
+        return `The k3s version (${versions}) is left to your playbook.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
     return `The k3s version (${versions}) is left to ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
@@ -48275,7 +48874,10 @@ var unusable_hosts = __webpack_require__(93981);
 var memoize = __webpack_require__(88545);
 // EXTERNAL MODULE: ./lib/state/node-names/host-to-node-mapping.js + 7 modules
 var host_to_node_mapping = __webpack_require__(42826);
+// EXTERNAL MODULE: ./lib/state/upgrade/out-of-turn.js
+var out_of_turn = __webpack_require__(68384);
 ;// CONCATENATED MODULE: ./lib/state/facts.js
+
 
 
 
@@ -48311,9 +48913,14 @@ class Facts {
         return entry === undefined ? undefined : this.#factsOf(entry);
     }
     #factsOf(entry) {
-        const facts = this.#byName.get(entry.host.name) ?? new host_facts/* HostFacts */.U(this.state, this.members, entry);
+        const facts = this.#byName.get(entry.host.name) ?? this.#build(entry);
         this.#byName.set(entry.host.name, facts);
         return facts;
+    }
+    #build(entry) {
+        const declared = new host_facts/* HostFacts */.U(this.state, this.members, entry);
+        const outOfTurn = (0,out_of_turn/* outOfTurnEntry */.F)(this.state, this.members, declared);
+        return outOfTurn === null ? declared : new host_facts/* HostFacts */.U(this.state, this.members, outOfTurn);
     }
     get joinUrls() {
         this.#joinUrls ??= new JoinUrls(this.hosts, this.members, this.state);
@@ -48391,15 +48998,15 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 /* harmony export */   B: () => (/* binding */ isUnprovisionedServer),
 /* harmony export */   U: () => (/* binding */ HostFacts)
 /* harmony export */ });
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54248);
 /* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(33378);
 /* harmony import */ var _lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(30001);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88545);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88545);
 /* harmony import */ var _observed_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39162);
-/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88313);
-/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
-/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(17916);
-/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88313);
+/* harmony import */ var _restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(36084);
+/* harmony import */ var _restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(17916);
+/* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
 
 
 
@@ -48409,7 +49016,7 @@ const indexInstances = (0,memoize/* memoize */.B)((hosts) => {
 
 
 
-const stepsByHost = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
+const stepsByHost = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_5__/* .memoize */ .B)((done) => Map.groupBy(done, ({ host }) => host));
 class HostFacts {
     entry;
     host;
@@ -48445,7 +49052,7 @@ class HostFacts {
         return (0,_lost_hosts_declared_lost_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeclaredLost */ .H)(this.#state.desired, this.entry);
     }
     service(role) {
-        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
+        return this.current === null ? null : ((0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(this.current.services, null)?.[role] ?? null);
     }
     isUp(role) {
         const state = this.service(role)?.state;
@@ -48459,13 +49066,13 @@ class HostFacts {
     get isProvisioned() {
         if (this.current?.services.kind === 'unknown')
             return true;
-        return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
+        return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLES */ .gg.some((role) => (this.service(role)?.state ?? 'absent') !== 'absent');
     }
     get runsUnderSystemd() {
         const isObserved = this.#state.observed.isLive && this.service('server') !== null && this.isProvisioned;
         if (!isObserved)
             return this.host.runtime === 'native';
-        return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
+        return _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .ROLES */ .gg.some((role) => this.service(role)?.program !== undefined);
     }
     get hasFenceFile() {
         return this.current?.roleFile === 'nobody';
@@ -48485,16 +49092,16 @@ class HostFacts {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(tombstone, null) === false;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(datastore, null) === 'etcd' && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(tombstone, null) === false;
     }
     get hasServerData() {
         if (this.current === null)
             return false;
         const { datastore, tombstone } = this.current;
-        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(tombstone, null) === true;
+        return (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(datastore, 'none') !== 'none' || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(tombstone, null) === true;
     }
     get isOnSqlite() {
-        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
+        if (this.current === null || (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(this.current.datastore, 'none') !== 'sqlite')
             return false;
         const { isSqlite, identity } = this.#members;
         if (identity === null)
@@ -48556,7 +49163,7 @@ class HostFacts {
     }
     get isApiReady() {
         const server = this.#state.observed.servers.get(this.name);
-        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(server.ready, false);
+        return server !== undefined && this.#servesApi && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(server.ready, false);
     }
     get #servesApi() {
         return this.#members.apiServers.some(({ name }) => name === this.name);
@@ -48607,7 +49214,7 @@ class HostFacts {
         return this.needsMemberRemoval || this.needsJoin;
     }
     get needsRejoin() {
-        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
+        if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .rejoinTarget */ .zt)(this.#state.intent) !== this.name || this.did('start-service'))
             return false;
         const isJoining = this.isUp('server') && this.isLearner;
         return !this.isHealthyVoter && !isJoining;
@@ -48621,7 +49228,7 @@ class HostFacts {
         const role = this.desiredRole;
         if (role === 'nobody' || !this.isUp(role) || this.isTakenOut)
             return null;
-        return (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_4__/* .pendingActivation */ .C)(this.#state, role, this.current);
+        return (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__/* .pendingActivation */ .C)(this.#state, role, this.current);
     }
     get reasonForSteps() {
         if (this.#state.intent.rollsBack?.includes(this.name))
@@ -48630,7 +49237,7 @@ class HostFacts {
             return 'The server rejoins with an empty datastore.';
         if (this.desiredRole === 'nobody')
             return 'The inventory no longer lists the host in this cluster.';
-        return `The inventory declares the host as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .withArticle */ .vJ)(this.desiredRole)}.`;
+        return `The inventory declares the host as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_7__/* .withArticle */ .vJ)(this.desiredRole)}.`;
     }
     get drainAction() {
         const { intent } = this.#state;
@@ -48641,7 +49248,7 @@ class HostFacts {
         const isShortOfMemory = this.service('server')?.regradeLevel !== undefined;
         if (isShortOfMemory && this.needsMemberRemoval && !this.isTakenOut)
             action.takesCordon = true;
-        if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .YH)(intent, 'cluster-dns'))
+        if ((0,_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .ignoresCheck */ .Y)(intent, 'cluster-dns'))
             action.keepsDns = true;
         const isBeingPromoted = this.desiredRole === 'server' && this.node?.hasServerMetadata === false;
         if (isBeingPromoted)
@@ -50512,6 +51119,7 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /* harmony export */   Lb: () => (/* binding */ nodeBeforeRestart),
 /* harmony export */   OG: () => (/* binding */ stateBeforeRestart),
 /* harmony export */   hy: () => (/* binding */ currentMaintenance),
+/* harmony export */   wI: () => (/* binding */ ownMaintenance),
 /* harmony export */   xH: () => (/* binding */ hasActiveGuards)
 /* harmony export */ });
 function currentMaintenance({ members, state }) {
@@ -50523,6 +51131,11 @@ function currentMaintenance({ members, state }) {
     if (continuesRecord && record.usesCommand && request.allowsUnchanged)
         return { ...record, allowsUnchanged: true };
     return record;
+}
+function ownMaintenance(facts) {
+    const record = currentMaintenance(facts);
+    const request = facts.state.intent.maintenance;
+    return record?.mode === request?.mode && record?.host === request?.host ? record : null;
 }
 function openDeadline(facts) {
     const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
@@ -50762,19 +51375,23 @@ function isDriftCheck({ mode }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   F9: () => (/* binding */ findPeerFaults),
 /* harmony export */   VH: () => (/* binding */ findUpgradeFaults),
 /* harmony export */   _L: () => (/* binding */ findUpgradeIssues),
-/* harmony export */   t_: () => (/* binding */ observedExposures),
 /* harmony export */   zF: () => (/* binding */ adviseDowngradeOf)
 /* harmony export */ });
 /* harmony import */ var _fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59060);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40937);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96278);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88545);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(88545);
+/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68384);
+/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27611);
+
+
 
 
 
@@ -50791,17 +51408,25 @@ function vpnOf({ members, state }, host) {
     const addresses = members.memberOf(host.host)?.addresses ?? [];
     return { ...host.node.vpn, hasEtcdOnLan: addresses.length > 0 && !addresses.some(_fleet_addresses_js__WEBPACK_IMPORTED_MODULE_0__/* .isMeshAddress */ .eG) };
 }
-const observedExposures = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((facts) => (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))));
+const pathContext = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => ({
+    ...(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .exposuresByRole */ .gZ)(facts.hosts.map(({ host }) => host), ({ name }) => vpnOf(facts, facts.host(name))),
+    upgradesOnApply: (0,_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .upgradesOnApply */ .$c)(facts),
+}));
 function findUpgradeFaults(facts, { host, node, isMember }) {
     const target = host.k3sVersion?.text ?? '';
-    const faults = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(node?.version ?? '', target, isMember, observedExposures(facts));
-    const servers = serverVersions(facts);
-    const catchesUp = host.role === 'agent' &&
-        servers.length > 0 &&
-        servers.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(each) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(target));
-    return catchesUp ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
+    const faults = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(node?.version ?? '', target, isMember, pathContext(facts));
+    if (host.role === 'server')
+        return faults;
+    if (faults[0]?.kind === 'downgrade')
+        return [{ kind: 'downgrade', message: `${node?.version} to ${target} is a downgrade.` }];
+    const lead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)(target) ?? 0) - ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorReleaseOf */ .oG)((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .oldestOf */ .TW)((0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values())) ?? 0);
+    return lead <= 1 ? faults.filter(({ kind }) => kind !== 'skipped-minor') : faults;
 }
-const serverVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((facts) => facts.hosts.filter(({ desiredRole }) => desiredRole === 'server').map(({ node }) => node?.version ?? ''));
+function findPeerFaults(facts, { host, isMember }) {
+    return [...(isMember ? (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values() : [])]
+        .flatMap((version) => (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgradePath */ .Au)(version, host.k3sVersion?.text ?? '', true, pathContext(facts)))
+        .filter(({ kind }) => kind !== 'downgrade');
+}
 function adviseDowngradeOf(hosts) {
     const server = hosts.find(({ isMember, isOnSqlite }) => isMember || isOnSqlite);
     const example = server ?? hosts[0];
@@ -50822,7 +51447,7 @@ function findUpgradeIssues(facts, host) {
         isInferred,
     }));
 }
-const memberVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''));
+const memberVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((facts) => facts.hosts.filter(({ isMember }) => isMember).map(({ node }) => node?.version ?? ''));
 function describeFix(facts, host, fixedIn) {
     if (fixedIn === null)
         return `Choose another release: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
@@ -50831,9 +51456,53 @@ function describeFix(facts, host, fixedIn) {
     if (!faults.some(({ kind }) => kind === 'etcd-stepping-stone'))
         return `Declare ${fixed} instead.`;
     if (!host.isMember)
-        return `Upgrade only the servers, with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade', 'HOST')}, and then declare ${fixed}.`;
-    const advice = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeIpAdvice */ .CE)(observedExposures(facts).server) ?? `See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
+        return `Upgrade only the servers, with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('upgrade', 'HOST')}, and then declare ${fixed}.${(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseManualUpgrade */ .hO)(pathContext(facts))}`;
+    const advice = (0,_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .nodeIpAdvice */ .CE)(pathContext(facts).server) ?? `See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)(_fleet_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_2__/* .KNOWN_ISSUES_GUIDE */ .Ot)}.`;
     return `The servers cannot skip to ${fixed}. ${advice}`;
+}
+
+
+/***/ }),
+
+/***/ 68384:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   F: () => (/* binding */ outOfTurnEntry),
+/* harmony export */   H: () => (/* binding */ serverVersions)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50278);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88545);
+
+
+
+const serverVersions = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_1__/* .memoize */ .B)(({ state, members }) => {
+    const servers = state.desired.hosts.filter(({ host, leaving }) => {
+        const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
+        return staysVoter || members.apiServers.some(({ name }) => name === host.name);
+    });
+    return new Map(servers.map(({ host }) => [host.name, members.nodes?.get(host.nodeName ?? '')?.version ?? '']));
+});
+function outOfTurnEntry(state, members, named) {
+    const { entry, host, node } = named;
+    const request = state.intent.maintenance;
+    if (request?.host !== host.name || !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades || request.usesCommand)
+        return null;
+    const record = members.record?.maintenance;
+    const hasOwnRecord = record?.host === host.name && record.mode === request.mode;
+    if (node === null || hasOwnRecord || named.did('end-maintenance'))
+        return null;
+    if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
+        const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
+        return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
+    }
+    const limit = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .oldestOf */ .TW)(serverVersions({ state, members }).values());
+    const catchesUp = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(node.version ?? '', limit) || node.beforeRestart?.target === limit || named.wasStarted;
+    let { k3sVersion } = host;
+    if (k3sVersion !== null && catchesUp && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
+        k3sVersion = { ...k3sVersion, text: limit };
+    return { ...entry, isOutOfTurn: true, host: { ...host, role: 'agent', k3sVersion } };
 }
 
 
@@ -50847,7 +51516,7 @@ function describeFix(facts, host, fixedIn) {
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
-/* harmony export */   Zv: () => (/* binding */ neverStartedRelease),
+/* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
@@ -50893,11 +51562,14 @@ function listHaltedHosts(facts) {
     const targets = [facts.members.record?.haltedUpgrade, failedTarget];
     return facts.hosts.filter((host) => runsOlderVersion(host) && targets.some((target) => isAmong(host.host.k3sVersion?.text ?? '', target)));
 }
-function neverStartedRelease(facts, host) {
+function findUnstartedRelease(facts, host) {
+    if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping)
+        return null;
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
-    const wasInProgress = record === null ? host.isCordonedByUs : record.active?.host === host.name;
-    const target = record === null ? facts.members.record?.haltedUpgrade : record.target;
-    return wasInProgress && host.keepsExiting && Boolean(target) && !isAmong(host.node?.version ?? '', target);
+    const halted = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
+    const abandoned = halted?.split(', ').findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(host.node?.version ?? '', each));
+    const target = record?.active?.host === host.name ? record.target : (host.node?.beforeRestart?.target ?? abandoned);
+    return target?.split(', ').findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, host.node?.version ?? '')) ?? null;
 }
 function resumesHaltedUpgrade({ members, state }) {
     const request = state.intent.maintenance;

@@ -37171,7 +37171,7 @@ exports.visitAsync = visitAsync;
 
 __nccwpck_require__.a(__webpack_module__, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3491);
-/* harmony import */ var _github_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(1251);
+/* harmony import */ var _github_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(918);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7923);
 /* harmony import */ var _github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(7785);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(4853);
@@ -37773,7 +37773,7 @@ function isGlobal(variable) {
 
 /***/ }),
 
-/***/ 1251:
+/***/ 918:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -37809,8 +37809,8 @@ function needing(permission) {
     };
 }
 
-// EXTERNAL MODULE: ./lib/preflight/check.js
-var check = __nccwpck_require__(3719);
+// EXTERNAL MODULE: ./lib/preflight/check.js + 1 modules
+var check = __nccwpck_require__(4793);
 // EXTERNAL MODULE: ./lib/fleet/topology/connection.js
 var connection = __nccwpck_require__(6010);
 // EXTERNAL MODULE: ./lib/inventory/value.js
@@ -38776,8 +38776,6 @@ function isLostAndSilent({ desired, observed }, entry, member) {
     return declared_lost_isDeclaredLost(desired, entry) && observed.activity?.get(member.name) === 'silent';
 }
 
-// EXTERNAL MODULE: ./lib/state/restart/overridable-checks.js
-var overridable_checks = __nccwpck_require__(6084);
 ;// CONCATENATED MODULE: ./lib/state/restart/rollout.js
 
 
@@ -42361,7 +42359,40 @@ function whyUnusable(name, machine, stepFailure) {
     return obstacle === undefined ? null : `${name} cannot be changed. ${obstacle}`;
 }
 
+;// CONCATENATED MODULE: ./lib/state/upgrade/out-of-turn.js
+
+
+
+const serverVersions = memoize(({ state, members }) => {
+    const servers = state.desired.hosts.filter(({ host, leaving }) => {
+        const staysVoter = host.role === 'server' && !leaving && members.stateOf(host) === 'voter';
+        return staysVoter || members.apiServers.some(({ name }) => name === host.name);
+    });
+    return new Map(servers.map(({ host }) => [host.name, members.nodes?.get(host.nodeName ?? '')?.version ?? '']));
+});
+function out_of_turn_outOfTurnEntry(state, members, named) {
+    const { entry, host, node } = named;
+    const request = state.intent.maintenance;
+    if (request?.host !== host.name || !COMMANDS[request.mode].upgrades || request.usesCommand)
+        return null;
+    const record = members.record?.maintenance;
+    const hasOwnRecord = record?.host === host.name && record.mode === request.mode;
+    if (node === null || hasOwnRecord || named.did('end-maintenance'))
+        return null;
+    if (named.isMember || named.isUp('server') || named.current?.roleFile === 'server') {
+        const isRepair = named.service('server')?.isCrashLooping || named.did('record-node');
+        return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
+    }
+    const limit = oldestOf(serverVersions({ state, members }).values());
+    const catchesUp = isOlderThan(node.version ?? '', limit) || node.beforeRestart?.target === limit || named.wasStarted;
+    let { k3sVersion } = host;
+    if (k3sVersion !== null && catchesUp && isOlderThan(limit, k3sVersion.text))
+        k3sVersion = { ...k3sVersion, text: limit };
+    return { ...entry, isOutOfTurn: true, host: { ...host, role: 'agent', k3sVersion } };
+}
+
 ;// CONCATENATED MODULE: ./lib/state/facts.js
+
 
 
 
@@ -42397,9 +42428,14 @@ class facts_Facts {
         return entry === undefined ? undefined : this.#factsOf(entry);
     }
     #factsOf(entry) {
-        const facts = this.#byName.get(entry.host.name) ?? new HostFacts(this.state, this.members, entry);
+        const facts = this.#byName.get(entry.host.name) ?? this.#build(entry);
         this.#byName.set(entry.host.name, facts);
         return facts;
+    }
+    #build(entry) {
+        const declared = new HostFacts(this.state, this.members, entry);
+        const outOfTurn = outOfTurnEntry(this.state, this.members, declared);
+        return outOfTurn === null ? declared : new HostFacts(this.state, this.members, outOfTurn);
     }
     get joinUrls() {
         this.#joinUrls ??= new JoinUrls(this.hosts, this.members, this.state);
@@ -43300,7 +43336,7 @@ function refuse(preflight, result) {
     const { code, status, hosts, evidence, fix, actions = [{ kind: 'manual' }], namesOverride } = result;
     const cause = `The preflight check ${code} ${status === 'failure' ? 'failed' : 'is inconclusive'}. ${evidence}`;
     const isIgnorable = IGNORABLE_CHECKS.includes(code);
-    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${optionValue('ignore-preflight', code)}.` : '';
+    const override = isIgnorable && !namesOverride ? ` To proceed anyway, set ${formatIgnoreOption(code)}.` : '';
     const remedy = remedyFor(preflight, actions, isIgnorable ? [code] : []);
     return {
         code: 'preflight',
@@ -43313,7 +43349,7 @@ function refuseUnread(preflight, results) {
     if (why === undefined)
         return [];
     const codes = [...new Set(results.map(({ code }) => code))];
-    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${optionValue('ignore-preflight', codes.join())}.`;
+    const text = `Run this again in a minute. Only if the error persists, skip the checks with ${formatIgnoreOption(...codes)}.`;
     const advice = withCause(describeSlowApi(why), {
         text,
         remedy: remedyFor(preflight, [{ kind: 'wait' }], codes),
@@ -44206,7 +44242,7 @@ function isOnWeb() {
 /* harmony export */   kx: () => (/* binding */ bareOption),
 /* harmony export */   uK: () => (/* binding */ option)
 /* harmony export */ });
-/* unused harmony exports SWITCH_NAMES, OPTION_NAMES, setFrontEnd, byFrontEnd, optionNoun, flagOf, optionNamed, bareOptionValue, optionValue, optionToChange, commandFor */
+/* unused harmony exports SWITCH_NAMES, OPTION_NAMES, setFrontEnd, setIgnoredChecks, withIgnoredChecks, formatIgnoreOption, byFrontEnd, optionNoun, flagOf, optionNamed, bareOptionValue, optionValue, optionToChange, commandFor */
 /* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6252);
 /* harmony import */ var _workflow_form_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(906);
 
@@ -44268,10 +44304,21 @@ const FLAGS = {
 };
 let frontEnd = 'action';
 let givenOptions;
+let ignoredChecks = (/* unused pure expression or super */ null && ([]));
 function setFrontEnd(name, optionsFor) {
     frontEnd = name;
     givenOptions = optionsFor;
+    ignoredChecks = [];
     setWorkflow(null);
+}
+function setIgnoredChecks(codes) {
+    ignoredChecks = codes;
+}
+function withIgnoredChecks(...codes) {
+    return [...new Set([...ignoredChecks, ...codes])];
+}
+function formatIgnoreOption(...codes) {
+    return optionValue('ignore-preflight', withIgnoredChecks(...codes).join());
 }
 function withGivenOptions(command) {
     const [program, name = ''] = command.split(' ');
@@ -44680,11 +44727,19 @@ function splitWords(command) {
 
 /***/ }),
 
-/***/ 3719:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
+/***/ 4793:
+/***/ (() => {
 
-/* unused harmony exports CHECKS, CHECK_CODES, IGNORABLE_CHECKS, NOT_RUN, isBlocked, createResultBuilder, mergeByEvidence */
-/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6084);
+
+// UNUSED EXPORTS: CHECKS, CHECK_CODES, IGNORABLE_CHECKS, NOT_RUN, createResultBuilder, isBlocked, mergeByEvidence
+
+;// CONCATENATED MODULE: ./lib/state/restart/overridable-checks.js
+const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'];
+function ignoresCheck({ ignorePreflight }, check) {
+    return ignorePreflight?.includes(check) === true;
+}
+
+;// CONCATENATED MODULE: ./lib/preflight/check.js
 
 const CHECKS = {
     membership: { title: 'etcd membership rules', level: 'mandatory' },
@@ -44716,7 +44771,7 @@ const CHECKS = {
 const CHECK_CODES = Object.keys(CHECKS);
 const IGNORABLE_CHECKS = [
     ...CHECK_CODES.filter((code) => CHECKS[code].level !== 'mandatory'),
-    ..._state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTART_CHECKS */ .Qf,
+    ...RESTART_CHECKS,
 ];
 const NOT_RUN = { ran: false, results: [] };
 function isBlocked({ results }) {
@@ -44900,8 +44955,8 @@ function quoteFrom(variable, part) {
     return variable?.isConfidential ? NOT_SHOWN : show(part);
 }
 
-// EXTERNAL MODULE: ./lib/preflight/check.js
-var check = __nccwpck_require__(3719);
+// EXTERNAL MODULE: ./lib/preflight/check.js + 1 modules
+var check = __nccwpck_require__(4793);
 ;// CONCATENATED MODULE: ./lib/settings/deprecated-inputs.js
 
 
@@ -45164,26 +45219,6 @@ function listSecretInputs(read) {
         .filter((secret) => secret.trim() !== '');
     const lines = secrets.flatMap((secret) => secret.split(/\r?\n/)).map((line) => line.trim());
     return [...new Set([...secrets, ...lines.filter((line) => line.length >= 8 && !line.startsWith('-----'))])];
-}
-
-
-/***/ }),
-
-/***/ 6084:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
-
-/* harmony export */ __nccwpck_require__.d(__webpack_exports__, {
-/* harmony export */   Qf: () => (/* binding */ RESTART_CHECKS)
-/* harmony export */ });
-/* unused harmony exports ignoresCheck, formatIgnoreOption */
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(6278);
-
-const RESTART_CHECKS = ['cordoned-server', 'node-address', 'workloads'];
-function ignoresCheck({ ignorePreflight }, check) {
-    return ignorePreflight?.includes(check) === true;
-}
-function formatIgnoreOption(check) {
-    return optionValue('ignore-preflight', check);
 }
 
 

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Hooks } from './clients.js';
 import { countObservations } from './count-observations.js';
-import { crashLoop, powerOff, reconnect } from './events.js';
+import { crashLoop, onSqlite, powerOff, reconnect } from './events.js';
 import { quiesce, type State, votersOf } from './fleet.js';
 import { withLost, withRoles } from './history.js';
+import { MaintainedFleet, playbook } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
 import type { Outcome } from './world.js';
@@ -148,6 +149,14 @@ describe.each([
     expect([running(), world.state.former]).toEqual([[OLD, OLD], undefined]);
   });
 
+  test('a SQLite server starts again if it cannot be prepared for etcd after its backup', async () => {
+    const { world, apply } = fleet('SAA', { sqlite: true });
+    await world.commit(withRoles(world.inventory, { n2: 'server', n3: 'server' }));
+    expect((await apply(failsAt('prepare-service', 'n1'))).succeeded).toBe(false);
+    expect(world.state.machines.n1).toMatchObject({ server: 'runs', data: { sqlite: true } });
+    expect((await apply()).succeeded).toBe(true);
+  });
+
   test('after abandon, a crashed server goes back although a role change is pending', async () => {
     const { world, merge, upgrade, apply, breakRelease } = fleet();
     breakRelease(PATCH);
@@ -194,6 +203,14 @@ describe.each([
     const run = await fleet('SAAAAA').merge(PATCH, sleep);
     expect([run.succeeded, courseOf(run)]).toEqual([true, 'snapshot n1 n2 n3 n6']);
   });
+});
+
+test("SQLite is backed up before the operator's command upgrades it", async () => {
+  const fleet = new MaintainedFleet(['SS']);
+  fleet.state = onSqlite(fleet.state, 'n1');
+  const { result, log, notes } = await fleet.run('upgrade', { command: playbook });
+  expect([result, notes]).toMatchObject(['applied', [{ code: 'snapshot-saved' }]]);
+  expect(log.join()).toContain('restart-service n1,await-ready n1,run-command n1,await-ready n1');
 });
 
 test.each([0, 120])('each further agent costs the same number of observations, at %i s per step', async (seconds) => {

@@ -412,7 +412,7 @@ const REWINDS_AND_AGE: readonly Mutation[] = [
   {
     name: 'observation age: a partial observation resets it',
     file: 'src/reconcile/executor/run-observer.ts',
-    from: '!this.#hasReusedHosts && !reusedAnswers?.keepsHealth',
+    from: 'isComplete && !reusedAnswers?.keepsHealth',
     to: 'true',
     test: observerTest('partial observations'),
   },

@@ -84,7 +84,7 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   if (hasFault)
     return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
   const order = after.settings?.upgradesOnApply
-    ? 'An apply ends by upgrading the nodes that run an older release. Do not run your playbook until then.'
+    ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
@@ -103,10 +103,13 @@ function newSettingWarnings({ before, after }: Edit): readonly Warning[] {
     const message = `${UPGRADE} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${declareVersion(unpinned, 'v1.34.1+k3s1')}`;
     return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
   }
-  const outage =
-    after.servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
-  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${outage} To see the running versions, run ${commandFor('status')}.`;
+  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${commandFor('status')}.`;
   return [{ code: 'version-change', message, file, line, hosts: namesOf(after.hosts), isOfflineOnly: true }];
+}
+
+/** A sentence to append where the plan cannot show the steps of an upgrade. */
+function describeOutage({ servers }: Edit['after']): string {
+  return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 
 /** Exact releases are compared as versions. A channel such as `stable` is compared as text. */

@@ -96,10 +96,10 @@ function listNodesThatMayStop(facts: Facts, stepsByHost: ReadonlyMap<string, rea
 async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, steps: readonly Step[]): Promise<void> {
   // Once a host is fenced or stopped, it takes its other steps however long they last, to return to service.
   const firstDisruption = steps.find((step) => isDisruptive(step) || needsAuthorization(step));
-  for (const step of steps) {
+  for (const [index, step] of steps.entries()) {
     // If this run has just stopped the only server, the lock cannot be verified until that server starts again. So
     // nothing holds back the start that follows a stop, not even a cancellation.
-    if (!isStartAfterStop(step, batch.done)) {
+    if (!isStartAfterStop(step, steps[index - 1])) {
       if (run.options.signal.aborted) return;
       if (!batch.isApiDown) {
         const trustsRenewal = !needsFreshEvidence(step);
@@ -124,6 +124,8 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
 
     if (!result.ok) {
       handleFailure(run, batch, step, result.reason);
+      // The only server has been stopped for its backup, so it starts again even if it could not be prepared for etcd.
+      if ('toEtcd' in step) continue;
       break;
     }
     batch.done.push({ action: step.action, host });
@@ -159,8 +161,11 @@ async function setAsideIfInterrupted({ options, lock, steps }: ClusterRun, runni
   return true;
 }
 
-function isStartAfterStop(step: Step, done: readonly DoneStep[]): boolean {
-  return step.action === 'start-service' && done.findLast(({ host }) => host === step.host)?.action === 'stop-service';
+/** The migration to etcd configures the server between its stop and its start, so that step is a part of the start. */
+function isStartAfterStop(step: Step, previous: Step | undefined): boolean {
+  if (previous === undefined) return false;
+  if (step.action === 'start-service') return previous.action === 'stop-service' || 'toEtcd' in previous;
+  return 'toEtcd' in step && previous.action === 'stop-service';
 }
 
 /** If `authorizeStep` rejects a step, the planner has a bug, so no further step starts on any host. */

@@ -14675,7 +14675,10 @@ async function planSinceApplied(context, own, { applied, unfinished, stopped }) 
         if (!other?.base || other.preview)
             return plan;
         const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
-        return onlyChangesVersion && haveSameWork([plan], [other]) ? plan : other;
+        const { versionChanges = [], servers } = plan.cluster;
+        const sparesServers = !versionChanges.some(({ hosts }) => hosts.some((name) => servers.includes(name)));
+        const unapplied = (sparesServers && other.parts?.apply) || other;
+        return onlyChangesVersion && haveSameWork([plan], [unapplied]) ? plan : other;
     });
     const candidates = [...own];
     for (const commit of unfinished.slice(0, MAX_COMMITS_READ))
@@ -14710,7 +14713,8 @@ function hasOtherWork(plan, others) {
 }
 function listWork({ cluster, purpose, refusals }) {
     const findings = [...cluster.problems, ...refusals].map(({ code, hosts }) => ({ kind: code, hosts }));
-    return [...purpose, ...findings].flatMap(({ kind, hosts }) => (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])));
+    const releases = purpose.flatMap((goal) => goal.kind === 'upgrade' ? { kind: `from ${goal.previousVersions}`, hosts: [] } : []);
+    return [...purpose, ...releases, ...findings].flatMap(({ kind, hosts }) => (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])));
 }
 
 
@@ -18117,6 +18121,8 @@ function chooseFix(facts, evidence) {
     return adviseCheckingPeers(outage, mayLackVoters);
 }
 function isOnlyServer(facts, host) {
+    if (!host.hasRecordedDatastore)
+        return false;
     const { certain, expected } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .estimateMembership */ .B7)(facts);
     return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isObserved */ .XJ));
 }
@@ -20406,7 +20412,10 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
         upgradesOnApply: after.settings?.upgradesOnApply,
     };
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
-    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngrade */ .gV)(from, to, datastore)}`;
+    const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
+        ? ''
+        : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md#take-the-agents-back')}.`;
+    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
     return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return { code: 'upgrade-path', message, file, line, hosts };
@@ -33603,7 +33612,8 @@ function checkUpgrade(facts, { mode }, host, queue) {
     }
     if (role === 'server' || (0,node_restart_checks/* runsVersion */.hu)(host, target) || (0,progress/* runsNewerVersion */.iM)(host))
         return [];
-    if ((0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name && queue[0] === host)
+    const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name;
+    if (isRepair && queue[0] === host)
         return checkAgentAheadOfServers(facts, host);
     for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
         const queued = queue.find((each) => each.name === server);
@@ -33618,10 +33628,11 @@ function checkUpgrade(facts, { mode }, host, queue) {
 function checkAgentAheadOfServers(facts, host) {
     const target = (0,select_hosts/* targetVersionOf */.FO)(host) ?? '';
     const oldest = (0,k3s_version/* oldestOf */.TW)((0,out_of_turn/* serverVersions */.H)(facts).values());
-    if (host.isMember || host.isOnSqlite || ((0,k3s_version/* minorReleaseOf */.oG)(target) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? 0))
+    if (host.isMember || host.isUp('server') || ((0,k3s_version/* minorReleaseOf */.oG)(target) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? 0))
         return [];
-    const previous = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.version ?? host.node?.version ?? oldest;
-    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,go_back/* declareAgainFor */.eh)([host], previous)}, and run ${(0,option_names/* commandFor */.Fw)('upgrade')}.`;
+    const previous = (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host).version ?? oldest;
+    const upgrade = host.entry.isOutOfTurn ? (0,option_names/* commandFor */.Fw)('upgrade', host.name) : (0,option_names/* commandFor */.Fw)('upgrade');
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,go_back/* declareAgainFor */.eh)([host], previous)}, and run ${upgrade}.`;
     return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
 }
 function checkPathOfFailedNode(facts, host) {
@@ -33654,7 +33665,8 @@ function checkUnchanged(host, { mode, usesCommand, allowsUnchanged }, record) {
 function checkPreserved(facts, host, record) {
     const { name } = host;
     const member = facts.members.memberOf(host.host)?.name ?? null;
-    if (member !== record.active.member) {
+    const keepsRole = (member === null) === (record.active.member === null);
+    if (keepsRole && member !== record.active.member) {
         const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${(0,remedy/* quoteCommands */.PH)((0,maintenance_unfinished/* abandon */.e9)(record))} and begin again.`;
         return (0,node_restart_checks/* refuse */.TR)('not-verified', host, message, (0,remedy/* remedyOf */.SM)((0,maintenance_unfinished/* abandon */.e9)(record)));
     }
@@ -33766,6 +33778,8 @@ function planOutOfTurn(facts, request, host) {
     const restart = { ...buildRestart(host, request), isRepair: true };
     if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
         const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
+        if (refused.length === 0 && host.keepsExiting)
+            refused.push(...checkPathOfFailedNode(facts, host));
         if (refused.length > 0)
             return (0,host_plan/* stop */.ds)(refused);
         const snapshot = planSnapshot(facts, request, [host]);
@@ -33863,7 +33877,7 @@ function planNewTarget(facts, contacted, request, earlier) {
         return waiting;
     const failed = (0,progress/* findFailedNode */.zu)(facts);
     const outdated = (0,select_hosts/* selectHosts */.sd)(facts, request);
-    if (failed === undefined || failed.desiredRole === 'nobody') {
+    if (failed === undefined || failed.desiredRole === 'nobody' || (0,select_hosts/* isLeftForLater */.z4)(facts, failed)) {
         if (outdated.some((host) => !(0,select_hosts/* isLeftForLater */.z4)(facts, host)))
             return planBeginning(facts, contacted, request);
         const record = buildRecord(facts, request, outdated);
@@ -33918,8 +33932,8 @@ function planContinuation(facts, request, record) {
     const refused = recheckQueue(facts, request, host, queue);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
-    if (record.snapshot === null && record.target !== null && planSnapshot(facts, request, [host]).length > 0)
-        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
+    if (record.target !== null && planSnapshot(facts, request, [host]).length > 0 && (0,maintenance_progress/* recordedBackup */.Fb)(facts) === null)
+        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, { ...record, snapshot: null }));
     return (0,node_restart/* beginRestart */.D5)(facts, buildRestart(host, request));
 }
 function planExtension(facts, request, record) {
@@ -37645,13 +37659,14 @@ function findPreviousVersion(facts, record) {
     return record.target?.split(', ').some((target) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, target)) ? version : null;
 }
 function findSnapshotToKeep(facts, queue) {
-    const { snapshot = null, active } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts) ?? {};
-    const versions = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values()];
+    const { active } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const reverted = queue.filter((host) => !isAgent(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsNewerVersion */ .iM)(host));
+    const versions = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values(), ...reverted.flatMap((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? [])];
     if (active?.member && active.version && !facts.host(active.host)?.isInService)
         versions.push(active.version);
     const isHalfWay = versions.some((each) => !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(each, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)(versions), true));
     const changesServer = queue.some((host) => !isAgent(host) && !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)));
-    return isHalfWay || !changesServer ? snapshot : null;
+    return isHalfWay || !changesServer ? (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedBackup */ .Fb)(facts) : null;
 }
 function isAgent(host) {
     return !host.isMember && !host.isUp('server');
@@ -37666,12 +37681,13 @@ function describeWayBack(facts, record, upgrade) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
     if (previous === null || failed === undefined || record.usesCommand)
         return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
-    if (!isAgent(failed) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(failed) === null) {
+    const affected = [...new Set([failed, ...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)])];
+    const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
+    if (first === undefined || !affected.every(isAgent) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(failed) === null) {
         const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(failed.host, previous)} again, and `;
         return adviseGoingBack(facts, upgrade, () => previous, edit).text;
     }
-    const waiting = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record).filter((host) => host !== failed && isAgent(host));
-    const agents = [failed, ...waiting];
+    const agents = [first, ...others];
     const edit = `${declareAgainFor(agents, previous)}, and `;
     return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? previous : ''), edit).text;
 }
@@ -37682,11 +37698,12 @@ function findServerPastReturn(facts, previousOf) {
     });
 }
 function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
-    if (findServerPastReturn(facts, previousOf) !== undefined) {
+    const server = findServerPastReturn(facts, previousOf);
+    if (server !== undefined) {
         const forward = `declare a later release that fixes the fault, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(upgrade)}.`;
         const restore = describeRestore(facts);
         const text = restore === null
-            ? `${forward} The servers cannot go back, because no backup is on record.`
+            ? `${forward} ${describeMissingBackup(server)}`
             : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
         return { text, remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
     }
@@ -37697,8 +37714,13 @@ function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
         remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ),
     };
 }
+function describeMissingBackup({ name, isOnSqlite }) {
+    if (!isOnSqlite)
+        return 'The servers cannot go back in place, and no backup is on record.';
+    return `To go back instead, look for a backup on ${name}, since the cluster has none on record: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
+}
 function describeRestore(facts) {
-    if (!(0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts)?.snapshot)
+    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedBackup */ .Fb)(facts) === null)
         return null;
     const { name, guide } = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
     return `go back by ${name}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
@@ -37709,9 +37731,11 @@ function adviseKeepingRelease(facts, server, upgrade) {
     const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
     const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running));
     const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
-    if (failed !== undefined && isAgent(failed) && haveServersFinished) {
-        const edit = `${declareAgainFor([server, ...servers], running)}, and `;
-        const declaredOf = (host) => (isAgent(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '') : '');
+    const [first, ...others] = facts.hosts.filter((host) => isAgent(host) && !host.entry.leaving && (host === failed || !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running)));
+    if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
+        const agents = [first, ...others];
+        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again for the cluster, and ${declareAgainFor(agents, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(first) ?? '')}, and `;
+        const declaredOf = (host) => (agents.includes(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '') : '');
         return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
     }
     const restore = describeRestore(facts);
@@ -37735,9 +37759,11 @@ function strandedReleaseNotes(facts) {
         const declare = isAgent(host) || findServerPastReturn(facts, () => previous)
             ? declareAgainFor([host], previous)
             : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again`;
-        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) ? '' : `${declare}, and `;
+        const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '';
+        const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(declared);
+        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) || isFixDeclared ? '' : `${declare}, and `;
         const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
-        const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To go back, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
+        const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
         return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
     });
 }
@@ -37848,7 +37874,8 @@ function listUnfinishedHosts(facts, { pending, active }) {
 }
 function isLeftForLater(facts, host) {
     const isAway = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
-    return isAway && (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.active?.host !== host.name;
+    const active = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts)?.active;
+    return isAway && (active?.host !== host.name || active.member !== null);
 }
 const targetOfCluster = (0,_state_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts }) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .formatTarget */ .P4)(hosts));
 function findTarget({ state }, named) {
@@ -37890,17 +37917,21 @@ function retargetsRecord(facts, request, record) {
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
 /* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(24136);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69549);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3681);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93041);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(69549);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3681);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
+
+
 
 
 
@@ -37926,7 +37957,11 @@ function abandon(record) {
     return { ...resume(record), abandon: true };
 }
 function describeUnfinished(facts, record, request) {
-    const { target, pending, active, snapshot } = record;
+    const { target, active } = record;
+    const snapshot = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedBackup */ .Fb)(facts);
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .parseK3sVersion */ .$t)(target ?? '')?.text ?? null);
+    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const pending = record.pending.filter((name) => !caughtUp.includes(name));
     const work = target === null ? 'A restart' : `An upgrade to ${target}`;
     const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
@@ -37962,43 +37997,43 @@ function adviseOnRecord(facts, record, request) {
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
         sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`);
     else
-        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
+        sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
     const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
     return { text: sentences.join(' '), remedy };
 }
 function adviseOnNewTarget(facts, record, declared) {
-    if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .retargetsRecord */ .X4)(facts, record, record)) {
+    if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .retargetsRecord */ .X4)(facts, record, record)) {
         const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
         if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
             return {
                 text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`,
                 remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(abandon(record)),
             };
-        const text = `${cause} To go back, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
+        const text = `${cause} To go back, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
         return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
     }
     return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
 }
 function adviseInstallingDeclared(facts, record, lead) {
-    const declaredOf = (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .targetVersionOf */ .FO)(host) ?? '';
-    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .findServerPastReturn */ .T4)(facts, declaredOf);
+    const declaredOf = (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '';
+    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerPastReturn */ .T4)(facts, declaredOf);
     if (server !== undefined) {
-        const text = `The inventory now declares ${declaredOf(server)}, but ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
+        const text = `The inventory now declares ${declaredOf(server)}, but ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
         return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
     }
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const edit = failed && role && role !== failed.desiredRole
-        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_9__/* .withArticle */ .vJ)(role)} in the inventory, and `
+        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__/* .withArticle */ .vJ)(role)} in the inventory, and `
         : '';
-    const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
+    const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
     return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
 }
 function findNewTarget(facts, record) {
     const { intent } = facts.state;
     if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && facts.members.record?.commit !== intent.head)
         return null;
-    const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .buildInvocation */ .J8)(facts, record);
+    const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .buildInvocation */ .J8)(facts, record);
     return target === record.target ? null : target;
 }
 function describeDifference(record, request) {
@@ -38011,7 +38046,7 @@ function describeDifference(record, request) {
     return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
     const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
@@ -38033,20 +38068,20 @@ function describeDeferred(record, hosts) {
     };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_11__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_14__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
         ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
         : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
-    return [...(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .strandedReleaseNotes */ .ed)(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
+    return [...(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .strandedReleaseNotes */ .ed)(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     if (findNewTarget(facts, record) !== null)
@@ -38054,7 +38089,7 @@ function checkFailedUpgrade(facts, host) {
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
@@ -38063,8 +38098,8 @@ function checkRejoinAfterUpgrade(facts, host) {
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .openDeadline */ .LH)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
@@ -40046,6 +40081,8 @@ function isRepair(facts, plan, host) {
     return isRepairOfReachedHost(facts, plan, host);
 }
 function resumesNodeRestart(facts, plan, host) {
+    if (host.entry.isOutOfTurn)
+        return host.keepsExiting;
     const isInProgress = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
     const disruptsWorkingNode = host.isInService && plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .displacesPods */ .n4);
     return isInProgress && !disruptsWorkingNode;
@@ -51115,6 +51152,7 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Fb: () => (/* binding */ recordedBackup),
 /* harmony export */   LH: () => (/* binding */ openDeadline),
 /* harmony export */   Lb: () => (/* binding */ nodeBeforeRestart),
 /* harmony export */   OG: () => (/* binding */ stateBeforeRestart),
@@ -51136,6 +51174,11 @@ function ownMaintenance(facts) {
     const record = currentMaintenance(facts);
     const request = facts.state.intent.maintenance;
     return record?.mode === request?.mode && record?.host === request?.host ? record : null;
+}
+function recordedBackup(facts) {
+    const snapshot = currentMaintenance(facts)?.snapshot ?? null;
+    const holder = facts.hosts.find(({ name }) => snapshot?.startsWith(`${name}:`));
+    return holder?.isMember || holder?.isOnSqlite ? snapshot : null;
 }
 function openDeadline(facts) {
     const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
@@ -51498,7 +51541,8 @@ function outOfTurnEntry(state, members, named) {
         return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
     }
     const limit = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .oldestOf */ .TW)(serverVersions({ state, members }).values());
-    const catchesUp = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(node.version ?? '', limit) || node.beforeRestart?.target === limit || named.wasStarted;
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(node.version ?? '', limit) && !named.did('record-node');
+    const catchesUp = !named.service('agent')?.isCrashLooping && (isBehind || node.beforeRestart?.target === limit);
     let { k3sVersion } = host;
     if (k3sVersion !== null && catchesUp && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isOlderThan */ .UM)(limit, k3sVersion.text))
         k3sVersion = { ...k3sVersion, text: limit };

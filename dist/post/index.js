@@ -42384,7 +42384,8 @@ function out_of_turn_outOfTurnEntry(state, members, named) {
         return isRepair ? { ...entry, isOutOfTurn: true, host: { ...host, role: 'server' } } : null;
     }
     const limit = oldestOf(serverVersions({ state, members }).values());
-    const catchesUp = isOlderThan(node.version ?? '', limit) || node.beforeRestart?.target === limit || named.wasStarted;
+    const isBehind = isOlderThan(node.version ?? '', limit) && !named.did('record-node');
+    const catchesUp = !named.service('agent')?.isCrashLooping && (isBehind || node.beforeRestart?.target === limit);
     let { k3sVersion } = host;
     if (k3sVersion !== null && catchesUp && isOlderThan(limit, k3sVersion.text))
         k3sVersion = { ...k3sVersion, text: limit };

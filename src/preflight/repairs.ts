@@ -43,6 +43,8 @@ function isRepair(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
  * In a restart or an upgrade, only the node in progress is repaired, unless it still works and has yet to be drained.
  */
 function resumesNodeRestart(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  // So is a node that has failed in an earlier upgrade, and now gets another release.
+  if (host.entry.isOutOfTurn) return host.keepsExiting;
   const isInProgress = currentMaintenance(facts)?.active?.host === host.name;
   const disruptsWorkingNode = host.isInService && plan.has(host, displacesPods);
   return isInProgress && !disruptsWorkingNode;

@@ -163,6 +163,23 @@ describe('a pull request', { timeout: 120_000 }, () => {
     if (from.startsWith('v1.29')) expect(screen).not.toContain('"fleet-role upgrade"');
   });
 
+  test('after a crash on an agent, says what a later release and the advised host variables do', async () => {
+    const { session, declare, editSomethingElse, running } = await fleet(SYSTEMD);
+    const on = await OnGitHub.of(session);
+    await on.propose('other', editSomethingElse);
+    await on.merge('other');
+    session.state = { ...session.state, brokenRelease: NEW, breaksOnlyAgents: true };
+    await on.propose('bump', () => declare(OLD, NEW));
+    await on.merge('bump');
+    expect(summaryOf(await on.propose('next', () => declare(NEW, NEWER)))).toContain('failed on a node is not retried');
+    const back = await on.propose('back', () => {
+      for (const name of ['node4', 'node5']) session.edit(`-${name}:\n+${name}: { k3s_version: ${OLD} }\n`);
+    });
+    expect(back.check.title).toMatch(/^No role changes.*on 2 hosts/);
+    expect(await followForms(on, summaryOf(await on.merge('back')))).toEqual(['success', 'success']);
+    expect(running()).toEqual([NEW, NEW, NEW, OLD, OLD]);
+  });
+
   test("warns of a version that the collection's playbook would reject", async () => {
     const { session, run } = await fleet();
     session.edit(`-${spell(MACS, OLD)}\n+${NEW}\n`);

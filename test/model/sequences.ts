@@ -452,6 +452,7 @@ async function declareRelease(world: World, { release, crashes }: ValueOf<typeof
     minor: `v1.${minor + 1}.4+k3s1`,
     revert: history.inventory(history.parent).version,
   }[release];
+  if (version === inventory.version) return;
   await world.commit({ ...inventory, version });
   const isNew = Object.values(world.state.machines).every(({ k3s }) => k3s?.installed !== version);
   if (crashes === null || release === 'revert' || !isNew || world.state.brokenRelease !== undefined) return;

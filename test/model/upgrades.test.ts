@@ -136,7 +136,7 @@ describe.each([
     const verifyLock = (log) => ({ ok: !log.includes('restart-service n1'), reason: 'the lock is lost' });
     await merge(MINOR, { verifyLock });
     const { message } = (await world.status()).problems.find(({ code }) => code === 'maintenance-pending');
-    expect(message).toContain('no backup is on record');
+    expect(message).toContain('the cluster has none on record');
   });
 
   test.each([true, false])('an only server that crashes gets its old release back (SQLite: %s)', async (sqlite) => {
@@ -155,6 +155,29 @@ describe.each([
     expect((await apply(failsAt('prepare-service', 'n1'))).succeeded).toBe(false);
     expect(world.state.machines.n1).toMatchObject({ server: 'runs', data: { sqlite: true } });
     expect((await apply()).succeeded).toBe(true);
+  });
+
+  test('the replacement of a server that died in its turn needs a new snapshot, and is no failure of agents', async () => {
+    const { world, merge, apply, upgrade } = fleet();
+    await merge(
+      MINOR,
+      ahead('await-ready', 'n2', (state) => powerOff(state, 'n2')),
+    );
+    await world.commit(withLost(withRoles(world.inventory, { n2: 'agent', n4: 'server' }), 'n2'));
+    const text = textOf(await apply());
+    expect(text).toContain(`declare ${OLD} again, and run`);
+    expect(text).not.toContain('n2:/snapshots');
+    expect(courseOf(await upgrade())).toBe('snapshot n3 n1 n4 n5');
+  });
+
+  test('after abandon, a crashed agent gets the release that fixes it', async () => {
+    const { world, merge, declare, upgrade, breakRelease, running } = fleet();
+    breakRelease(MINOR, true);
+    await merge(MINOR);
+    await upgrade({ abandon: true });
+    await declare(FIX);
+    await followAdvice(world);
+    expect(new Set(running())).toEqual(new Set([FIX]));
   });
 
   test('after abandon, a crashed server goes back although a role change is pending', async () => {
@@ -208,7 +231,10 @@ describe.each([
 test("SQLite is backed up before the operator's command upgrades it", async () => {
   const fleet = new MaintainedFleet(['SS']);
   fleet.state = onSqlite(fleet.state, 'n1');
-  const { result, log, notes } = await fleet.run('upgrade', { command: playbook });
+  const { result, log, notes } = await fleet.run('upgrade', {
+    command: playbook,
+    intent: { ignorePreflight: ['api-outage'] },
+  });
   expect([result, notes]).toMatchObject(['applied', [{ code: 'snapshot-saved' }]]);
   expect(log.join()).toContain('restart-service n1,await-ready n1,run-command n1,await-ready n1');
 });

@@ -47,6 +47,8 @@ export async function followVersionAdvice(world: World, message: string, pullsFi
 }
 
 function readEdit(inventory: Inventory, text: string): Inventory {
+  const [, forAll, rest] = /declare (v\S+) again for the cluster, (.*)/.exec(text) ?? [];
+  if (forAll !== undefined) return readEdit({ ...inventory, version: forAll }, rest);
   const [, version, hosts] = /[Dd]eclare (v[\w.]+\+k3s\d)(?: again)?(?: for ([^.]*?)(?:, and |\.))?/.exec(text) ?? [];
   const named = hosts?.match(/n\d/g)?.map((name) => [name, version]);
   if (named) return { ...inventory, versions: { ...inventory.versions, ...Object.fromEntries(named) } };

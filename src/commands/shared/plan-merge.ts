@@ -89,7 +89,11 @@ async function planSinceApplied(
     if (!other?.base || other.preview) return plan;
     // After a failed upgrade, some nodes have the new release. Only the revert's own plan says that they keep it.
     const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
-    return onlyChangesVersion && haveSameWork([plan], [other]) ? plan : other;
+    // If only agents go back, the servers have their upgrade behind them, although the apply has failed.
+    const { versionChanges = [], servers } = plan.cluster;
+    const sparesServers = !versionChanges.some(({ hosts }) => hosts.some((name) => servers.includes(name)));
+    const unapplied = (sparesServers && other.parts?.apply) || other;
+    return onlyChangesVersion && haveSameWork([plan], [unapplied]) ? plan : other;
   });
 
   const candidates = [...own];
@@ -128,7 +132,10 @@ function hasOtherWork(plan: ClusterPlan, others: readonly ClusterPlan[]): boolea
 /** Keys for what a plan does or refuses, by which two plans can be compared. */
 function listWork({ cluster, purpose, refusals }: ClusterPlan): readonly string[] {
   const findings = [...cluster.problems, ...refusals].map(({ code, hosts }) => ({ kind: code, hosts }));
-  return [...purpose, ...findings].flatMap(({ kind, hosts }) =>
+  const releases = purpose.flatMap((goal) =>
+    goal.kind === 'upgrade' ? { kind: `from ${goal.previousVersions}`, hosts: [] } : [],
+  );
+  return [...purpose, ...releases, ...findings].flatMap(({ kind, hosts }) =>
     (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])),
   );
 }

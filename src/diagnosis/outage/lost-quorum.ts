@@ -76,6 +76,8 @@ function chooseFix(facts: Facts, evidence: StatusEvidence | undefined): Advice {
 
 /** The inventory may declare more servers already. Until they join, the only one has no join URL. */
 function isOnlyServer(facts: Facts, host: HostFacts): boolean {
+  // Before adoption, its datastore may be that of a cluster which it has bootstrapped by accident.
+  if (!host.hasRecordedDatastore) return false;
   const { certain, expected } = estimateMembership(facts);
   return expected.length === 1 || (certain.length === 1 && host.current?.joinUrl === '' && expected.every(isObserved));
 }

@@ -7,7 +7,7 @@ import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
 import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
 import { describeUncheckedRelease, issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
-import { adviseDowngrade, checkUpgradePath, exposuresByRole } from '../upgrade/upgrade-path.js';
+import { adviseDowngrade, checkUpgradePath, exposuresByRole, mayGoBackInPlace } from '../upgrade/upgrade-path.js';
 import { UPGRADE } from '../variables.js';
 import type { Edit } from './edit.js';
 
@@ -46,9 +46,13 @@ function upgradePathWarnings(
     upgradesOnApply: after.settings?.upgradesOnApply,
   };
   const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
+  const agents =
+    datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd')
+      ? ''
+      : ` If it has failed only on agents, take only those back: see ${manualLink('docs/upgrade-k3s.md#take-the-agents-back')}.`;
   // The base's version may never have run, as when this edit follows the advice to install an intermediate release
   // first. A downgrade is therefore worded with less certainty than `upgrade` words it.
-  const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}`;
+  const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${adviseDowngrade(from, to, datastore)}${agents}`;
   return checkUpgradePath(from, to, datastore === 'etcd', context).map((fault) => {
     const message = fault.kind === 'downgrade' ? downgrade : fault.message;
     return { code: 'upgrade-path', message, file, line, hosts };

@@ -38,7 +38,9 @@ export function outOfTurnEntry(state: ClusterState, members: Members, named: Hos
   }
   // The next release may be declared already, although the servers cannot get it before this host has joined them.
   const limit = oldestOf(serverVersions({ state, members }).values());
-  const catchesUp = isOlderThan(node.version ?? '', limit) || node.beforeRestart?.target === limit || named.wasStarted;
+  // An agent that keeps exiting gets the declared one, because the servers' release may be what has broken it.
+  const isBehind = isOlderThan(node.version ?? '', limit) && !named.did('record-node');
+  const catchesUp = !named.service('agent')?.isCrashLooping && (isBehind || node.beforeRestart?.target === limit);
   let { k3sVersion } = host;
   if (k3sVersion !== null && catchesUp && isOlderThan(limit, k3sVersion.text))
     k3sVersion = { ...k3sVersion, text: limit };

@@ -10,7 +10,11 @@ import type { ActiveHost, MaintenanceRecord } from '../../../operations/restart-
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance, hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
+import {
+  currentMaintenance,
+  hasActiveGuards,
+  stateBeforeRestart,
+} from '../../../state/restart/maintenance-progress.js';
 import { ignoresCheck } from '../../../state/restart/overridable-checks.js';
 import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
@@ -105,8 +109,8 @@ function checkUpgrade(
     return refuse('no-target-version', host, message);
   }
   if (role === 'server' || runsVersion(host, target) || runsNewerVersion(host)) return [];
-  if (currentMaintenance(facts)?.active?.host === name && queue[0] === host)
-    return checkAgentAheadOfServers(facts, host);
+  const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : currentMaintenance(facts)?.active?.host === name;
+  if (isRepair && queue[0] === host) return checkAgentAheadOfServers(facts, host);
   for (const [server, running] of serverVersions(facts)) {
     const queued = queue.find((each) => each.name === server);
     const version = (queued && targetVersionOf(queued)) ?? running;
@@ -121,9 +125,10 @@ function checkUpgrade(
 function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonly Refusal[] {
   const target = targetVersionOf(host) ?? '';
   const oldest = oldestOf(serverVersions(facts).values());
-  if (host.isMember || host.isOnSqlite || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
-  const previous = currentMaintenance(facts)?.active?.version ?? host.node?.version ?? oldest;
-  const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${declareAgainFor([host], previous)}, and run ${commandFor('upgrade')}.`;
+  if (host.isMember || host.isUp('server') || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
+  const previous = stateBeforeRestart(facts, host).version ?? oldest;
+  const upgrade = host.entry.isOutOfTurn ? commandFor('upgrade', host.name) : commandFor('upgrade');
+  const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${declareAgainFor([host], previous)}, and run ${upgrade}.`;
   return refuse('servers-first', host, message);
 }
 
@@ -174,7 +179,9 @@ export function checkPreserved(
 ): readonly Refusal[] {
   const { name } = host;
   const member = facts.members.memberOf(host.host)?.name ?? null;
-  if (member !== record.active.member) {
+  // An apply may have promoted or demoted the node since its restart.
+  const keepsRole = (member === null) === (record.active.member === null);
+  if (keepsRole && member !== record.active.member) {
     const message = `The etcd member of ${name} has changed from ${record.active.member ?? 'none'} to ${member ?? 'none'}. Make sure that the command keeps the datastore. Then run ${quoteCommands(abandon(record))} and begin again.`;
     return refuse('not-verified', host, message, remedyOf(abandon(record)));
   }

@@ -1,4 +1,4 @@
-import { isOlderThan, oldestOf } from '../../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { BACKUPS, mayGoBackInPlace, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
@@ -16,9 +16,9 @@ import {
 import type { MaintenanceRecord } from '../../../operations/restart-record.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { currentMaintenance, recordedBackup } from '../../../state/restart/maintenance-progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { findFailedNode, findUnstartedRelease } from '../../../state/upgrade/progress.js';
+import { findFailedNode, findUnstartedRelease, runsNewerVersion } from '../../../state/upgrade/progress.js';
 import { formatList, namesOf } from '../../../text/lists.js';
 import { runsVersion } from '../node-restart-checks.js';
 import { isLeftForLater, listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
@@ -42,16 +42,17 @@ function findPreviousVersion(facts: Facts, record: MaintenanceRecord): string | 
 }
 
 /**
- * A new release gets a new snapshot, but the old release cannot read one that was saved half way through a minor
+ * A new release gets a new snapshot, but the old release cannot read one that was saved after a server's minor
  * upgrade. The record then goes on naming the earlier snapshot, as it does if no server of `queue` gets a new one.
  */
 export function findSnapshotToKeep(facts: Facts, queue: readonly HostFacts[]): string | null {
-  const { snapshot = null, active } = currentMaintenance(facts) ?? {};
-  const versions = [...serverVersions(facts).values()];
+  const { active } = currentMaintenance(facts) ?? {};
+  const reverted = queue.filter((host) => !isAgent(host) && runsNewerVersion(host));
+  const versions = [...serverVersions(facts).values(), ...reverted.flatMap((host) => targetVersionOf(host) ?? [])];
   if (active?.member && active.version && !facts.host(active.host)?.isInService) versions.push(active.version);
   const isHalfWay = versions.some((each) => !mayGoBackInPlace(each, oldestOf(versions), true));
   const changesServer = queue.some((host) => !isAgent(host) && !runsVersion(host, targetVersionOf(host)));
-  return isHalfWay || !changesServer ? snapshot : null;
+  return isHalfWay || !changesServer ? recordedBackup(facts) : null;
 }
 
 function isAgent(host: HostFacts): boolean {
@@ -71,13 +72,14 @@ export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade
   const failed = findFailedNode(facts) ?? listUnfinishedHosts(facts, record)[0];
   // Only the operator knows whether their command can install an older release.
   if (previous === null || failed === undefined || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
-  if (!isAgent(failed) || targetVersionOf(failed) === null) {
+  // The agents that still wait would get the release next. A server that has failed may have been demoted since.
+  const affected = [...new Set([failed, ...listUnfinishedHosts(facts, record)])];
+  const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
+  if (first === undefined || !affected.every(isAgent) || targetVersionOf(failed) === null) {
     const edit = `declare ${spellForInventory(failed.host, previous)} again, and `;
     return adviseGoingBack(facts, upgrade, () => previous, edit).text;
   }
-  // The agents that still wait would get the release next.
-  const waiting = listUnfinishedHosts(facts, record).filter((host) => host !== failed && isAgent(host));
-  const agents = [failed, ...waiting] as const;
+  const agents = [first, ...others] as const;
   const edit = `${declareAgainFor(agents, previous)}, and `;
   return adviseGoingBack(facts, upgrade, (host) => (agents.includes(host) ? previous : ''), edit).text;
 }
@@ -100,12 +102,13 @@ export function adviseGoingBack(
   previousOf: (host: HostFacts) => string,
   edit = '',
 ): RecordAdvice {
-  if (findServerPastReturn(facts, previousOf) !== undefined) {
+  const server = findServerPastReturn(facts, previousOf);
+  if (server !== undefined) {
     const forward = `declare a later release that fixes the fault, and run ${quoteCommands(upgrade)}.`;
     const restore = describeRestore(facts);
     const text =
       restore === null
-        ? `${forward} The servers cannot go back, because no backup is on record.`
+        ? `${forward} ${describeMissingBackup(server)}`
         : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
     return { text, remedy: MANUAL };
   }
@@ -118,9 +121,15 @@ export function adviseGoingBack(
   };
 }
 
+/** A run that ends during the restart of a SQLite server cannot record the backup that it has made. */
+function describeMissingBackup({ name, isOnSqlite }: HostFacts): string {
+  if (!isOnSqlite) return 'The servers cannot go back in place, and no backup is on record.';
+  return `To go back instead, look for a backup on ${name}, since the cluster has none on record: see ${manualLink(BACKUPS.sqlite.guide)}.`;
+}
+
 /** An imperative clause; null unless the unfinished upgrade has saved a backup. */
 function describeRestore(facts: Facts): string | null {
-  if (!currentMaintenance(facts)?.snapshot) return null;
+  if (recordedBackup(facts) === null) return null;
   const { name, guide } = BACKUPS[facts.members.datastore ?? 'etcd'];
   return `go back by ${name}: see ${manualLink(guide)}.`;
 }
@@ -132,9 +141,13 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
   const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
   const haveServersFinished = servers.every((host) => runsVersion(host, running));
   const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
-  if (failed !== undefined && isAgent(failed) && haveServersFinished) {
-    const edit = `${declareAgainFor([server, ...servers], running)}, and `;
-    const declaredOf = (host: HostFacts): string => (isAgent(host) ? (targetVersionOf(host) ?? '') : '');
+  const [first, ...others] = facts.hosts.filter(
+    (host) => isAgent(host) && !host.entry.leaving && (host === failed || !runsVersion(host, running)),
+  );
+  if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
+    const agents = [first, ...others] as const;
+    const edit = `declare ${spellForInventory(server.host, running)} again for the cluster, and ${declareAgainFor(agents, targetVersionOf(first) ?? '')}, and `;
+    const declaredOf = (host: HostFacts): string => (agents.includes(host) ? (targetVersionOf(host) ?? '') : '');
     return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
   }
   const restore = describeRestore(facts);
@@ -160,9 +173,11 @@ export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly 
       isAgent(host) || findServerPastReturn(facts, () => previous)
         ? declareAgainFor([host], previous)
         : `declare ${spellForInventory(host.host, previous)} again`;
-    const edit = runsVersion(host, targetVersionOf(host)) ? '' : `${declare}, and `;
+    const declared = targetVersionOf(host) ?? '';
+    const isFixDeclared = isOlderThan(release, declared) && minorReleaseOf(release) === minorReleaseOf(declared);
+    const edit = runsVersion(host, targetVersionOf(host)) || isFixDeclared ? '' : `${declare}, and `;
     const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, APPLY] as const;
-    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To go back, ${edit}run ${quoteCommands(...commands)}.`;
+    const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${quoteCommands(...commands)}.`;
     return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? MANUAL : remedyOf(...commands) };
   });
 }

@@ -6,7 +6,7 @@ import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
 import { beginRestart, verifyRestart } from '../node-restart.js';
 import { finishRestart } from '../node-restart-finish.js';
 import { buildRestart, planSnapshot } from './build-restart.js';
-import { checkQueue } from './checks.js';
+import { checkPathOfFailedNode, checkQueue } from './checks.js';
 import { needsUpgrade } from './select-hosts.js';
 import { checkCommandDeadline } from './unfinished.js';
 
@@ -18,6 +18,7 @@ export function planOutOfTurn(facts: Facts, request: MaintenanceRequest, host: H
   const restart = { ...buildRestart(host, request), isRepair: true };
   if (needsUpgrade(host, request) && !host.wasStarted) {
     const refused = [...checkCommandDeadline(facts), ...checkQueue(facts, request, [host])];
+    if (refused.length === 0 && host.keepsExiting) refused.push(...checkPathOfFailedNode(facts, host));
     if (refused.length > 0) return stop(refused);
     const snapshot = planSnapshot(facts, request, [host]);
     if (snapshot.length > 0) return runSteps(snapshot);

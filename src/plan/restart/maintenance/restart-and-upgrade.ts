@@ -5,7 +5,12 @@ import type { Step, StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
+import {
+  currentMaintenance,
+  openDeadline,
+  recordedBackup,
+  stateBeforeRestart,
+} from '../../../state/restart/maintenance-progress.js';
 import { findFailedNode, runsOlderVersion } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
@@ -144,7 +149,7 @@ function planNewTarget(
   if (waiting !== null) return waiting;
   const failed = findFailedNode(facts);
   const outdated = selectHosts(facts, request);
-  if (failed === undefined || failed.desiredRole === 'nobody') {
+  if (failed === undefined || failed.desiredRole === 'nobody' || isLeftForLater(facts, failed)) {
     if (outdated.some((host) => !isLeftForLater(facts, host))) return planBeginning(facts, contacted, request);
     const record = buildRecord(facts, request, outdated);
     return batch(anyServerName(facts), 'The declared k3s version has changed.', {
@@ -197,9 +202,9 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
 
   const refused = recheckQueue(facts, request, host, queue);
   if (refused.length > 0) return stop(refused);
-  // An upgrade of agents has no snapshot, but one of them may have been promoted since it began.
-  if (record.snapshot === null && record.target !== null && planSnapshot(facts, request, [host]).length > 0)
-    return runSteps(writeRecord(facts, request, host, record));
+  // Since the upgrade began, the server with its snapshot may have been replaced, or an outdated agent promoted.
+  if (record.target !== null && planSnapshot(facts, request, [host]).length > 0 && recordedBackup(facts) === null)
+    return runSteps(writeRecord(facts, request, host, { ...record, snapshot: null }));
   return beginRestart(facts, buildRestart(host, request));
 }
 

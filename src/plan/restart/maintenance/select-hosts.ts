@@ -75,11 +75,12 @@ export function listUnfinishedHosts(facts: Facts, { pending, active }: Maintenan
 
 /**
  * An agent that does not answer or is taken out is left for a later run. The node in progress is not, because its
- * restart may be why it does not answer.
+ * restart may be why it does not answer, unless it is a server that has been replaced since.
  */
 export function isLeftForLater(facts: Facts, host: HostFacts): boolean {
   const isAway = isDeferred(facts, host) || (host.isTakenOut && host.desiredRole === 'agent');
-  return isAway && currentMaintenance(facts)?.active?.host !== host.name;
+  const active = currentMaintenance(facts)?.active;
+  return isAway && (active?.host !== host.name || active.member !== null);
 }
 
 const targetOfCluster = memoize(({ hosts }: Cluster) => formatTarget(hosts));

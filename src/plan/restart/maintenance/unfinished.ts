@@ -1,6 +1,7 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
 import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
 import { withArticle } from '../../../fleet/fleet.js';
+import { parseK3sVersion } from '../../../fleet/k3s-version.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
 import type { Note, Refusal } from '../../../operations/refusal.js';
 import {
@@ -16,7 +17,7 @@ import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { listObjects } from '../../../state/pods/workloads.js';
-import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
+import { currentMaintenance, openDeadline, recordedBackup } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
 import {
   findFailedNode,
@@ -26,6 +27,7 @@ import {
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
+import { runsVersion } from '../node-restart-checks.js';
 import {
   adviseGoingBack,
   adviseKeepingRelease,
@@ -62,7 +64,13 @@ export function describeUnfinished(
   record: MaintenanceRecord,
   request?: MaintenanceRequest,
 ): UnfinishedNotice {
-  const { target, pending, active, snapshot } = record;
+  const { target, active } = record;
+  const snapshot = recordedBackup(facts);
+  // An agent that has caught up out of turn stays in the record until the next run.
+  const hasCaughtUp = (host: HostFacts): boolean =>
+    host.name !== active?.host && host.isInService && runsVersion(host, parseK3sVersion(target ?? '')?.text ?? null);
+  const caughtUp = namesOf(facts.hosts.filter(hasCaughtUp));
+  const pending = record.pending.filter((name) => !caughtUp.includes(name));
   const work = target === null ? 'A restart' : `An upgrade to ${target}`;
   const progress =
     pending.length === 0 ? 'awaits its final health check' : `has not finished on ${listObjects(pending)}`;

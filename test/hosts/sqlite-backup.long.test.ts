@@ -2,13 +2,14 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { inspectProject } from '../../src/hosts/compose/inspect-project.js';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as projectModule from '../../src/hosts/compose/inspect-project.js';
 import { compose } from '../../src/hosts/compose/runtime.js';
 import { frame } from '../../src/hosts/ssh/script-frame.js';
-import { inspectMachine } from '../../src/hosts/systemd/inspect.js';
+import * as machineModule from '../../src/hosts/systemd/inspect.js';
 import { systemd } from '../../src/hosts/systemd/runtime.js';
 import { unknown } from '../../src/state/observed/known.js';
+import * as waitModule from '../../src/system/wait.js';
 import { sketchFleet } from '../helpers/inventory.js';
 import { isLinux } from '../helpers/platform.js';
 import { temporaryFolder } from '../helpers/temporary.js';
@@ -17,9 +18,7 @@ import { machineOf, UNITS } from './systemd/machine.js';
 
 // The real scripts under their supervisor, with sqlite-backup-host.sh as `docker` and `systemctl`.
 
-vi.mock('../../src/hosts/compose/inspect-project.js', { spy: true });
-vi.mock('../../src/hosts/systemd/inspect.js', { spy: true });
-vi.mock('../../src/system/wait.js', async (original) => ({ ...(await original()), realSleep: () => async () => {} }));
+afterEach(() => vi.restoreAllMocks());
 
 const [OLD, NEW] = ['v1.33.6+k3s1', 'v1.33.6+k3s2'];
 const DB = 'data/server/db';
@@ -80,12 +79,17 @@ describe.runIf(isLinux).each([
       },
     };
     const [host] = sketchFleet('commit', { hosts: { n1: { dir } } }).clusters[0].hosts;
-    vi.mocked(inspectMachine).mockReset();
+    vi.spyOn(waitModule, 'realSleep').mockReturnValue(async () => {});
     const machine = await machineOf(1, 'server', {
       files: { [UNITS.server]: `[Service]\nExecStart=${dir}/bin/k3s server\n` },
     });
-    vi.mocked(inspectMachine).mockResolvedValue({ ...machine, isWritable: true, connection, dataDir: `${dir}/data` });
-    vi.mocked(inspectProject).mockResolvedValue(PROJECT);
+    vi.spyOn(machineModule, 'inspectMachine').mockResolvedValue({
+      ...machine,
+      isWritable: true,
+      connection,
+      dataDir: `${dir}/data`,
+    });
+    vi.spyOn(projectModule, 'inspectProject').mockResolvedValue(PROJECT);
     const observed = { services: unknown('not needed') };
     return {
       sh,

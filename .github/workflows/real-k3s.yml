@@ -27,13 +27,20 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        layout: [collection-compose, k3s-ansible]
-        scenario: [lifecycle, recover]
         include:
+          # The systemd jobs run the release in `binary`, from the stable channel's minor release. A download is verified
+          # by its release's checksum file, so to raise a release, change it here and in docs/test-cluster.md.
+          - { layout: k3s-ansible, scenario: lifecycle, binary: v1.36.5+k3s1 }
+          - { layout: k3s-ansible, scenario: recover, binary: v1.36.5+k3s1 }
           # Starts with one server on SQLite.
-          - { layout: k3s-ansible, scenario: resize }
-          # The built-in upgrade, from a mirror that serves the next release.
-          - { layout: k3s-ansible, scenario: maintenance-systemd }
+          - { layout: k3s-ansible, scenario: resize, binary: v1.36.5+k3s1 }
+          # The built-in upgrade, from a mirror that serves the next minor release. It takes etcd from 3.6 to 3.7.
+          - { layout: k3s-ansible, scenario: maintenance-systemd, binary: v1.36.5+k3s1, next: v1.37.1+k3s1 }
+          # This job stays on the oldest tested release when the others are raised.
+          - { layout: k3s-ansible, scenario: lifecycle, binary: v1.34.1+k3s1 }
+          # The Compose jobs run the images that `env` names.
+          - { layout: collection-compose, scenario: lifecycle }
+          - { layout: collection-compose, scenario: recover }
           - { layout: collection-compose, scenario: maintenance-compose }
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -44,12 +51,14 @@ jobs:
       image: node:24-bookworm
       options: --init --privileged --volume /var/lib/docker --volume /lib/modules:/lib/modules:ro
     env:
+      # The Compose jobs run 1.34, the release of the pinned digest. To raise it, change the next four values together,
+      # and read the digest from the registry: docker buildx imagetools inspect rancher/k3s:TAG
       K3S_VERSION: v1.34.1+k3s1
       K3S_IMAGE_DIGEST: sha256:5e0707cfd1239b358ef73f3254bc3eadc027dd30cd5ec6ca41e29e47652a1b8c
       FLEET_ROLE_K3S_IMAGE: rancher/k3s:v1.34.1-k3s1
+      FLEET_ROLE_K3S_NEXT_IMAGE: rancher/k3s:v1.34.7-k3s1
       FLEET_ROLE_K3S_BINARY: /opt/real-k3s/k3s
       FLEET_ROLE_K3S_NEXT_BINARY: /opt/real-k3s-next/k3s
-      FLEET_ROLE_K3S_NEXT_IMAGE: rancher/k3s:v1.34.7-k3s1
       SCENARIO: ${{ matrix.scenario }}
       FLEET_ROLE_TOOLS: ${{ matrix.layout }}
       FLEET_ROLE_E2E_LOGS: logs
@@ -71,23 +80,26 @@ jobs:
       - name: Load the kernel modules that k3s needs
         run: modprobe --all br_netfilter overlay
       - name: Download and verify the k3s binary
-        run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_BINARY")"
-      - name: Download and verify the release to upgrade to
-        if: matrix.scenario == 'maintenance-systemd'
+        if: matrix.binary
         env:
-          K3S_VERSION: v1.34.7+k3s1
+          K3S_VERSION: ${{ matrix.binary }}
+        run: |
+          bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_BINARY")"
+          "$FLEET_ROLE_K3S_BINARY" --version | grep -F "$K3S_VERSION"
+      - name: Download and verify the release to upgrade to
+        if: matrix.next
+        env:
+          K3S_VERSION: ${{ matrix.next }}
         run: bash .github/real-k3s/download.sh "$(dirname "$FLEET_ROLE_K3S_NEXT_BINARY")"
-      - name: Pull the k3s image by digest
+      - name: Pull the k3s image by digest, and check its release
+        if: matrix.layout == 'collection-compose'
         run: |
           docker pull "rancher/k3s@$K3S_IMAGE_DIGEST"
           docker tag "rancher/k3s@$K3S_IMAGE_DIGEST" "$FLEET_ROLE_K3S_IMAGE"
+          docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
       - name: Pull the image to upgrade to
         if: matrix.scenario == 'maintenance-compose'
         run: docker pull "$FLEET_ROLE_K3S_NEXT_IMAGE"
-      - name: Check that the binary and the image are the pinned release
-        run: |
-          "$FLEET_ROLE_K3S_BINARY" --version | grep -F "$K3S_VERSION"
-          docker run --rm --network none "$FLEET_ROLE_K3S_IMAGE" --version | grep -F "$K3S_VERSION"
       # k3s starts and joins more slowly than the stand-in, so a test gets twice the usual 20 minutes.
       - name: Run the scenario
         run: npm run e2e -- --testTimeout=2400000 "$SCENARIO"
@@ -95,6 +107,6 @@ jobs:
         if: failure() || cancelled()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: logs-${{ matrix.layout }}-${{ matrix.scenario }}-${{ github.run_attempt }}
+          name: logs-${{ matrix.layout }}-${{ matrix.scenario }}-${{ matrix.binary || 'image' }}-${{ github.run_attempt }}
           path: logs
           retention-days: 14

@@ -1,10 +1,15 @@
 import { createHash } from 'node:crypto';
 import { globSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
+import { minorReleaseOf } from '../../src/fleet/k3s-version.js';
+import { describeUncheckedRelease } from '../../src/fleet/upgrade/known-issues.js';
+import { checkUpgradePath } from '../../src/fleet/upgrade/upgrade-path.js';
+import { evaluate } from '../cli/init/workflow-inputs.js';
+import { blocks, read } from '../docs/markdown.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 
@@ -43,9 +48,54 @@ test.each([
   expect(await download(assets)).toMatchObject({ code: 1, stderr: expect.stringContaining(error), files: [] });
 });
 
-const workflow = parse(await readFile(new URL('../../.github/workflows/real-k3s.yml', import.meta.url), 'utf8'));
-const { layout: layouts, scenario: scenarios, include } = workflow.jobs.scenario.strategy.matrix;
-const JOBS = [...layouts.flatMap((layout) => scenarios.map((scenario) => ({ layout, scenario }))), ...include];
+const { strategy, env, steps } = parse(read('.github/workflows/real-k3s.yml')).jobs.scenario;
+const JOBS = strategy.matrix.include;
+const OLDEST = 'v1.34.1+k3s1';
+
+/** The releases whose binaries a job downloads: the one that it starts on, then the one that it upgrades to. */
+function listDownloads(matrix: object): readonly string[] {
+  return steps
+    .filter(({ run }) => run?.includes('download.sh'))
+    .filter((step) => evaluate(`\${{ !!(${step.if ?? true}) }}`, { matrix }) === 'true')
+    .map((step) => evaluate({ ...env, ...step.env }.K3S_VERSION, { matrix }));
+}
+
+const [STABLE, NEXT] = listDownloads(JOBS.find(({ scenario }) => scenario === 'maintenance-systemd'));
+
+test('the systemd upgrade goes from 1.36 to 1.37, on a path that fleet-role accepts', () => {
+  expect([STABLE, NEXT].map(minorReleaseOf)).toEqual([36, 37]);
+  expect(checkUpgradePath(STABLE, NEXT, true)).toEqual([]);
+  expect(describeUncheckedRelease(NEXT)).toBeNull();
+});
+
+test('every systemd scenario starts on the stable release, and one also on the oldest', () => {
+  const jobs = JOBS.filter(({ layout }) => layout === 'k3s-ansible');
+  expect(jobs.map((job) => [job.scenario, ...listDownloads(job)])).toEqual([
+    ['lifecycle', STABLE],
+    ['recover', STABLE],
+    ['resize', STABLE],
+    ['maintenance-systemd', STABLE, NEXT],
+    ['lifecycle', OLDEST],
+  ]);
+});
+
+test('the Compose jobs download no binary, and upgrade on a path that fleet-role accepts', () => {
+  expect(JOBS.filter(({ layout }) => layout === 'collection-compose').map(listDownloads)).toEqual([[], [], []]);
+  const [from, to] = [env.FLEET_ROLE_K3S_IMAGE, env.FLEET_ROLE_K3S_NEXT_IMAGE].map((image) => image.split(':')[1]);
+  expect(checkUpgradePath(from, to, true)).toEqual([]);
+});
+
+// GitHub rejects a second artifact with the same name, so the logs of that job would be lost.
+test('each job uploads its logs under a name of its own', () => {
+  const { name } = steps.find(({ uses }) => uses?.startsWith('actions/upload-artifact@')).with;
+  expect(new Set(JOBS.map((matrix) => evaluate(name, { matrix, github: {} }))).size).toBe(JOBS.length);
+});
+
+test("the test cluster's page installs and upgrades to the same releases as the workflow", () => {
+  const page = read('docs/test-cluster.md');
+  expect(parse(blocks('yaml', page)[0]).k3s_cluster.vars.k3s_version).toBe(STABLE);
+  expect(page).toContain(`k3s_version: ${NEXT}`);
+});
 
 // A job fails if the full suite no longer has its pair. If its filter also matches another file, that runs on real k3s.
 test.each(JOBS)('the job for $scenario on $layout selects that scenario alone', async ({ layout, scenario }) => {

@@ -3,6 +3,7 @@ import type { Mutation } from './mutate.js';
 
 const scriptTest = (name: string) => ({ file: 'test/node/recover-datastore.long.test.ts', name });
 const modelTest = (name: string) => ({ file: 'test/model/recover.test.ts', name });
+const restoreTest = (name: string) => ({ file: 'test/commands/restore.long.test.ts', name });
 
 const RECOVERY: readonly Mutation[] = [
   {
@@ -53,6 +54,13 @@ const RECOVERY: readonly Mutation[] = [
     from: 'recoveryFilesOf(current).marker?.run !== host.recovery.marker?.run',
     to: 'false',
     test: modelTest('takes over'),
+  },
+  {
+    name: 'recovery: an unlisted majority is ignored',
+    file: 'src/plan/recovery/fencing-checks.ts',
+    from: 'adviseUnlistedMajority(evidence.unlistedMajority)',
+    to: 'null',
+    test: restoreTest('servers that the inventory has lost'),
   },
 ];
 
@@ -377,7 +385,6 @@ const TAKEN_OUT: readonly Mutation[] = [
   },
 ];
 
-const restoreTest = (name: string) => ({ file: 'test/commands/restore.long.test.ts', name });
 const observerTest = (name: string) => ({ file: 'test/reconcile/executor/run-observer.long.test.ts', name });
 
 const REWINDS_AND_AGE: readonly Mutation[] = [
@@ -387,6 +394,13 @@ const REWINDS_AND_AGE: readonly Mutation[] = [
     from: 'snapshot !== null && allowRollback',
     to: 'allowRollback',
     test: restoreTest('no snapshot is named'),
+  },
+  {
+    name: 'rewind: a server needs no free space',
+    file: 'src/plan/recovery/rewind.ts',
+    from: 'freeBytes < needed',
+    to: 'false',
+    test: restoreTest('lacks the space'),
   },
   {
     name: 'rewind: snapshots are pruned',
@@ -418,6 +432,75 @@ const REWINDS_AND_AGE: readonly Mutation[] = [
   },
 ];
 
+const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
+  {
+    name: 'backup: none is planned before the migration to etcd',
+    file: 'src/plan/etcd/sqlite-migration.ts',
+    from: ', backsUp: true',
+    to: '',
+    test: { file: 'test/plan/etcd/sqlite-migration.test.ts', name: 'is backed up' },
+  },
+  {
+    name: 'backup: Compose makes none before the migration to etcd',
+    file: 'src/hosts/compose/step-scripts.ts',
+    from: 'if (backsUp) return',
+    to: 'if (false) return',
+    test: { file: 'test/hosts/compose/runtime.test.ts', name: 'before a migration' },
+  },
+  {
+    name: 'backup: systemd makes none before the migration to etcd',
+    file: 'src/hosts/systemd/runtime.ts',
+    from: "step.action === 'stop-service' && step.backsUp",
+    to: 'false',
+    test: { file: 'test/hosts/systemd/runtime.test.ts', name: 'before a migration' },
+  },
+  {
+    name: 'backup: a start of k3s during the copy is ignored',
+    file: 'src/hosts/data-directory/sqlite-backup.sh',
+    from: '! is_stopped',
+    to: 'false',
+    test: { file: 'test/hosts/sqlite-backup.long.test.ts', name: 'systemd.*started during the copy' },
+  },
+  {
+    name: 'upgrade: an agent goes ahead of the servers',
+    file: 'src/plan/restart/maintenance/checks.ts',
+    from: '!isOlderThan(version, target)',
+    to: 'true',
+    test: { file: 'test/model/maintenance.test.ts', name: 'an agent ahead of the servers' },
+  },
+  {
+    name: 'upgrade: a crashed agent goes a minor release ahead of the servers',
+    file: 'src/plan/restart/maintenance/checks.ts',
+    from: '(minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)',
+    to: 'true',
+    test: { file: 'test/model/upgrades.test.ts', name: 'systemd.*a crashed agent gets no minor release' },
+  },
+];
+
+const SETUP_AND_REVIEW: readonly Mutation[] = [
+  {
+    name: 'init: a secret is replaced without a question',
+    file: 'src/cli/init/grant-access.ts',
+    from: 'await questions?.confirm(question, false)',
+    to: 'true',
+    test: { file: 'test/cli/init/grant-access.test.ts', name: 'only if the user agrees' },
+  },
+  {
+    name: 'turning off: a refusal holds back only its own host',
+    file: 'src/plan/apply/stop-managing.ts',
+    from: 'refused.length > 0 ? stop(refused) : runSteps(hostPlans.flatMap(({ steps }) => steps))',
+    to: '{ steps: hostPlans.flatMap(({ steps }) => steps), refused }',
+    test: { file: 'test/commands/refused-runs.long.test.ts', name: 'a sleeping agent, turning off' },
+  },
+  {
+    name: 'review: a late index counts as a direct push',
+    file: 'src/github/merged-pull-request.ts',
+    from: 'late ?? { reason, isDirectPush: false }',
+    to: 'late ?? { reason, isDirectPush: true }',
+    test: { file: 'test/github/reviewed-plan.test.ts', name: 'late index.*never listed' },
+  },
+];
+
 /** Each breaks a safety rule of a command. */
 export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...RECOVERY,
@@ -428,4 +511,6 @@ export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...LOST_HOSTS,
   ...TAKEN_OUT,
   ...REWINDS_AND_AGE,
+  ...BACKUPS_AND_UPGRADES,
+  ...SETUP_AND_REVIEW,
 ];

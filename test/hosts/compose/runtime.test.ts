@@ -14,6 +14,8 @@ const SERVICES = known({ server: { name: 'k3s', guarded: true, state: 'running' 
 
 /** Skips delays, except in the watchdog of `ask_docker`, which would otherwise race the request and report a hang. */
 const SLEEP = 'request=; sleep() { [ -z "$request" ] || exec sleep "$@"; }';
+/** A failed backup restarts the server through `setsid`, which would reach the real `docker`. */
+const SETSID = 'setsid() { :; }';
 
 /** The first of three servers. Its scripts run in a real shell, in which `docker` is the given function body. */
 async function server(docker: string, variables = {}) {
@@ -23,9 +25,13 @@ async function server(docker: string, variables = {}) {
   mkdirSync(join(dir, 'fleet-role.d'));
   writeFileSync(join(dir, 'fleet-role.d/role'), 'server\n');
   const run = async (script: string) => {
-    const { status, stdout, stderr } = spawnSync('sh', ['-c', `${SLEEP}\ndocker() { ${docker}; }\n${script}`], {
-      encoding: 'utf8',
-    });
+    const { status, stdout, stderr } = spawnSync(
+      'sh',
+      ['-c', `${SLEEP}\n${SETSID}\ndocker() { ${docker}; }\n${script}`],
+      {
+        encoding: 'utf8',
+      },
+    );
     return { kind: status === 0 ? 'done' : 'exited', code: status, stdout, stderr };
   };
   return {
@@ -74,6 +80,23 @@ test('the restart of a server records the servers of its new SAN list', async ()
   esac`);
   await execute({ action: 'restart-service', role: 'server' });
   expect(read('servers')).toBe(servers);
+});
+
+test('the stop before a migration to etcd backs up the stopped datastore', async () => {
+  const { execute, read } = await server(`case "$*" in
+    'run --rm --volumes-from a1 '*)
+      shift $(($# - 2))
+      echo "$1" >>fleet-role.d/calls
+      [ "$1" != publish ] || echo 'backup /copy' ;;
+    *'config --no-interpolate'*) echo '{"services":{"k3s":{"command":"server"}}}' ;;
+    'ps '*) echo a1 ;;
+    'inspect --type container '*) echo 'container {"id":"a1","name":"/k3s","image":"k3s","imageName":"k3s","state":"running","command":["server"],"environment":{}}' ;;
+    'stop '*) echo stop >>fleet-role.d/calls ;;
+    *State.Running*) echo false ;;
+  esac`);
+  const result = await execute({ action: 'stop-service', role: 'server', backsUp: true });
+  expect(result).toEqual({ ok: true, backup: '/copy' });
+  expect(read('calls')).toBe('check\nstop\ncopy\npublish\n');
 });
 
 describe('with etcd over the LAN', () => {

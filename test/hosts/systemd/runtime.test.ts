@@ -1,8 +1,10 @@
+import { spawnSync } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
 import { digestOfToken } from '../../../src/hosts/probes/token-digest.js';
 import type { StartRequest } from '../../../src/hosts/runtime.js';
 import { systemd } from '../../../src/hosts/systemd/runtime.js';
-import { CONFIG, machineOf, stepTo } from './machine.js';
+import { unknown } from '../../../src/state/observed/known.js';
+import { CONFIG, DATA, machineOf, stepTo } from './machine.js';
 
 test.each([`--config ${CONFIG}`, '--token-file /token'])(
   'preflight sends a candidate no secret of a server with %s',
@@ -36,4 +38,26 @@ test.each([
 ])('the preflight of a restart reads the token of %j', async (setup, token) => {
   const request = { step: { action: 'restart-service', role: 'server' } } as StartRequest;
   expect((await systemd.inspectStart(await machineOf(2, 'server', setup), request, null)).value.token).toEqual(token);
+});
+
+test('the stop before a migration to etcd backs up the stopped datastore', async () => {
+  const server = await machineOf(1, 'server', { files: { writable: 'yes' } });
+  const { run } = server.connection;
+  // `sh` runs the operations of sqlite-copy.sh. After a failure, the real `setsid` would reach the real `systemctl`.
+  const programs = `systemctl() { if [ "$1" = show ]; then echo 0; else echo "$1" >&2; fi; }
+    setsid() { :; }
+    sh() { echo "$5" >&2; [ "$5" != publish ] || echo "backup $4/db/copy"; }`;
+  let calls = '';
+  vi.spyOn(server.connection, 'run').mockImplementation(async (script, ...rest) => {
+    if (!script.includes('stop_k3s')) return run(script, ...rest);
+    const { status, stdout, stderr } = spawnSync('sh', ['-c', `${programs}\n${script}`], {
+      encoding: 'utf8',
+    });
+    calls += stderr;
+    return { kind: status === 0 ? 'done' : 'exited', code: status, stdout, stderr };
+  });
+  const step = { action: 'stop-service', role: 'server', backsUp: true };
+  const result = await systemd.executeStep(server, step, { services: unknown('not needed') }, null);
+  expect(result).toEqual({ ok: true, backup: `${DATA}/server/db/copy` });
+  expect(calls).toBe('check\nstop\ncopy\npublish\n');
 });

@@ -18,7 +18,17 @@ const source = readdirSync(new URL('src', root), { recursive: true, encoding: 'u
 
 test('every release has fixtures', () => {
   expect(RELEASES.map(({ release }) => release)).toEqual(
-    expect.arrayContaining(['f513c13', '86afccf', '8edb098', '31807f8', '550d7f7', '2756eb0', '9288169', '8e35238']),
+    expect.arrayContaining([
+      'f513c13',
+      '86afccf',
+      '8edb098',
+      '31807f8',
+      '550d7f7',
+      '2756eb0',
+      '9288169',
+      '8e35238',
+      '056beeb',
+    ]),
   );
 });
 

@@ -5,6 +5,8 @@ import {
   FORMATS,
   HALTED_UPGRADE,
   LATE_RESTART,
+  OUT_OF_TURN_NODE,
+  SQLITE_UPGRADE,
   TAKEN_OUT_NODE,
   UNCHANGED_RESTART,
   UNFINISHED_WORK,
@@ -58,6 +60,7 @@ test('the pending-work and maintenance records of 31807f8 are read whole', async
 test.each([
   ['550d7f7', LATE_RESTART],
   ['2756eb0', UNCHANGED_RESTART],
+  ['056beeb', SQLITE_UPGRADE],
 ])('the maintenance record of %s is read whole', async (_, maintenance) => {
   const world = new FakeCluster(1);
   const { configMap } = clusterObjects(2, COMMIT, IDENTITY);
@@ -90,4 +93,11 @@ test('a node that 2756eb0 has taken out stays out, and returns without its annot
   for (const action of ['take-back', 'uncordon']) await execute({ action });
   const { metadata, spec } = world.get('nodes', 'mini');
   expect([metadata.annotations, Boolean(spec.unschedulable)]).toEqual([{}, false]);
+});
+
+test('a node that 056beeb has begun to upgrade out of turn keeps its target', async () => {
+  const world = new FakeCluster(1);
+  world.node('mini', { annotations: { ...OUT_OF_TURN_NODE } });
+  const { beforeRestart } = (await world.api().observe(N1)).nodes.value.get('mini');
+  expect(beforeRestart).toEqual(JSON.parse(OUT_OF_TURN_NODE['fleet-role/before-restart']));
 });

@@ -1,6 +1,6 @@
 // What each release leaves on hosts and in clusters. These fixtures are frozen: they describe installations that exist,
 // so they never follow a change in src/. The files in format-1/ (f513c13), format-2/ (86afccf) and
-// format-2-recovery/ (8edb098 to 8e35238) are verbatim copies.
+// format-2-recovery/ (8edb098 to 056beeb) are verbatim copies.
 import { readFileSync } from 'node:fs';
 import { file, type Left, type Role } from '../test-fleet/tools/tool.js';
 
@@ -193,3 +193,38 @@ export const COPIED_VOLUMES: Readonly<Record<string, string>> = {
 
 /** The key that 8e35238 adds to the ConfigMap when an upgrade is abandoned. */
 export const HALTED_UPGRADE = { haltedUpgrade: 'v1.34.1+k3s1' };
+
+/** 056beeb names a SQLite backup as the `snapshot` of an upgrade. */
+export const SQLITE_UPGRADE =
+  '{"mode":"upgrade","host":null,"usesCommand":false,"target":"v1.34.3+k3s1","clusters":["k3s_cluster"],"snapshot":"node1:/var/lib/rancher/k3s/server/db/fleet-role-backup-20260301T120000Z","finished":["node1"],"pending":["node2"],"active":null}';
+
+/** 056beeb adds `target` to this annotation when it upgrades an agent out of turn. */
+export const OUT_OF_TURN_NODE = {
+  'fleet-role/before-restart':
+    '{"version":"v1.34.1+k3s1","address":"10.0.0.4","target":"v1.34.3+k3s1","reachesKubelet":true}',
+};
+
+/** What 056beeb leaves in `server/db` after three SQLite backups, and a fourth that was killed. */
+export const SQLITE_BACKUPS: readonly string[] = [
+  'fleet-role-backup-20260101T120000Z/state.db',
+  'fleet-role-backup-20260101T120000Z/token',
+  'fleet-role-backup-20260201T120000Z/state.db',
+  'fleet-role-backup-20260201T120000Z/token',
+  'fleet-role-backup-20260301T120000Z/state.db',
+  'fleet-role-backup-20260301T120000Z/state.db-wal',
+  'fleet-role-backup-20260301T120000Z/token',
+  'fleet-role-partial-20260401T120000Z/token',
+];
+
+/** The variable FLEET_SSH_PUBLIC_KEY, as the `init` of 056beeb stores it. */
+export const WORKFLOW_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g';
+
+/** Its line in authorized_keys for the repository Octo/Fleet: of the first workflow, and of one with a jump host. */
+export const AUTHORIZED_KEYS = [
+  { inventory: null, jumps: [], line: `restrict ${WORKFLOW_KEY} fleet-role:octo/fleet` },
+  {
+    inventory: 'prod/hosts.ini',
+    jumps: ['gate'],
+    line: `restrict,port-forwarding ${WORKFLOW_KEY} fleet-role-prod-hosts:octo/fleet`,
+  },
+];

@@ -65,6 +65,7 @@ export const BROKEN_DOCKER: Death = {
 /** Lets a server die, and does only what the nightly check prints. `witness` is a server that stays. */
 export async function replaceDeadServer(operator: Operator, dead: string, witness: string, death: Death) {
   const { fleet, run, tip, edit } = operator;
+  const host = fleet.calls(dead);
   const survivors = ((await fleet.voters(witness)) ?? []).filter((name) => name !== dead);
   await death.strike(fleet, dead);
   await fleet.until(`${dead} is NotReady`, async () => {
@@ -79,10 +80,11 @@ export async function replaceDeadServer(operator: Operator, dead: string, witnes
   const baseSha = await tip();
   const drift = await run(scheduleEvent(baseSha));
   expect(drift.exitCode, describeRun(drift)).toBe(1);
-  expect.soft(unwrapped(drift.log)).toContain(`The server ${dead} has been down for 9 hours.`);
+  expect.soft(unwrapped(drift.log)).toContain(`The server ${host} has been down for 9 hours.`);
   expect.soft(unwrapped(drift.log)).toContain(death.cause);
-  const [, command = '', replacement] = /fleet-role (move \S+ (\S+) --lost)/.exec(unwrapped(drift.log)) ?? [];
-  expect(command, describeRun(drift)).toContain(dead);
+  const [, command = '', promoted] = /fleet-role (move \S+ (\S+) --lost)/.exec(unwrapped(drift.log)) ?? [];
+  expect(command, describeRun(drift)).toContain(`move ${host} `);
+  const replacement = fleet.machineCalled(promoted);
 
   await edit(command.split(' '));
   const headSha = await tip();
@@ -93,8 +95,8 @@ export async function replaceDeadServer(operator: Operator, dead: string, witnes
   const outline = (result: ActionResult) =>
     stepsOf(result).filter((step) => /^(drain|remove-member|await-voter)/.test(step));
   expect.soft(outline(applied)).toEqual(outline(planned));
-  expect.soft(outline(applied).slice(0, 2)).toEqual([`drain ${replacement}`, `remove-member ${dead}`]);
-  expect.soft(stepsOf(applied).some((step) => step.startsWith(`write-role ${dead}`))).toBe(death.isFenced === true);
+  expect.soft(outline(applied).slice(0, 2)).toEqual([`drain ${promoted}`, `remove-member ${host}`]);
+  expect.soft(stepsOf(applied).some((step) => step.startsWith(`write-role ${host}`))).toBe(death.isFenced === true);
   for (const name of [...survivors, replacement])
     expect(await fleet.voters(name)).toEqual([...survivors, replacement].sort());
   expectResult(await run(scheduleEvent(headSha)), 'unchanged');

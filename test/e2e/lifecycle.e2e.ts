@@ -44,7 +44,7 @@ const outlivesRemoval = tool === 'collection-mac' && !k3sSource(true).isReal;
 const isFullSuite = inject('isFullSuite');
 /**
  * Under Compose, the default suite leaves several operations to other scenarios. `collection-mixed` has a rollout, a
- * status, a purge and playbook runs, and turns fleet-role off. `carry-volumes` moves volumes back.
+ * status, a purge and playbook runs. `carry-volumes` moves volumes back.
  */
 const coversEveryOperation = isFullSuite || isNative(tool);
 const stage = stages();
@@ -395,75 +395,69 @@ if (coversEveryOperation) {
   });
 }
 
-// Under systemd, the default suite rejoins a first server in `recover`.
-if (isFullSuite || !isNative(tool)) {
-  stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
-    const id = await clusterId(WITNESS);
-    const password = await nodePassword('mini-2', 'server');
-    const [oldMember, ...others] = await memberNames(WITNESS);
-    await fleet.loseDatastore('mini-2');
+stage('a dispatched rejoin returns the first server to the same cluster after it lost its datastore', async () => {
+  const id = await clusterId(WITNESS);
+  const password = await nodePassword('mini-2', 'server');
+  const [oldMember, ...others] = await memberNames(WITNESS);
+  await fleet.loseDatastore('mini-2');
 
-    const head = await managed.git('rev-parse', 'HEAD');
-    const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
-    const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
-    const isRemoved = async (): Promise<boolean> =>
-      String(await memberNames(WITNESS).catch(() => [])) === String(others);
-    const wasRemoved = await happensDuring(running, isRemoved);
-    expectResult(await running, 'applied');
-    expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
-    expectCheckRun('rejoin', head, ['mini-2']);
-    for (const name of SERVERS)
-      expect({ voters: await fleet.voters(name), clusterId: await clusterId(name) }, name).toEqual({
-        voters: SERVERS,
-        clusterId: id,
-      });
-    const [newMember, ...unchanged] = await memberNames('mini-2');
-    expect(newMember).not.toBe(oldMember);
-    expect(unchanged).toEqual(others);
-    expect(await nodePassword('mini-2', 'server')).toBe(password);
-    expect(await cordoned()).toEqual([]);
-  });
-}
+  const head = await managed.git('rev-parse', 'HEAD');
+  const inputs = { mode: 'rejoin', host: fleet.calls('mini-2') };
+  const running = managed.run(plainEvent('workflow_dispatch', head), { inputs });
+  const isRemoved = async (): Promise<boolean> => String(await memberNames(WITNESS).catch(() => [])) === String(others);
+  const wasRemoved = await happensDuring(running, isRemoved);
+  expectResult(await running, 'applied');
+  expect(wasRemoved, 'the old member is removed before the new one is added').toBe(true);
+  expectCheckRun('rejoin', head, ['mini-2']);
+  for (const name of SERVERS)
+    expect({ voters: await fleet.voters(name), clusterId: await clusterId(name) }, name).toEqual({
+      voters: SERVERS,
+      clusterId: id,
+    });
+  const [newMember, ...unchanged] = await memberNames('mini-2');
+  expect(newMember).not.toBe(oldMember);
+  expect(unchanged).toEqual(others);
+  expect(await nodePassword('mini-2', 'server')).toBe(password);
+  expect(await cordoned()).toEqual([]);
+});
 
-if (coversEveryOperation) {
-  stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
-    const before = await instances(fleet, tool);
-    const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
-    if (isCollection) {
-      await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
-      await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
+stage("turning the controller off removes fleet-role's files and restarts nothing", async () => {
+  const before = await instances(fleet, tool);
+  const kept = isCollection ? ['mini-2', 'mini-3', ...eligible] : [];
+  if (isCollection) {
+    await managed.setHostVariables('mini-2', { github_runner_cluster_voter_pinned: true });
+    await managed.setHostVariables('mini-3', { github_runner_cluster_voter_eligible: true });
+  }
+  await managed.setController(false);
+  const run = await push(MOVED);
+  expectResult(run, 'applied');
+  expect(await instances(fleet, tool)).toEqual(before);
+  expect(await configMaps()).not.toContain('fleet-role');
+
+  for (const { name, role } of fleet.declared(MOVED).nodes) {
+    const machine = fleet.machine(name);
+    const keeps = kept.includes(name);
+    // The collection records an eligible host's role in that file, and its units do not start without it.
+    const keepsRole = (keeps && name !== 'mini-2') || tool === 'collection-native';
+    expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
+    if (isNative(tool)) {
+      const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
+      expect.soft(left.stdout, name).toBe('');
+      continue;
     }
-    await managed.setController(false);
-    const run = await push(MOVED);
-    expectResult(run, 'applied');
-    expect(await instances(fleet, tool)).toEqual(before);
-    expect(await configMaps()).not.toContain('fleet-role');
+    expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
+    expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
+    expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
+  }
+});
 
-    for (const { name, role } of fleet.declared(MOVED).nodes) {
-      const machine = fleet.machine(name);
-      const keeps = kept.includes(name);
-      // The collection records an eligible host's role in that file, and its units do not start without it.
-      const keepsRole = (keeps && name !== 'mini-2') || tool === 'collection-native';
-      expect.soft(await roleFile(machine, tool), name).toBe(keepsRole ? role : null);
-      if (isNative(tool)) {
-        const left = await machine.try('ls -d /etc/github-runner /etc/systemd/system/*.d/fleet-role.conf');
-        expect.soft(left.stdout, name).toBe('');
-        continue;
-      }
-      expect.soft(await overrideEntries(machine), name).toHaveLength(keeps ? 1 : 0);
-      expect.soft((await machine.read(OVERRIDE)) !== null, `${name} has the override`).toBe(keeps);
-      expect.soft((await composeServices(machine))[role], name).toMatchObject({ network_mode: 'host' });
-    }
-  });
-
-  stage('the next run reports no change', async () => {
-    const before = await fileTimes(fleet);
-    const run = await push(MOVED);
-    expectResult(run, 'unchanged');
-    expect(run.outputs.changed).toBe('false');
-    expect(await fileTimes(fleet)).toEqual(before);
-  });
-}
+stage('the next run reports no change', async () => {
+  const before = await fileTimes(fleet);
+  const run = await push(MOVED);
+  expectResult(run, 'unchanged');
+  expect(run.outputs.changed).toBe('false');
+  expect(await fileTimes(fleet)).toEqual(before);
+});
 
 if (!isNative(tool) && isFullSuite) {
   stage('turning the controller on again lists an override that mounts the role directory read-only', async () => {

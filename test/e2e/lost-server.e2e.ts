@@ -60,7 +60,7 @@ const operator = (): Operator => ({
 
 stage('a server that is declared lost stays in etcd if only its sshd is down', async () => {
   await fleet.machine('mini-2').run('systemctl stop ssh');
-  await managed.edit(['move', 'mini-2', 'mini-4', '--lost']);
+  await managed.edit(['move', fleet.calls('mini-2'), fleet.calls('mini-4'), '--lost']);
   const dispatch = plainEvent('workflow_dispatch', await operator().tip());
   const { log, outputs } = await managed.run(dispatch, { inputs: { mode: 'apply' } });
   expect(outputs.result, log).toBe('refused');

@@ -16,9 +16,8 @@ export function installationAdvice({ outputs, log }: ActionResult): string {
 export async function followInstallation(fleet: Fleet, message: string, roles: Roles = {}): Promise<void> {
   if (message.includes('role on the whole cluster')) return fleet.provision('all', roles);
   const [, playbook, limit] = /Run (?:(add-node\.yml) )?.*?with --limit ([\w.-]*\w)/.exec(message) ?? [];
-  const name = [...fleet.machines.keys()].find((each) => fleet.calls(each) === limit);
-  if (name === undefined) throw new Error(`no playbook run is advised: ${message}`);
-  return fleet.provision(name, roles, playbook);
+  if (limit === undefined) throw new Error(`no playbook run is advised: ${message}`);
+  return fleet.provision(fleet.machineCalled(limit), roles, playbook);
 }
 
 /** Makes a limited run whose extra variables give the address to join. */

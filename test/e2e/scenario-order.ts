@@ -59,7 +59,7 @@ function keyOf({ moduleId, project }: TestSpecification): string {
   return withLayout in SECONDS ? withLayout : name;
 }
 
-const secondsOf = (file: TestSpecification): number => SECONDS[keyOf(file)] ?? DEFAULT_SECONDS;
+export const secondsOf = (file: TestSpecification): number => SECONDS[keyOf(file)] ?? DEFAULT_SECONDS;
 const idOf = ({ moduleId, project }: TestSpecification): string => `${moduleId} ${project.name}`;
 
 /** Each shard's machine may find the files in another order, so names break ties. Otherwise a file could be missed. */

@@ -1,6 +1,6 @@
 // Kills the upgrade of one systemd host before each of its changes, then has systemd start both units.
 
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, inject, test } from 'vitest';
 import type { Host } from '../../src/fleet/fleet.js';
 import { asFailure } from '../../src/hosts/remote/command.js';
 import type { Connection } from '../../src/hosts/ssh/connection.js';
@@ -99,7 +99,7 @@ const CASES: readonly (readonly [Format, Role])[] = [
   [2, 'server'],
 ];
 
-test.each(process.env.FLEET_ROLE_TOOLS === 'all' ? CASES : CASES.slice(0, 1))(
+test.each(inject('isFullSuite') ? CASES : CASES.slice(0, 1))(
   'the guards of a format %i %s hold wherever the upgrade is killed',
   async (format, role) => {
     await adopt(format, role);

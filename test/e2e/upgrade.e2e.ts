@@ -1,16 +1,18 @@
 // Starts from what each release leaves behind. The current bundle upgrades it, moves a server and turns the controller off.
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { asset } from '../../src/assets.js';
+import { unwrapped } from '../helpers/workstation.js';
 import type { Fleet, Roles } from '../test-fleet/fleet.js';
 import { adopt, type Runtime } from '../upgrade/adopt.js';
 import { type Format, PROJECT, ROLE_DIRECTORY } from '../upgrade/releases.js';
 import { ManagedFleet } from './managed-fleet.js';
 
+/** The default suite runs the first two, which cover each format and each runtime. */
 const CASES: readonly (readonly [Format, Runtime])[] = [
   [1, 'systemd'],
+  [2, 'compose'],
   [1, 'compose'],
   [2, 'systemd'],
-  [2, 'compose'],
 ];
 
 const LAYOUTS = {
@@ -40,7 +42,7 @@ function onAll(fleet: Fleet, script: string): Promise<string[]> {
   return Promise.all(fleet.cluster.nodes.map(async ({ name }) => (await fleet.machine(name).try(script)).stdout));
 }
 
-test.each(process.env.FLEET_ROLE_TOOLS === 'all' ? CASES : CASES.slice(0, 1))(
+test.each(inject('isFullSuite') ? CASES : CASES.slice(0, 2))(
   'format %i on %s is upgraded in place, then a server moves and the controller is turned off',
   async (format, runtime) => {
     const layout = LAYOUTS[runtime];
@@ -66,9 +68,13 @@ test.each(process.env.FLEET_ROLE_TOOLS === 'all' ? CASES : CASES.slice(0, 1))(
 
     const moved = await onAll(fleet, layout.instances);
     await managed.setController(false);
-    expect(await managed.apply(MOVED)).toMatch(/exit 0$/);
+    const log = await managed.apply(MOVED);
+    expect(log).toMatch(/exit 0$/);
     expect(await onAll(fleet, layout.instances)).toEqual(moved);
-    expect(await onAll(fleet, layout.leftovers)).toEqual(['', '', '', '']);
+    // The containers of mini-2 and mini-3 were created with the URL of mini-1, which is now an agent.
+    const kept = runtime === 'compose' ? 'join-url\n' : '';
+    expect(await onAll(fleet, layout.leftovers)).toEqual(['', kept, kept, '']);
+    if (runtime === 'compose') expect(unwrapped(log)).toContain('fleet-role.d/join-url stays on mini-2, mini-3,');
     expect(await records()).toEqual([]);
     const joinUrls = await onAll(fleet, layout.joinUrls);
     expect(joinUrls[0]).toContain(`//${fleet.machine('mini-2').address}:`);

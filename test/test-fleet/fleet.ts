@@ -341,6 +341,13 @@ export class Fleet {
     return this.inventory().includes(name) ? name : this.machine(name).address;
   }
 
+  /** The name of the machine that the inventory, and so a message, calls `host`. */
+  machineCalled(host: string): string {
+    const name = [...this.machines.keys()].find((each) => this.calls(each) === host);
+    if (name === undefined) throw new Error(`the inventory has no host ${host}`);
+    return name;
+  }
+
   /** What the tool's next run would leave on a host, after an edit of these nodes' roles. */
   leaves(name: string, roles: Roles = {}): Left {
     const cluster = this.declared(roles);

@@ -2,14 +2,18 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } fro
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { ScenarioOrder, SECONDS } from '../e2e/scenario-order.js';
+import { ScenarioOrder, SECONDS, secondsOf } from '../e2e/scenario-order.js';
 import { tryCommand } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
 import { ROOT } from '../helpers/workstation.js';
+import { GUARD_MUTATIONS } from '../mutation/guard-mutations.js';
+import { MUTATIONS, selectMutations } from '../mutation/mutations.js';
 import e2eConfig from '../vitest.e2e.config.js';
 
 const { jobs } = parse(readFileSync(join(ROOT, '.github/workflows/ci.yml'), 'utf8'));
 const PARTS: readonly string[] = jobs.part.strategy.matrix.part;
+
+const RUN_EVERYTHING = 'bash .ci/run static test e2e mutation';
 
 const NPM = `#!/bin/sh
 [ "$1" = ci ] || echo "called: $* (shells $FLEET_ROLE_ALL_SHELLS)"
@@ -53,7 +57,7 @@ async function workOf(call: string): Promise<readonly string[]> {
 
 describe('.ci/run', () => {
   test('runs every stage in full, also after a failure, and ends with the counts', async () => {
-    const { code, stdout, calls } = await runCi('bash .ci/run', { FAILING: 'run --silent lint' });
+    const { code, stdout, calls } = await runCi(RUN_EVERYTHING, { FAILING: 'run --silent lint' });
     const statics = ['lint', 'lint:shell', 'lint:workflows', 'typecheck', 'check-dist'];
     const all = [
       ...statics.map((name) => `run --silent ${name}`),
@@ -76,6 +80,42 @@ describe('.ci/run', () => {
   });
 });
 
+describe('the gate', () => {
+  const argumentsOf = async (script: string) =>
+    (await runCi('bash .ci/run')).calls.find((call) => call.includes(script)).match(/ -- (.*) \(/)[1];
+
+  test('is the default, begins with the static checks, the quick suite and the model, and fails with them', async () => {
+    const { calls, code } = await runCi('bash .ci/run', { FAILING: 'run --silent check-dist' });
+    expect(calls).toEqual((await runCi('bash .ci/run gate')).calls);
+    const { calls: statics } = await runCi('bash .ci/run static');
+    expect(calls.slice(0, -2)).toEqual([...statics, 'test -- (shells 1)', 'run test:long -- test/model/ (shells 1)']);
+    expect(code).toBe(1);
+  });
+
+  test("has the guards' mutations, which include those of every row", async () => {
+    const selected = selectMutations(await argumentsOf('mutation'));
+    expect(selected).toEqual(GUARD_MUTATIONS);
+    expect(MUTATIONS.filter((each) => each.row !== undefined && !selected.includes(each))).toEqual([]);
+  });
+
+  test('has the main job on Macs and under systemd, and only as many scenarios as fit', async () => {
+    const paths = (await argumentsOf('e2e')).split(' ');
+    const files = E2E_FILES.filter(({ moduleId }) => paths.includes(moduleId));
+    // Vitest ignores a path that matches nothing, as that of a renamed scenario would.
+    expect(new Set(files.map(({ moduleId }) => moduleId))).toEqual(new Set(paths));
+    const layouts = files.filter(({ moduleId }) => moduleId.includes('lifecycle')).map(({ project }) => project.name);
+    expect(layouts.sort()).toEqual(['collection-mac', 'k3s-ansible']);
+    // Three workers on two slow cores need about 23 minutes for these, which leaves 12 for the other stages.
+    expect(files.reduce((sum, file) => sum + secondsOf(file), 0)).toBeLessThanOrEqual(3700);
+  });
+});
+
+// A scenario that compared the variable with `all` would skip cases whenever a layout is named.
+test('no scenario reads FLEET_ROLE_TOOLS itself', () => {
+  const readsIt = (path: string) => readFileSync(join(ROOT, path), 'utf8').includes('env.FLEET_ROLE_TOOLS');
+  expect(globSync('test/{e2e,test-fleet}/**/*.ts', { cwd: ROOT }).filter(readsIt)).toEqual([]);
+});
+
 describe('ci.yml', () => {
   test('runs every stage and every end-to-end file of .ci/run exactly once', async () => {
     const step = jobs.part.steps.at(-1);
@@ -83,7 +123,7 @@ describe('ci.yml', () => {
     const runs = await Promise.all(PARTS.map((PART) => runCi(step.run, { PART })));
     expect(runs.filter(({ code }) => code !== 0)).toEqual([]);
     const work = async (calls) => (await Promise.all(calls.map(workOf))).flat().sort();
-    expect(await work(runs.flatMap(({ calls }) => calls))).toEqual(await work((await runCi('bash .ci/run')).calls));
+    expect(await work(runs.flatMap(({ calls }) => calls))).toEqual(await work((await runCi(RUN_EVERYTHING)).calls));
     expect(E2E_FILES.length).toBeGreaterThan(30);
   });
 

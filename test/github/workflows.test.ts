@@ -133,7 +133,7 @@ describe('the workflows of this repository', () => {
     },
   );
 
-  test('real-k3s.yml pins the binary and the image to the same release', () => {
+  test('real-k3s.yml pins the image to a release and a digest', () => {
     const { jobs } = parse(read('.github/workflows/real-k3s.yml')) as Workflow;
     const env = jobs.scenario?.env ?? {};
     expect(env.K3S_VERSION).toMatch(/^v\d+\.\d+\.\d+\+k3s\d+$/);

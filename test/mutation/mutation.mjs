@@ -7,14 +7,13 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { mutate, withoutComments } from './mutate.ts';
-import { MUTATIONS } from './mutations.ts';
+import { labelOf, selectMutations } from './mutations.ts';
 import { RepositoryCopy } from './repository-copy.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const labelOf = ({ row, name }) => (row === undefined ? name : `row ${row}: ${name}`);
 
 const filter = process.argv.slice(2).join(' ');
-const selected = MUTATIONS.filter((mutation) => labelOf(mutation).includes(filter));
+const selected = selectMutations(filter);
 if (selected.length === 0) {
   console.error(`No mutation has "${filter}" in its label. See test/mutation/*-mutations.ts.`);
   process.exit(1);

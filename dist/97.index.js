@@ -10554,9 +10554,13 @@ function describeReconnect(host, before) {
     const cause = `Its address has changed: its Node now reports ${added.join(', ')}.`;
     return `${cause} Restore the old address, or correct its ansible_host.`;
 }
+function describeEngineRepair(host, _before, facts) {
+    const found = (0,access/* engineDown */.ZB)(facts, host);
+    return found === null ? '' : (0,advice/* inlineCommands */.i5)(found.fix).message;
+}
 const WAIT_CAUSES = {
     unreachable: { replaceFix: describeReconnect },
-    'engine-down': {},
+    'engine-down': { replaceFix: describeEngineRepair },
     'taken-down': {},
     'services-unknown': {},
     'wrong-machine': {},
@@ -10574,7 +10578,7 @@ function explainTimeout(facts, before, names) {
         const found = (0,conditions/* detectFirstOnHost */.pZ)((0,conditions/* listRows */.qs)(WAIT_CAUSES), facts, host);
         if (found === null)
             return [];
-        const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host);
+        const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host, facts);
         return fix === undefined ? (0,advice/* inlineCommands */.i5)((0,finding/* findingToAdvice */.hr)(found)).message : `${found.cause} ${fix}`;
     });
     if (causes.length > 0)
@@ -16311,7 +16315,7 @@ const otherNodePassword = (facts, host) => {
 };
 const outdatedJoinUrl = (facts, host) => {
     const { name, current } = host;
-    if (!isFailedAgent(facts, host))
+    if (!isFailedAgent(facts, host) || host.keepsExiting)
         return null;
     const isOutdated = current?.hasStaleJoinUrl === true || current?.joinUrl !== facts.joinUrls.desiredFor(host);
     if (!isOutdated)
@@ -16937,7 +16941,7 @@ const datastoreUnknown = (_facts, host) => {
     return explainFailedInspection(host, unknownState);
 };
 const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
-const downWithObstacle = (facts, host) => facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host) ? obstacle(facts, host) : null;
+const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host)) || (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDownWithoutMember */ .p_)(facts, host) ? obstacle(facts, host) : null;
 
 
 /***/ }),
@@ -16975,6 +16979,8 @@ function isUninstalled({ hosts }) {
     return hosts.every((host) => host.current !== null && !host.isProvisioned);
 }
 function adviseInstallation(facts, host) {
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent))
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. In the clone that it will use, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
     if (isUninstalled(facts))
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Bootstrap the cluster with your provisioning tool.', (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host));
     return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
@@ -17014,15 +17020,13 @@ function adviseInstallingServer(facts, host) {
     const warning = `Do not run your playbook yet: it ${risk} there.`;
     if (!facts.members.isApiUp)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} Restore the cluster's API first.`);
-    if (isFenced(facts, host))
+    if (isFenced(host))
         return adviseInstallingBehindFence(host);
     if (canFenceBeforeInstallation(facts, host))
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To fence the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
     return adviseInstallingAsAgent(host, warning);
 }
-function isFenced({ state }, host) {
-    if (isFencedByThisRun(host) && (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(state.intent))
-        return false;
+function isFenced(host) {
     return host.hasFenceFile && host.current?.hasGuards === true && host.current.obstacle === null;
 }
 function isFencedByThisRun(host) {
@@ -17388,9 +17392,11 @@ function describeLoss({ nodeMapping }, { name, answersSsh }) {
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
 /* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62801);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38044);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(86968);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38044);
+/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86968);
+
 
 
 
@@ -17400,32 +17406,39 @@ function describeLoss({ nodeMapping }, { name, answersSsh }) {
 function withReplacementAdvice(detector) {
     return (facts, host) => {
         const found = detector(facts, host);
-        if (found === null || !host.answersSsh || !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeadVoter */ .nu)(facts, host) || host.isDeclaredLost)
+        if (found === null || !host.answersSsh)
             return found;
-        return { ...found, fix: extendRepair(facts, host, found.fix) };
+        if ((0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host))
+            return host.isDeclaredLost ? found : { ...found, fix: extendRepair(facts, host, found.fix) };
+        const isStopped = host.current?.engine?.state === 'stopped' && !host.isMember && !host.node?.ready;
+        const canBeOff = (isStopped && facts.members.isApiUp) || (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDownWithoutMember */ .p_)(facts, host);
+        return canBeOff ? { ...found, fix: addPowerOff(facts, host, found.fix) } : found;
     };
 }
 function extendRepair(facts, host, repair) {
     if ((0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_2__/* .isBeingTurnedOff */ .Fh)(facts))
-        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseTurningOffWithout */ .fz)(facts, host));
+        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseTurningOffWithout */ .fz)(facts, host));
     if (!facts.isAdopted)
         return addPowerOff(facts, host, repair);
     if (host.desiredRole !== 'server')
-        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnLeavingHost */ .si)(facts, host));
+        return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnLeavingHost */ .si)(facts, host));
     if (!facts.state.observed.replacements?.has(host.name))
         return repair;
-    return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseReplacingVoter */ .WL)(facts, host));
+    return addFallback(repair, (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseReplacingVoter */ .WL)(facts, host));
 }
 function addPowerOff({ nodeMapping }, host, repair) {
     const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
     if (mayBeOtherMachine)
         return repair;
-    const text = `If ${host.name} is beyond repair, power it off and run this again. ${repair.text}`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+    const giveUp = `If ${host.name} is beyond repair, power it off and run this again.`;
+    const text = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(repair)
+        ? `${repair.text.slice(0, -1)}. ${giveUp} Otherwise, run:`
+        : `${repair.text} ${giveUp}`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
 }
 function addFallback(repair, giveUp) {
     const fallback = giveUp.actions.filter(({ kind }) => kind !== 'power-off');
-    return addAlternative(repair, { text: giveUp.text, shown: (0,_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .listSafeToPrint */ .kz)(giveUp), remedy: { actions: fallback } });
+    return addAlternative(repair, { text: giveUp.text, shown: (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .listSafeToPrint */ .kz)(giveUp), remedy: { actions: fallback } });
 }
 function addAlternative(repair, alternative) {
     const { text, shown } = alternative;
@@ -32871,6 +32884,8 @@ var state_facts = __webpack_require__(51077);
 var run_kind = __webpack_require__(35855);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
+var plan = __webpack_require__(41729);
 // EXTERNAL MODULE: ./lib/plan/plan-steps.js + 2 modules
 var plan_steps = __webpack_require__(16580);
 // EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
@@ -32978,6 +32993,7 @@ function describeRemaining(declared, scope) {
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/next-apply/plan-next-apply.js
+
 
 
 
@@ -33107,7 +33123,10 @@ function findChangeSituation(input, scope, isLocked) {
     const refusal = findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, change.involved);
     if (refusal !== undefined)
         return explainRefused(change, scope, refusal);
-    return hasBegun ? explainInterrupted(change, scope) : explainNotApplied(change, scope);
+    if (!hasBegun)
+        return explainNotApplied(change, scope);
+    const isDone = change.halfChanged.length === 0 && scope.steps.every(({ action }) => PASSIVE_ACTIONS.includes(action));
+    return isDone && (0,plan/* unguardedServers */.Qs)(scope.facts.state).length > 0 ? null : explainInterrupted(change, scope);
 }
 
 
@@ -33988,7 +34007,8 @@ function finishHost(facts, request, host, record) {
     if (keptRunning)
         updated = { ...updated, unchanged: [...unchanged, host.name] };
     const why = describeReason(host, request);
-    return (0,host_plan/* batch */.vA)(host.name, why, ...(0,node_restart_finish/* finishRestart */.B)(facts, host), { action: 'record-maintenance', record: updated });
+    const finish = host.isTakenOut ? [] : (0,node_restart_finish/* finishRestart */.B)(facts, host);
+    return (0,host_plan/* batch */.vA)(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
 }
 function planEnd(facts, record, deferred) {
     const unhealthy = (0,node_restart_checks/* checkHealth */.Ns)(facts);
@@ -35954,6 +35974,7 @@ function predictEffect(facts, host, step) {
 /* harmony export */   N: () => (/* binding */ mayHaveStarted),
 /* harmony export */   d: () => (/* binding */ planAbandonment)
 /* harmony export */ });
+/* harmony import */ var _diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38044);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99180);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66305);
@@ -35962,6 +35983,7 @@ function predictEffect(facts, host, step) {
 /* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58114);
 /* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(66200);
 /* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(13570);
+
 
 
 
@@ -35979,12 +36001,16 @@ function planAbandonment(facts, survivor, request) {
     const marked = facts.hosts.filter((host) => isAbandoned(host.recovery.marker));
     const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
     const ending = [(0,_files_js__WEBPACK_IMPORTED_MODULE_6__/* .planMarkerRemoval */ .sf)(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
-    if (marker === undefined || mayHaveStarted(facts, marker))
-        return runFirstStage(ending);
+    if (marker === undefined)
+        return runFirstStage(ending, []);
+    const again = (0,_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name);
+    const stuck = marked.flatMap((host) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_7__/* .offerPowerOff */ .jC)(host, (0,_access_js__WEBPACK_IMPORTED_MODULE_3__/* .checkAccess */ .x)(facts, host), [(0,_diagnosis_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)(host), again]));
+    if (mayHaveStarted(facts, marker))
+        return runFirstStage(ending, stuck);
     const refused = checkSurvivorReachable(facts, survivor);
     if (refused.length > 0)
         return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refused);
-    return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(_access_js__WEBPACK_IMPORTED_MODULE_3__/* .isWritable */ .n)), ...ending]);
+    return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(_access_js__WEBPACK_IMPORTED_MODULE_3__/* .isWritable */ .n)), ...ending], stuck);
 }
 function checkSurvivorReachable(facts, survivor) {
     if (survivor.current === null && facts.state.intent.forceUnreachable)
@@ -36022,8 +36048,9 @@ function mayHaveStarted(facts, marker) {
 function stepsOn(hosts, action) {
     return hosts.map((host) => (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(host, action, 'The recovery is abandoned.'));
 }
-function runFirstStage(stages) {
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)(stages.find((steps) => steps.length > 0) ?? []);
+function runFirstStage(stages, refusedAtEnd) {
+    const steps = stages.find((each) => each.length > 0);
+    return steps === undefined ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .stop */ .ds)(refusedAtEnd) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .runSteps */ .rl)(steps);
 }
 
 
@@ -36261,16 +36288,12 @@ var voters = __webpack_require__(41165);
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/diagnosis/finding.js
 var finding = __webpack_require__(988);
-// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/beyond-repair.js
-var beyond_repair = __webpack_require__(95621);
 // EXTERNAL MODULE: ./lib/diagnosis/node-names/conflicts.js
 var conflicts = __webpack_require__(18992);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/former-servers.js
 var former_servers = __webpack_require__(85705);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/operations/refusal.js
-var refusal = __webpack_require__(35454);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var remedy = __webpack_require__(26884);
 // EXTERNAL MODULE: ./lib/plan/recovery/access.js
@@ -36280,8 +36303,6 @@ var recovery_evidence = __webpack_require__(58114);
 // EXTERNAL MODULE: ./lib/plan/recovery/refusals.js
 var recovery_refusals = __webpack_require__(13570);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/fencing-checks.js
-
-
 
 
 
@@ -36319,7 +36340,7 @@ function requireForce(facts, host, forced) {
         return [];
     const refusals = (0,access/* checkAccess */.x)(facts, host);
     if (host.answersSsh)
-        return offerPowerOff(host, refusals, forced);
+        return (0,recovery_refusals/* offerPowerOff */.jC)(host, refusals, forced);
     const risk = (0,voters/* hasSignOfServer */.AZ)(host)
         ? 'may still be running behind a network partition. Make sure that it is powered off'
         : 'may be a server whose demotion was never applied. Make sure that it is powered off or runs only an agent';
@@ -36334,11 +36355,7 @@ function checkCanBeFenced(facts, host, forced) {
         return (0,recovery_refusals/* refuseReset */.wV)('guards', [host], text);
     }
     const refusals = (0,access/* checkAccess */.x)(facts, host);
-    return facts.nodeMapping.conflicts.has(host.name) ? refusals : offerPowerOff(host, refusals, forced);
-}
-function offerPowerOff({ name }, refusals, forced) {
-    const giveUp = (0,operations_advice/* adviseInWords */.Xs)(`Only if ${name} is beyond repair, power it off and run ${(0,remedy/* quoteCommands */.PH)(...forced)}.`, ...forced);
-    return refusals.map((each) => ({ ...each, ...(0,operations_advice/* inlineCommands */.i5)((0,beyond_repair/* addAlternative */.$)((0,refusal/* noticeAsAdvice */.tg)(each), giveUp)) }));
+    return facts.nodeMapping.conflicts.has(host.name) ? refusals : (0,recovery_refusals/* offerPowerOff */.jC)(host, refusals, forced);
 }
 const checkUnlistedMembers = (facts, survivor, request) => {
     if (facts.state.intent.forceUnreachable)
@@ -36854,34 +36871,45 @@ function planSuperseded(facts) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   IM: () => (/* binding */ appendText),
 /* harmony export */   h1: () => (/* binding */ forcedRecovery),
+/* harmony export */   jC: () => (/* binding */ offerPowerOff),
 /* harmony export */   wU: () => (/* binding */ offerAbandonment),
 /* harmony export */   wV: () => (/* binding */ refuseReset),
 /* harmony export */   wy: () => (/* binding */ addFallback)
 /* harmony export */ });
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
-/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35454);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2776);
+/* harmony import */ var _diagnosis_lost_hosts_beyond_repair_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95621);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
+/* harmony import */ var _operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35454);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80314);
+/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2776);
+
 
 
 
 
 
 function refuseReset(code, hosts, text, ...actions) {
-    return [{ code, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(hosts), ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, ...actions)) }];
+    return [{ code, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(hosts), ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...actions)) }];
 }
 function addFallback(refusals, ...fallback) {
-    return refusals.map((each) => ({ ...each, remedy: { ...(each.remedy ?? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE), fallback } }));
+    return refusals.map((each) => ({ ...each, remedy: { ...(each.remedy ?? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE), fallback } }));
 }
 function appendText(refusals, text) {
-    return refusals.map((each) => (0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_1__/* .withNewMessage */ .Ev)(each, each.message + text));
+    return refusals.map((each) => (0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .withNewMessage */ .Ev)(each, each.message + text));
+}
+function offerPowerOff({ name }, refusals, actions) {
+    const text = `Only if ${name} is beyond repair, power it off and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...actions)}.`;
+    return refusals.map((each) => {
+        if (each.remedy?.fallback?.[0]?.kind === 'power-off')
+            return each;
+        return { ...each, ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .inlineCommands */ .i5)((0,_diagnosis_lost_hosts_beyond_repair_js__WEBPACK_IMPORTED_MODULE_0__/* .addAlternative */ .$)((0,_operations_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .noticeAsAdvice */ .tg)(each), (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseInWords */ .Xs)(text, ...actions))) };
+    });
 }
 function offerAbandonment(facts, survivor, refusals) {
     const isPending = facts.members.recoveries.pending.length > 0;
-    const exit = isPending ? [(0,_blockers_js__WEBPACK_IMPORTED_MODULE_3__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name)] : [];
-    const advice = isPending ? ` To give up this recovery first, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...exit)}.` : '';
-    return addFallback(appendText(refusals, advice), ...exit, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+    const exit = isPending ? [(0,_blockers_js__WEBPACK_IMPORTED_MODULE_4__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name)] : [];
+    const advice = isPending ? ` To give up this recovery first, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...exit)}.` : '';
+    return addFallback(appendText(refusals, advice), ...exit, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
 }
 function forcedRecovery({ name }, { snapshot, rewinds }) {
     const forced = { kind: 'recover', host: name, forceUnreachable: true };
@@ -37981,7 +38009,7 @@ function adviseOnRecord(facts, record, request) {
     if (newTarget !== null)
         return adviseOnNewTarget(facts, record, newTarget);
     const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM);
-    if (isGoingBack && request === undefined)
+    if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = request === undefined ? [] : [describeDifference(record, request)];
     const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
@@ -38029,9 +38057,11 @@ function adviseInstallingDeclared(facts, record, lead) {
     const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
     return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
 }
+function mayPredateUpgrade({ members, state: { intent } }) {
+    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+}
 function findNewTarget(facts, record) {
-    const { intent } = facts.state;
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && facts.members.record?.commit !== intent.head)
+    if (mayPredateUpgrade(facts))
         return null;
     const { target } = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .buildInvocation */ .J8)(facts, record);
     return target === record.target ? null : target;
@@ -39155,7 +39185,8 @@ function refuseBecauseOf(facts, code, host, cause, other) {
         ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,views_status/* adviseHostRepair */.Ic)(facts, other))),
     };
 }
-const requireQuorum = ({ members, hosts }, host) => {
+const requireQuorum = (facts, host) => {
+    const { members, hosts } = facts;
     if (members.hasQuorum)
         return null;
     if (members.isSqlite) {
@@ -39165,6 +39196,9 @@ const requireQuorum = ({ members, hosts }, host) => {
     const healthy = members.healthyVoters.length;
     const all = members.voters.length;
     const unobserved = (0,lists/* namesOf */.eZ)(hosts.filter((each) => each.member === 'voter' && !(0,voters/* isObserved */.XJ)(each)));
+    const [ghost] = unobserved.length === 0 ? (0,unlisted/* ghostMembers */.LM)(facts) : [];
+    if (ghost !== undefined)
+        return { ...(0,finding/* findingToNotice */.jO)('no-quorum', { ...ghost, hosts: [host.name] }), retryable: true };
     const count = `${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'}`;
     const cause = unobserved.length === 0
         ? `etcd has lost quorum: ${count} healthy`
@@ -39841,7 +39875,7 @@ function compareWithServers(scope, probes, installation) {
         return result('pass', [name], evidence);
     const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-    const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
+    const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
     if (isAllowed)
         return result('warning', [name], evidence, fix);
     return { ...result('failure', [name], evidence, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
@@ -40101,9 +40135,15 @@ function isRepairOfReachedHost(facts, plan, host) {
 function isUnsafeToLeave({ members }, plan, host) {
     if (host.isSuperseded || (0,_state_host_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnprovisionedServer */ .B)(host))
         return true;
-    if (host.hasFenceFile && (host.node !== null || host.isMember))
+    if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember))
         return true;
     return members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
+}
+function isNewlyInstalled(host) {
+    if (host.desiredRole !== 'server' || host.hasServerData || host.did('set-datastore-aside'))
+        return false;
+    const agent = host.service('agent')?.state;
+    return agent === 'absent' || (agent === 'held' && !host.isCordonedByUs);
 }
 function isFailedMember(host) {
     return host.isMember && !host.isHealthyVoter && host.unknownReadiness === null;
@@ -40113,7 +40153,8 @@ function isRepairOfFailedMember(plan, host) {
 }
 function isOutOfService(host) {
     const isRunning = host.runningRole !== null && host.service(host.runningRole)?.state === 'running';
-    if (host.isCordonedByUs && !isRunning)
+    const awaitsPromotion = host.desiredRole === 'server' && host.isUp('agent');
+    if (host.isCordonedByUs && !isRunning && !awaitsPromotion)
         return true;
     if (host.member === 'none') {
         if (host.current?.roleFile === 'server' && host.node !== null)
@@ -47513,7 +47554,9 @@ function refillsCluster(facts) {
     const working = members.healthyVoters.length;
     const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
     const lacksOne = (working % 2 === 0 && !mustBeAdoptedAsItRuns(facts)) || hasLostServer;
-    return working > 0 && lacksOne && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+    const declared = state.desired.cluster.servers.length;
+    const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
+    return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
 }
 function isSurplusVoter({ members, hosts }, host) {
     const { length } = members.voters;
@@ -49374,6 +49417,7 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
 /* harmony export */   O$: () => (/* binding */ isListedWithoutMember),
 /* harmony export */   aB: () => (/* binding */ isAddedAgent),
 /* harmony export */   hF: () => (/* binding */ isGivenUp),
+/* harmony export */   p_: () => (/* binding */ isDownWithoutMember),
 /* harmony export */   uF: () => (/* binding */ isDeferred),
 /* harmony export */   vl: () => (/* binding */ findAbsence)
 /* harmony export */ });
@@ -49526,6 +49570,9 @@ function isListedWithoutMember({ members }, { isMember, host }) {
     if (!areListsTrusted || isMember)
         return false;
     return host.nodeName !== null || members.areAllMatched;
+}
+function isDownWithoutMember(facts, host) {
+    return host.isProvisioned && isListedWithoutMember(facts, host) && !host.node?.ready;
 }
 function hasInventoryProblem({ state }, host) {
     const hasWrongSettings = state.observed.isLive && host.host.connectionProblem !== null;

@@ -34,8 +34,8 @@ import * as identity from './node-names/missing-node.js';
 
 // The order of the two tables below means nothing, because each view has its own.
 //
-// `withReplacementAdvice` wraps the conditions that can put a voter beyond repair although its address answers SSH. For
-// such a voter, it adds to the fix how to replace the server.
+// `withReplacementAdvice` wraps the conditions that can put a node beyond repair although its address answers SSH. For
+// such a node, it adds to the fix how to do without it.
 const HOST_DETECTORS = {
   // The node is down after `fleet-role drain` has handed it to the operator.
   'offline-for-maintenance': offlineForMaintenance,

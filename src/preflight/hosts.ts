@@ -137,7 +137,8 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   if (versions.every((version) => version === installed)) return result('pass', [name], evidence);
   const minorOf = (version: string): number => parseK3sVersion(version)?.minor ?? Number.NaN;
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
-  const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag);
+  // A playbook that has missed a server can leave it two minor releases behind. Matching the others is then not enough.
+  const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
   if (isAllowed) return result('warning', [name], evidence, fix);
   return { ...result('failure', [name], evidence, fix), ...adviseOnSkew(scope.facts, name, installed) };
 }

@@ -67,9 +67,19 @@ function isUnsafeToLeave({ members }: Facts, plan: PlannedSteps, host: HostFacts
   // A server with a superseded datastore, or a declared server without k3s, could start a second cluster.
   if (host.isSuperseded || isUnprovisionedServer(host)) return true;
   // A fenced node is in the middle of a change, and its k3s could not restart.
-  if (host.hasFenceFile && (host.node !== null || host.isMember)) return true;
+  if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember)) return true;
   // A second cluster blocks the runs that could clear the check, so it is stopped even if its server cannot join yet.
   return members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
+}
+
+/**
+ * A wiped server is fenced before the playbook installs k3s, so no run has checked that installation. A playbook from a
+ * stale clone installs an agent, which the fence holds. An interrupted promotion would have cordoned such an agent.
+ */
+function isNewlyInstalled(host: HostFacts): boolean {
+  if (host.desiredRole !== 'server' || host.hasServerData || host.did('set-datastore-aside')) return false;
+  const agent = host.service('agent')?.state;
+  return agent === 'absent' || (agent === 'held' && !host.isCordonedByUs);
 }
 
 function isFailedMember(host: HostFacts): boolean {
@@ -84,7 +94,9 @@ function isRepairOfFailedMember(plan: PlannedSteps, host: HostFacts): boolean {
 function isOutOfService(host: HostFacts): boolean {
   // An earlier run has cordoned the node, and k3s has not started since.
   const isRunning = host.runningRole !== null && host.service(host.runningRole)?.state === 'running';
-  if (host.isCordonedByUs && !isRunning) return true;
+  // A crashing agent may have its cordon from an upgrade, though. Its promotion has then never been checked.
+  const awaitsPromotion = host.desiredRole === 'server' && host.isUp('agent');
+  if (host.isCordonedByUs && !isRunning && !awaitsPromotion) return true;
   if (host.member === 'none') {
     // A promoted host has not joined etcd yet, or a server's member was removed.
     if (host.current?.roleFile === 'server' && host.node !== null) return true;

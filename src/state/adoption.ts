@@ -37,7 +37,10 @@ export function refillsCluster(facts: Facts): boolean {
   const working = members.healthyVoters.length;
   const demotesWorking = hosts.some((host) => host.isHealthyVoter && host.desiredRole !== 'server');
   const lacksOne = (working % 2 === 0 && !mustBeAdoptedAsItRuns(facts)) || hasLostServer;
-  return working > 0 && lacksOne && !demotesWorking && state.desired.cluster.servers.length === working + 1;
+  const declared = state.desired.cluster.servers.length;
+  // A second server may have left etcd for a rejoin, which cannot finish until the lost one is removed.
+  const keepsSize = hasLostServer && declared === hosts.filter(({ node }) => node?.hasServerMetadata).length;
+  return working > 0 && lacksOne && !demotesWorking && (declared === working + 1 || keepsSize);
 }
 
 /**

@@ -3,7 +3,7 @@ import { APPLY, STATUS } from '../../operations/remedy.js';
 import { isBeingTurnedOff } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
-import { isDeferred } from '../../state/lost-hosts/absence.js';
+import { isDeferred, isDownWithoutMember } from '../../state/lost-hosts/absence.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { wasServer } from '../../state/lost-hosts/deferred-work.js';
 import type { Unreachable } from '../../state/observed/host.js';
@@ -149,6 +149,6 @@ export const datastoreUnknown: HostDetector = (_facts, host) => {
 export const obstacle: HostDetector = (_facts, { name, current }) =>
   current?.obstacle == null ? null : finding(`${name} cannot be changed.`, current.obstacle);
 
-/** On a voter that is down, the obstacle is probably the cause, and it rules out every other repair. */
+/** On a node that is down, the obstacle is probably the cause, and it rules out every other repair. */
 export const downWithObstacle: HostDetector = (facts, host) =>
-  facts.isAdopted && isDeadVoter(facts, host) ? obstacle(facts, host) : null;
+  (facts.isAdopted && isDeadVoter(facts, host)) || isDownWithoutMember(facts, host) ? obstacle(facts, host) : null;

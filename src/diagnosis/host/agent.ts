@@ -64,7 +64,8 @@ export const otherNodePassword: HostDetector = (facts, host) => {
 
 export const outdatedJoinUrl: HostDetector = (facts, host) => {
   const { name, current } = host;
-  if (!isFailedAgent(facts, host)) return null;
+  // An agent keeps trying a URL that does not answer, so one that exits has another fault.
+  if (!isFailedAgent(facts, host) || host.keepsExiting) return null;
   const isOutdated = current?.hasStaleJoinUrl === true || current?.joinUrl !== facts.joinUrls.desiredFor(host);
   if (!isOutdated) return null;
   return finding(`${name} is not Ready, and its join URL is outdated.`, 'To correct it, run:', APPLY);

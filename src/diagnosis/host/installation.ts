@@ -33,6 +33,10 @@ export function isUninstalled({ hosts }: Facts): boolean {
 }
 
 function adviseInstallation(facts: Facts, host: HostFacts): Advice {
+  // A drift check reads the last applied commit, but a playbook reads the working tree, which may list this host as the
+  // first server. A status reads the working tree too, and so knows whether the installation is safe.
+  if (isDriftCheck(facts.state.intent))
+    return advise('Do not run your playbook yet. In the clone that it will use, run:', STATUS);
   if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', installK3s(host));
   return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
@@ -77,15 +81,13 @@ function adviseInstallingServer(facts: Facts, host: HostFacts): Advice {
     : 'could start a second cluster or join etcd unchecked';
   const warning = `Do not run your playbook yet: it ${risk} there.`;
   if (!facts.members.isApiUp) return advise(`${warning} Restore the cluster's API first.`);
-  if (isFenced(facts, host)) return adviseInstallingBehindFence(host);
+  if (isFenced(host)) return adviseInstallingBehindFence(host);
   if (canFenceBeforeInstallation(facts, host))
     return advise(`${warning} To fence the host and get the next step, run:`, APPLY);
   return adviseInstallingAsAgent(host, warning);
 }
 
-function isFenced({ state }: Facts, host: HostFacts): boolean {
-  // A drift check only predicts its steps and no apply follows it, so a fence that it plans does not count.
-  if (isFencedByThisRun(host) && isDriftCheck(state.intent)) return false;
+function isFenced(host: HostFacts): boolean {
   return host.hasFenceFile && host.current?.hasGuards === true && host.current.obstacle === null;
 }
 

@@ -3,6 +3,7 @@ import { STATUS } from '../../operations/remedy.js';
 import { isBeingTurnedOff } from '../../state/adoption.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isDownWithoutMember } from '../../state/lost-hosts/absence.js';
 import { isDeadVoter } from '../../state/lost-hosts/dead-voters.js';
 import { powerOff } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
@@ -16,18 +17,25 @@ import {
 
 // A dead voter can still answer SSH, for example with a read-only disk or a Docker engine that does not start. The fix
 // for such a fault is a repair, which may be impossible. The fix therefore also says how to replace the server.
+// An agent with such a fault blocks every apply, but can be skipped or removed once it is off, so its fix says that.
 
-/** Wraps a detector, so that its fix for a dead voter that answers SSH also says how to give that server up. */
+/** Wraps a detector, so that its fix for a dead node that answers SSH also says how to give that node up. */
 export function withReplacementAdvice(detector: HostDetector): HostDetector {
   return (facts, host) => {
     const found = detector(facts, host);
-    if (found === null || !host.answersSsh || !isDeadVoter(facts, host) || host.isDeclaredLost) return found;
-    return { ...found, fix: extendRepair(facts, host, found.fix) };
+    if (found === null || !host.answersSsh) return found;
+    if (isDeadVoter(facts, host))
+      return host.isDeclaredLost ? found : { ...found, fix: extendRepair(facts, host, found.fix) };
+    // Without its engine, a host does not show its node name, so its membership may be unknown. But it runs no k3s.
+    const isStopped = host.current?.engine?.state === 'stopped' && !host.isMember && !host.node?.ready;
+    const canBeOff = (isStopped && facts.members.isApiUp) || isDownWithoutMember(facts, host);
+    return canBeOff ? { ...found, fix: addPowerOff(facts, host, found.fix) } : found;
   };
 }
 
 function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
   if (isBeingTurnedOff(facts)) return addFallback(repair, adviseTurningOffWithout(facts, host));
+  // Before adoption, no guard is known to keep the server from starting, so it can be given up only once it is off.
   if (!facts.isAdopted) return addPowerOff(facts, host, repair);
   if (host.desiredRole !== 'server') return addFallback(repair, adviseOnLeavingHost(facts, host));
   // No replacement was looked for if the server is taken out, and so expected to be down, or if it was not checked.
@@ -35,11 +43,13 @@ function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
   return addFallback(repair, adviseReplacingVoter(facts, host));
 }
 
-/** Before adoption, no guard is known to keep the server from starting, so it can be given up only once it is off. */
 function addPowerOff({ nodeMapping }: Facts, host: HostFacts, repair: Advice): Advice {
   const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
   if (mayBeOtherMachine) return repair;
-  const text = `If ${host.name} is beyond repair, power it off and run this again. ${repair.text}`;
+  const giveUp = `If ${host.name} is beyond repair, power it off and run this again.`;
+  const text = hasCommands(repair)
+    ? `${repair.text.slice(0, -1)}. ${giveUp} Otherwise, run:`
+    : `${repair.text} ${giveUp}`;
   return withFallback({ ...repair, text }, powerOff(host), STATUS);
 }
 

@@ -6,7 +6,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { readLog } from '../advice/host-commands.js';
 import { detectFirstOnHost, type HostRow, listRows, type PartialHostView } from '../conditions.js';
 import { findingToAdvice } from '../finding.js';
-import { connectionFixOf, unreachable } from '../host/access.js';
+import { connectionFixOf, engineDown, unreachable } from '../host/access.js';
 
 // Why a node has not come up while a step waited for it. The node is half way through a change, so its role and its
 // membership explain nothing, and those conditions are not listed. A condition keeps its usual fix only if that is also
@@ -14,7 +14,7 @@ import { connectionFixOf, unreachable } from '../host/access.js';
 
 interface WaitRow extends HostRow {
   /** Set if the condition's own fix is wrong during a change. `before` is the host as it was ahead of the step. */
-  readonly replaceFix?: (host: HostFacts, before: HostFacts) => string;
+  readonly replaceFix?: (host: HostFacts, before: HostFacts, facts: Facts) => string;
 }
 
 const describeLogCheck = (host: HostFacts): string => `Check its log with ${quoteCommands(readLog(host))}.`;
@@ -32,9 +32,15 @@ function describeReconnect(host: HostFacts, before: HostFacts): string {
   return `${cause} Restore the old address, or correct its ansible_host.`;
 }
 
+/** The engine worked a moment ago, so it is too early to advise giving the host up. */
+function describeEngineRepair(host: HostFacts, _before: HostFacts, facts: Facts): string {
+  const found = engineDown(facts, host);
+  return found === null ? '' : inlineCommands(found.fix).message;
+}
+
 const WAIT_CAUSES: PartialHostView<WaitRow> = {
   unreachable: { replaceFix: describeReconnect },
-  'engine-down': {},
+  'engine-down': { replaceFix: describeEngineRepair },
   'taken-down': {},
   'services-unknown': {},
   'wrong-machine': {},
@@ -56,7 +62,7 @@ export function explainTimeout(facts: Facts, before: Facts, names: readonly stri
   const causes = hosts.flatMap((host) => {
     const found = detectFirstOnHost(listRows(WAIT_CAUSES), facts, host);
     if (found === null) return [];
-    const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host);
+    const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host, facts);
     return fix === undefined ? inlineCommands(findingToAdvice(found)).message : `${found.cause} ${fix}`;
   });
   if (causes.length > 0) return causes.join(' ');

@@ -12,6 +12,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isNodeOperation } from '../../state/run-kind.js';
 import { namesOf } from '../../text/lists.js';
 import type { PlanInput } from '../inputs/plan-inputs.js';
+import { unguardedServers } from '../plan.js';
 import { planSteps } from '../plan-steps.js';
 import { checkRecoveries } from '../recovery/blockers.js';
 import { clusterBlockers } from '../rules/blockers.js';
@@ -189,5 +190,8 @@ function findChangeSituation(input: PlanInput, scope: Scope, isLocked: boolean):
   if (hasBegun && isLocked) return explainInProgress(change);
   const refusal = findRootRefusal(scope, change.involved) ?? findCrashLoop(scope, change.involved);
   if (refusal !== undefined) return explainRefused(change, scope, refusal);
-  return hasBegun ? explainInterrupted(change, scope) : explainNotApplied(change, scope);
+  if (!hasBegun) return explainNotApplied(change, scope);
+  // While a server's guards await a rollout, an apply records no commit. A finished change then looks interrupted.
+  const isDone = change.halfChanged.length === 0 && scope.steps.every(({ action }) => PASSIVE_ACTIONS.includes(action));
+  return isDone && unguardedServers(scope.facts.state).length > 0 ? null : explainInterrupted(change, scope);
 }

@@ -1,3 +1,4 @@
+import { powerOff } from '../../diagnosis/advice/manual-actions.js';
 import { optionValue } from '../../messages/option-names.js';
 import type { RecoveryMarker } from '../../operations/host-files.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -7,10 +8,10 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { datastoreAction, type RecoveryRequest } from '../../state/recovery/request.js';
 import { type NextSteps, runSteps, step, stop } from '../host-plan.js';
 import { checkAccess, isWritable } from './access.js';
-import { refusePending } from './blockers.js';
+import { abandonRecoveryCommand, refusePending } from './blockers.js';
 import { findMovedSurvivor } from './evidence.js';
 import { planMarkerRemoval } from './files.js';
-import { addFallback, appendText } from './refusals.js';
+import { addFallback, appendText, offerPowerOff } from './refusals.js';
 
 // Plans `fleet-role recover --abandon`, which returns the servers to their state before the recovery. Once the
 // recovered cluster may have started, its reset stands, and only the markers are removed.
@@ -33,11 +34,16 @@ export function planAbandonment(facts: Facts, survivor: HostFacts, request: Reco
   const unfenced = facts.hosts.filter((host) => host.did('write-role', 'start-service'));
   // The servers start after the markers are removed, because the start of one with a damaged datastore fails.
   const ending = [planMarkerRemoval(marked), stepsOn(unfenced, { action: 'start-service', role: 'server' })];
-  if (marker === undefined || mayHaveStarted(facts, marker)) return runFirstStage(ending);
+  if (marker === undefined) return runFirstStage(ending, []);
+  // A marker stays on a host that cannot be changed, as with a stopped Docker engine. It keeps every other run out, so
+  // the command ends with that host's repair.
+  const again = abandonRecoveryCommand(facts, survivor.name);
+  const stuck = marked.flatMap((host) => offerPowerOff(host, checkAccess(facts, host), [powerOff(host), again]));
+  if (mayHaveStarted(facts, marker)) return runFirstStage(ending, stuck);
 
   const refused = checkSurvivorReachable(facts, survivor);
   if (refused.length > 0) return stop(refused);
-  return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(isWritable)), ...ending]);
+  return runFirstStage([...planUndo(facts, survivor, request, marker, marked.filter(isWritable)), ...ending], stuck);
 }
 
 /**
@@ -101,6 +107,7 @@ function stepsOn(hosts: readonly HostFacts[], action: HostAction): readonly Step
   return hosts.map((host) => step(host, action, 'The recovery is abandoned.'));
 }
 
-function runFirstStage(stages: Stages): NextSteps {
-  return runSteps(stages.find((steps) => steps.length > 0) ?? []);
+function runFirstStage(stages: Stages, refusedAtEnd: readonly Refusal[]): NextSteps {
+  const steps = stages.find((each) => each.length > 0);
+  return steps === undefined ? stop(refusedAtEnd) : runSteps(steps);
 }

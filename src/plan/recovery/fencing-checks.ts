@@ -1,10 +1,9 @@
 import { findingToNotice } from '../../diagnosis/finding.js';
-import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
 import { explainRenamedHost } from '../../diagnosis/node-names/conflicts.js';
 import { adviseUnlistedMajority } from '../../diagnosis/outage/former-servers.js';
 import { bareOption, optionNoun } from '../../messages/option-names.js';
-import { adviseInWords, inlineCommands } from '../../operations/advice.js';
-import { noticeAsAdvice, type Refusal } from '../../operations/refusal.js';
+import { inlineCommands } from '../../operations/advice.js';
+import type { Refusal } from '../../operations/refusal.js';
 import { MANUAL, quoteCommands, type RemedyAction } from '../../operations/remedy.js';
 import { estimateMembership, hasSignOfServer, isForeign, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
@@ -12,7 +11,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { namesOf } from '../../text/lists.js';
 import { checkAccess } from './access.js';
 import { inspectionOf, listUnlistedMembers, mayBeOldServer, nodeNameIn } from './evidence.js';
-import { addFallback, appendText, forcedRecovery, type ResetCheck, refuseReset } from './refusals.js';
+import { addFallback, appendText, forcedRecovery, offerPowerOff, type ResetCheck, refuseReset } from './refusals.js';
 
 // Servers of the old cluster that run after a reset can form a second cluster. Every one of them must therefore be
 // identified and fenced, or else the operator must confirm with `force-unreachable` that it is powered off.
@@ -71,20 +70,6 @@ function checkCanBeFenced(facts: Facts, host: HostFacts, forced: readonly Remedy
   const refusals = checkAccess(facts, host);
   // With a name conflict, the machine that answers may be another one, which has to keep running.
   return facts.nodeMapping.conflicts.has(host.name) ? refusals : offerPowerOff(host, refusals, forced);
-}
-
-/** A machine that answers SSH can usually be repaired, so its own fix comes first. */
-function offerPowerOff(
-  { name }: HostFacts,
-  refusals: readonly Refusal[],
-  forced: readonly RemedyAction[],
-): readonly Refusal[] {
-  // No command follows the text, because pasting a forced recovery could start a second cluster.
-  const giveUp = adviseInWords(
-    `Only if ${name} is beyond repair, power it off and run ${quoteCommands(...forced)}.`,
-    ...forced,
-  );
-  return refusals.map((each) => ({ ...each, ...inlineCommands(addAlternative(noticeAsAdvice(each), giveUp)) }));
 }
 
 /** Deleting a lost server from the inventory does not remove its member, and fleet-role cannot fence such a server. */

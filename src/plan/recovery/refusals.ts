@@ -1,5 +1,6 @@
-import { advise, inlineCommands } from '../../operations/advice.js';
-import { type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
+import { addAlternative } from '../../diagnosis/lost-hosts/beyond-repair.js';
+import { advise, adviseInWords, inlineCommands } from '../../operations/advice.js';
+import { noticeAsAdvice, type Refusal, type RefusalCode, withNewMessage } from '../../operations/refusal.js';
 import { type FleetRoleCommand, MANUAL, quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -29,6 +30,20 @@ export function addFallback(refusals: readonly Refusal[], ...fallback: readonly 
 
 export function appendText(refusals: readonly Refusal[], text: string): readonly Refusal[] {
   return refusals.map((each) => withNewMessage(each, each.message + text));
+}
+
+/** Adds how to do without a machine that answers SSH. It can usually be repaired, so its own fix comes first. */
+export function offerPowerOff(
+  { name }: HostFacts,
+  refusals: readonly Refusal[],
+  actions: readonly RemedyAction[],
+): readonly Refusal[] {
+  // No command follows the text, because pasting a forced recovery could start a second cluster.
+  const text = `Only if ${name} is beyond repair, power it off and run ${quoteCommands(...actions)}.`;
+  return refusals.map((each) => {
+    if (each.remedy?.fallback?.[0]?.kind === 'power-off') return each;
+    return { ...each, ...inlineCommands(addAlternative(noticeAsAdvice(each), adviseInWords(text, ...actions))) };
+  });
 }
 
 /** For refusals that may need another survivor. No other recovery can begin until a pending one is given up. */

@@ -1,4 +1,4 @@
-import { describeUnlistedMemberRemoval } from '../../diagnosis/cluster/unlisted.js';
+import { describeUnlistedMemberRemoval, ghostMembers } from '../../diagnosis/cluster/unlisted.js';
 import { finding, findingToNotice } from '../../diagnosis/finding.js';
 import { adviseRepairingReplacement } from '../../diagnosis/lost-hosts/broken-replacement.js';
 import { adviseHostRepair } from '../../diagnosis/views/status.js';
@@ -43,7 +43,8 @@ function refuseBecauseOf(facts: Facts, code: RefusalCode, host: HostFacts, cause
 }
 
 /** etcd cannot change its membership without quorum. */
-const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
+const requireQuorum: SafetyRule = (facts, host) => {
+  const { members, hosts } = facts;
   if (members.hasQuorum) return null;
   if (members.isSqlite) {
     const cause = `${host.name} cannot join until the cluster has migrated from SQLite to etcd.`;
@@ -52,6 +53,10 @@ const requireQuorum: SafetyRule = ({ members, hosts }, host) => {
   const healthy = members.healthyVoters.length;
   const all = members.voters.length;
   const unobserved = namesOf(hosts.filter((each) => each.member === 'voter' && !isObserved(each)));
+  // A member that the inventory lacks cannot be observed. It counts as unhealthy, although etcd may have quorum with it.
+  const [ghost] = unobserved.length === 0 ? ghostMembers(facts) : [];
+  if (ghost !== undefined)
+    return { ...findingToNotice('no-quorum', { ...ghost, hosts: [host.name] }), retryable: true };
   const count = `${healthy} of ${all} servers ${healthy === 1 ? 'is' : 'are'}`;
   const cause =
     unobserved.length === 0

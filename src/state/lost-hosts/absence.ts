@@ -208,6 +208,11 @@ export function isListedWithoutMember({ members }: Facts, { isMember, host }: Ho
   return host.nodeName !== null || members.areAllMatched;
 }
 
+/** The host has k3s, but the cluster shows neither a member nor a Ready Node for it, and so works without it. */
+export function isDownWithoutMember(facts: Facts, host: HostFacts): boolean {
+  return host.isProvisioned && isListedWithoutMember(facts, host) && !host.node?.ready;
+}
+
 /** Whether the host's entry in the inventory has to be corrected. Waiting for the host would not solve that. */
 function hasInventoryProblem({ state }: Facts, host: HostFacts): boolean {
   // In an offline plan, the connection settings may be correct, and merely encrypted with a key that the plan lacks.

@@ -280,7 +280,9 @@ function finishHost(facts: Facts, request: MaintenanceRequest, host: HostFacts, 
   const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
   if (keptRunning) updated = { ...updated, unchanged: [...unchanged, host.name] };
   const why = describeReason(host, request);
-  return batch(host.name, why, ...finishRestart(facts, host), { action: 'record-maintenance', record: updated });
+  // A playbook may have upgraded a node that is taken out. Only `uncordon` returns such a node to service.
+  const finish = host.isTakenOut ? [] : finishRestart(facts, host);
+  return batch(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
 }
 
 /**

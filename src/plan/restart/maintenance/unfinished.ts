@@ -94,7 +94,8 @@ function adviseOnRecord(
   if (newTarget !== null) return adviseOnNewTarget(facts, record, newTarget);
   // The record is that of the way back, which cannot simply continue while it would downgrade nodes.
   const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(runsNewerVersion);
-  if (isGoingBack && request === undefined) return adviseInstallingDeclared(facts, record, 'To continue,');
+  if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
+    return adviseInstallingDeclared(facts, record, 'To continue,');
 
   const sentences = request === undefined ? [] : [describeDifference(record, request)];
   const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
@@ -148,11 +149,14 @@ function adviseInstallingDeclared(facts: Facts, record: MaintenanceRecord, lead:
   return { text: `${lead} ${text}`, remedy: { ...(edit ? MANUAL : remedy), fallback: [abandon(record)] } };
 }
 
+/** A drift check reads the last applied commit, which may predate the version that the upgrade took from the head. */
+function mayPredateUpgrade({ members, state: { intent } }: Facts): boolean {
+  return isDriftCheck(intent) && members.record?.commit !== intent.head;
+}
+
 /** The versions that the inventory declares, if they are no longer those of the recorded upgrade; otherwise null. */
 function findNewTarget(facts: Facts, record: MaintenanceRecord): string | null {
-  // A drift check reads the last applied commit, which may predate the version that the upgrade took from the head.
-  const { intent } = facts.state;
-  if (isDriftCheck(intent) && facts.members.record?.commit !== intent.head) return null;
+  if (mayPredateUpgrade(facts)) return null;
   const { target } = buildInvocation(facts, record);
   return target === record.target ? null : target;
 }

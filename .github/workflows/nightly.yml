@@ -52,6 +52,7 @@ jobs:
         run: npm ci --ignore-scripts --prefix .github/release
       - name: Run the check
         run: npm run "$COMMAND" -- ${SHARD:+"--shard=$SHARD"}
+  # test/model/seed-policy.ts decides which violations fail this job.
   # Seeds are played on one core, in about 0.6 seconds each, so a single job would come close to its time limit.
   sequences:
     if: github.event_name != 'schedule' || github.event.repository.visibility == 'public' || vars.NIGHTLY == 'true'

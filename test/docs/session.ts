@@ -21,8 +21,9 @@ import * as runningTimeModule from '../../src/system/running-time.js';
 import * as waitModule from '../../src/system/wait.js';
 import { USER_PATH } from '../helpers/command.js';
 import { temporaryFolder } from '../helpers/temporary.js';
-import { advance, etcdContentOf, type Hooks, Simulation } from '../model/clients.js';
+import { advance, type Hooks, Simulation } from '../model/clients.js';
 import { machineAt, machineOf, type State } from '../model/fleet.js';
+import { snapshotOf } from '../model/snapshots.js';
 import { reuseGitAnswers, reuseHead } from './git-answers.js';
 import { applyDiff } from './markdown.js';
 
@@ -156,7 +157,7 @@ export class Session {
 
   /** Saves an etcd snapshot with this file name, as k3s does on its schedule. */
   saveSnapshot(name: string): void {
-    this.#snapshotContents.set(name, etcdContentOf(this.state, this.#record));
+    this.#snapshotContents.set(name, snapshotOf(this.state, this.#record));
   }
 
   revert(): void {
@@ -244,7 +245,7 @@ function simulateHosts(simulation: Simulation, commit: string, savedSnapshots: M
       const name = `fleet-role-${host.name}-${NOW / 1000 + earlier.length}`;
       const location = `${SNAPSHOTS}/${name}`;
       savedSnapshots.set(host.name, [...earlier, location]);
-      simulation.snapshots.set(name, etcdContentOf(simulation.state, simulation.configMap));
+      simulation.snapshots.set(name, snapshotOf(simulation.state, simulation.configMap));
       return { ...result, location };
     },
   });

@@ -6,15 +6,15 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** These scenarios leave the CPU idle for much of their time, while they wait for etcd, a Lease or a pod. */
 const WAITING: Readonly<Record<string, number>> = {
   'maintenance-systemd': 1003,
+  lifecycle: 700,
   recover: 692,
-  lifecycle: 607,
+  upgrade: 450,
   resize: 434,
   'lost-server': 388,
   repairs: 362,
   reinstall: 357,
   'whole-role': 357,
   rollback: 235,
-  upgrade: 223,
   drain: 198,
   'single-server': 188,
 };
@@ -22,7 +22,7 @@ const WAITING: Readonly<Record<string, number>> = {
 /** These keep the CPU busy, mostly by starting Docker, Ansible or the bundle. */
 const CPU_BOUND: Readonly<Record<string, number>> = {
   'collection-mixed': 1377,
-  'lifecycle collection-mac': 821,
+  'lifecycle collection-mac': 880,
   'mac-faults': 410,
   compose: 356,
   'upgrade-kill': 169,

@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { type ClusterApi, createClusterApi } from '../../src/cluster/cluster.js';
 import { queryServer, type Topic } from '../../src/cluster/observe.js';
 import type { Host } from '../../src/fleet/fleet.js';
@@ -24,7 +23,6 @@ import {
   machineAt,
   machineNamed,
   machineOf,
-  nodeAddressOf,
   nodeNameOf,
   ownerOf,
   type State,
@@ -36,6 +34,7 @@ import {
 import { type Backend, k3sMemberName, modelKubectl } from './kubectl.js';
 import { Violation } from './oracles.js';
 import { applyStep, authorityOf, observeFleet, observeHost, observeServer, UNRESPONSIVE } from './run.js';
+import { findSnapshot, peerUrlsOf, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
 
 /** The ways in which a test interferes with a run. */
 export interface Hooks {
@@ -88,20 +87,13 @@ const WAITS: readonly Action[] = ['settle', 'await-voter', 'await-ready', 'confi
 /** Lets k3s take its next background action, such as promoting a learner. */
 export const advance = (state: State): State => transitions(state)[0]?.[1] ?? state;
 
-/** What etcd stores, apart from its members. The machines are no part of it, so a restore leaves them as they are. */
-export type EtcdContent = Pick<State, 'nodes' | 'record' | 'pending'> & Pick<Backend, 'configMap'>;
-
-export function etcdContentOf({ nodes, record, pending }: State, configMap: Backend['configMap']): EtcdContent {
-  return { nodes, record, pending, configMap };
-}
-
 /** The model's fleet behind the interfaces that a run uses for SSH, the Kubernetes API and the clock. */
 export class Simulation implements Backend {
   state: State;
   now = 0;
   configMap: Backend['configMap'] = null;
-  /** By file name. A restore of any other file brings back nothing older than the present. */
-  snapshots = new Map<string, EtcdContent>();
+  /** A restore of any other file brings back nothing older than the present. */
+  snapshots: Snapshots = new Map();
   readonly signal: AbortSignal;
   /** Each finished step, plus `lock` and `record`. */
   readonly log: string[] = [];
@@ -174,12 +166,23 @@ export class Simulation implements Backend {
     const copy = `db.before-recovery-${id}`;
     const wasReset = machineOf(before, machine).backup?.isReset === true;
     if (wasReset === (action === 'reset-cluster')) return;
-    if (!wasReset) this.snapshots.set(copy, etcdContentOf(before, this.configMap));
-    const content = this.snapshots.get(wasReset ? copy : basename(snapshot ?? ''));
+    if (!wasReset) this.snapshots.set(copy, snapshotOf(before, this.configMap));
+    const content = findSnapshot(this.snapshots, wasReset ? copy : (snapshot ?? ''));
     if (content === undefined) return;
-    const { configMap, ...objects } = content;
-    this.configMap = configMap;
-    this.state = { ...this.state, ...objects };
+    this.configMap = content.configMap;
+    this.state = { ...this.state, ...content.objects };
+  }
+
+  /** Returns the path of the new snapshot, which no earlier one has. */
+  #saveSnapshot(directory: string, state: State): string {
+    const name = String(this.snapshots.size + 1);
+    this.snapshots.set(name, snapshotOf(state, this.configMap));
+    return `${directory}/${name}`;
+  }
+
+  #peerUrlsIn(snapshot: string | null): Snapshot['peerUrls'] {
+    if (snapshot === null) return {};
+    return findSnapshot(this.snapshots, snapshot)?.peerUrls ?? peerUrlsOf(this.state, 0);
   }
 
   /** Machines with enough space and no firewall. */
@@ -202,8 +205,9 @@ export class Simulation implements Backend {
           throw new Violation('harm', `${step.action} ${host.name} is sent to another machine`);
         const result = await this.#execute(step, this.#at(host));
         if (result.ok) this.state = recreateContainer(this.state, this.#at(host), host, step);
-        const isCopied = step.backsUp && this.trace.at(-1)?.step === step;
-        return isCopied ? { ...result, backup: `/backups/${this.now}` } : result;
+        const effect = this.trace.at(-1);
+        const isCopied = step.backsUp && effect?.step === step;
+        return isCopied ? { ...result, backup: this.#saveSnapshot('/backups', effect.before) } : result;
       },
       inspectStart: async (host, { step, builds }) => {
         const name = this.#at(host);
@@ -224,7 +228,13 @@ export class Simulation implements Backend {
       checkConfig: async () => known([]),
       probe: async (host, { endpoints }) =>
         known({
-          ports: new Map(endpoints.map((each) => [formatEndpoint(each), known(portState(this.state, each))])),
+          ports: new Map(
+            endpoints.map((each) => {
+              // Another machine may have taken the address of a dead one.
+              const at = this.state.machines[each.host]?.at === 'dead' ? machineAt(this.state, each.host) : each.host;
+              return [formatEndpoint(each), known(portState(this.state, { ...each, host: at }))];
+            }),
+          ),
           disk: known({
             path: '/var/lib/rancher/k3s',
             freeBytes: machineOf(this.state, this.#at(host)).isShortOfSpace ? 2 ** 26 : 20 * 2 ** 30,
@@ -285,12 +295,7 @@ export class Simulation implements Backend {
                 k3sMemberName(`${nodeNameOf(this.state, each.host)}-${each.id}`),
               )
             : undefined,
-          peerUrls: Object.fromEntries(
-            (this.state.clusters[data?.cluster ?? (query.snapshot && 0)] ?? []).map(({ host, id }) => [
-              k3sMemberName(`${nodeNameOf(this.state, host)}-${id}`),
-              `https://${nodeAddressOf(this.state, host)}:2380`,
-            ]),
-          ),
+          peerUrls: data ? peerUrlsOf(this.state, data.cluster) : this.#peerUrlsIn(query.snapshot),
           authority: authorityOf(identity),
           isForeign: query.snapshot === null && query.identity !== null && query.identity !== `cluster ${identity}`,
         });
@@ -367,7 +372,7 @@ export class Simulation implements Backend {
         await new Promise((resolve) => setImmediate(resolve));
         const result = await this.#execute({ action: 'snapshot', host: host.name, why: '' }, this.#at(host));
         return result.ok
-          ? { kind: 'saved', location: '/snapshots/new', pruneError: null }
+          ? { kind: 'saved', location: this.#saveSnapshot('/snapshots', this.state), pruneError: null }
           : { kind: 'failed', reason: result.reason };
       },
       record: (through, isManaged, pending) => {

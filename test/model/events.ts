@@ -2,6 +2,7 @@ import type { Role } from '../../src/fleet/fleet.js';
 import {
   type Death,
   isActive,
+  type Machine,
   machineOf,
   quiesce,
   reboot,
@@ -12,6 +13,7 @@ import {
   withMachine,
   withTlsSan,
 } from './fleet.js';
+import { declaredFor, rankOf } from './releases.js';
 
 // What happens to a fleet without fleet-role: faults, an operator's own commands, and k3s-ansible's playbooks.
 
@@ -159,12 +161,26 @@ export function behindLoadBalancer(state: State): State {
   );
 }
 
+/** `site.yml` downloads the declared release if the host has no k3s or an older one. It never downgrades. */
+function download({ k3s, server, agent }: Machine, declared: string): Machine['k3s'] {
+  if (k3s === undefined || declared === '') return k3s;
+  const isInstalled = server !== 'absent' || agent !== 'absent';
+  return isInstalled && rankOf(k3s.installed) >= rankOf(declared)
+    ? k3s
+    : { ...k3s, installed: declared, fromPlaybook: declared };
+}
+
 /**
  * `site.yml` configures and restarts each reachable host in `limit`. The first server gets no URL, and `cluster-init`
  * if there are other servers. Every other host joins it, and each server has that address in its `tls-san`. The unit of
  * a host's former role is left as it is.
  */
-export function playbook(state: State, { servers, agents }: Inventory, limit = [...servers, ...agents]): State {
+export function playbook(
+  state: State,
+  inventory: Inventory,
+  limit = [...inventory.servers, ...inventory.agents],
+): State {
+  const { servers, agents } = inventory;
   const [first = ''] = servers;
   const hosts = [...servers, ...agents].filter((name) => limit.includes(name) && machineOf(state, name).at === 'up');
   return hosts.reduce((before, name) => {
@@ -172,6 +188,7 @@ export function playbook(state: State, { servers, agents }: Inventory, limit = [
     const role = servers.includes(name) ? 'server' : 'agent';
     const configured = withMachine(before, name, {
       [role]: 'off',
+      k3s: download(machineOf(before, name), declaredFor(inventory, name)),
       token: true,
       join: name === first ? (joinFile?.host ?? '') : (state.endpoint ?? first),
       initsEtcd: name === first && servers.length > 1,

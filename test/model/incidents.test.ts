@@ -6,6 +6,7 @@ import { type Roles, withLost, withRoles } from './history.js';
 import { followAdvice } from './operator.js';
 import { defectsOf } from './oracles.js';
 import { killedAt } from './recover.js';
+import { applyStep } from './run.js';
 import { worldOf } from './sequences.js';
 import type { Command, World } from './world.js';
 import * as wrong from './wrong-hosts.js';
@@ -25,7 +26,7 @@ const declare =
   async (world) =>
     expect(await world.commit(withRoles(world.inventory, roles))).toBe(true);
 const run =
-  (command: Command, killed?: string): Event =>
+  (command: Command, killed?: string | number): Event =>
   (world) =>
     world.run(command, killed === undefined ? {} : killedAt(killed));
 const playbook: Event = (world) => {
@@ -57,6 +58,11 @@ const runWith =
 type Fleet = string | Parameters<typeof worldOf>;
 const unadopted = (roles: string, options = {}): Fleet => [roles, { adopted: false, ...options }];
 const CONTAINERS = { systemd: false };
+const UPGRADING = { version: 'v1.34.7+k3s1' };
+const release =
+  (version: string): Event =>
+  (world) =>
+    world.commit({ ...world.inventory, version });
 
 const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
   'a forced recovery while two running servers are missing from the inventory': [
@@ -651,6 +657,107 @@ const INCIDENTS: Readonly<Record<string, readonly [Fleet, ...Event[]]>> = {
         data: { cluster: 0, member: 99 },
       }),
     ),
+  ],
+  'the removal of an agent whose Docker engine no longer starts': [
+    ['SSSAA', CONTAINERS],
+    on('n5', (state, name) => events.die(state, name, 'broken engine')),
+    declare({ n5: 'nobody' }),
+  ],
+  'the removal of an agent with a read-only disk': [
+    'SSSAA',
+    on('n5', (state, name) => events.die(state, name, 'read-only disk')),
+    declare({ n5: 'nobody' }),
+  ],
+  'an agent with a read-only disk that stays in the inventory': [
+    'SSSAA',
+    on('n5', (state, name) => events.die(state, name, 'read-only disk')),
+  ],
+  'an agent whose Docker engine no longer starts, before adoption': [
+    unadopted('SSSAA', CONTAINERS),
+    on('n5', (state, name) => events.die(state, name, 'broken engine')),
+  ],
+  'two broken Docker engines on hosts whose node names are unknown': [
+    ['SSSA-', { ...CONTAINERS, aliases: true, mesh: true }],
+    on('n2 n4', (state, name) => events.die(state, name, 'broken engine')),
+    declare({ n2: 'agent', n4: 'server' }),
+  ],
+  'a promotion after a playbook has left one server two minor releases behind': [
+    ['SSSA', UPGRADING],
+    release('v1.36.4+k3s1'),
+    on('n2', cut),
+    playbook,
+    declare({ n1: 'nobody', n4: 'server' }),
+  ],
+  'a reinstalled server and the replacement of a lost one, before adoption': [
+    unadopted('SSSSSA'),
+    on('n1', events.straySqlite),
+    on('n5', events.powerOff),
+    on('n6', events.stop),
+    replaceLost('n5', 'n6'),
+  ],
+  'the promotion of a crashing agent that a killed upgrade has left cordoned on the old release': [
+    ['SSSA', UPGRADING],
+    release('v1.35.4+k3s1'),
+    run({ kind: 'apply' }, 20),
+    on('n4', (state, name) => events.crashLoop(state, name, 'agent')),
+    swap,
+  ],
+  'a playbook that upgrades a taken-out server during an unfinished upgrade': [
+    ['SSSA', UPGRADING],
+    release('v1.34.8+k3s1'),
+    run({ kind: 'apply' }, 'restart-service'),
+    on('n2', (state, name) => applyStep(state, { action: 'take-out', host: name })),
+    playbook,
+    run({ kind: 'maintenance', mode: 'upgrade' }),
+  ],
+  'a move away from the server that an agent with a crashing release joins through': [
+    ['SSSAA', UPGRADING],
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.34.8+k3s1', breaksOnlyAgents: true };
+    },
+    release('v1.34.8+k3s1'),
+    apply,
+    on('n1', events.powerOff),
+    replaceLost('n1', 'n5'),
+    apply,
+    apply,
+  ],
+  'a former server with a read-only disk that is declared again': [
+    'SSSA',
+    on('n3', (state, name) => events.die(state, name, 'read-only disk')),
+    replaceLost('n3', 'n4', 'nobody'),
+    apply,
+    settle,
+    declare({ n2: 'agent', n3: 'server' }),
+  ],
+  'a killed rewind whose marker is on a read-only disk, and whose survivor is renamed': [
+    'SSSA-',
+    run({ kind: 'recover', host: 'n1', snapshot: 'nightly', allowRollback: true }, 3),
+    on('n1', wrong.rename),
+    on('n2', (state, name) => events.die(state, name, 'read-only disk')),
+    on('n1', cut),
+  ],
+  'a lost datastore beside a healthy member that has left the inventory before adoption': [
+    unadopted('SSSA-', CONTAINERS),
+    replaceLost('n2', 'n4', 'nobody'),
+    on('n4', events.composeDown),
+    on('n1', events.loseDatastore),
+  ],
+  'a new host whose hostname a server has joined under': [
+    'SSSA-',
+    on('n1', (state, name) => withMachine(state, name, { hostname: 'n5', nodeName: 'n5' })),
+    declare({ n5: 'agent' }),
+  ],
+  'the lost datastore of a server on which a new release has crashed': [
+    ['SSSA-', { ...CONTAINERS, ...UPGRADING }],
+    (world) => {
+      world.state = { ...world.state, brokenRelease: 'v1.34.8+k3s1' };
+      return world.commit({ ...world.inventory, version: world.state.brokenRelease });
+    },
+    declare({ n1: 'agent', n4: 'server' }),
+    apply,
+    declare({ n1: 'server', n5: 'server' }),
+    on('n3', events.loseDatastore),
   ],
 };
 

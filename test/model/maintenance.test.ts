@@ -109,7 +109,7 @@ describe('a command', () => {
     expect(run).toMatchObject(outcome);
     expect(run.log.filter((line) => !line.endsWith('n2'))).toEqual(['lock']);
     expect(fleet.summary).toMatchObject({ cordoned: ['n2'], pending: ['n2', 'n3', 'n4', 'n1'] });
-    expect(fleet.record).toMatchObject({ snapshot: 'n2:/snapshots/new', active: { host: 'n2', deadline: null } });
+    expect(fleet.record).toMatchObject({ snapshot: 'n2:/snapshots/1', active: { host: 'n2', deadline: null } });
 
     const next = await fleet.run('upgrade', { command: sequence(setting({ crashes: null }), playbook) });
     expect(next).toMatchObject({ ...APPLIED, log: expect.arrayContaining(['run-command n2']) });

@@ -51,6 +51,7 @@ export class MaintainedFleet {
   declared = NEW;
   now = 1_800_000_000_000;
   configMap: Simulation['configMap'] = APPLIED;
+  readonly snapshots: Simulation['snapshots'] = new Map();
 
   /** An agent is listed first, so that the inventory's order is not the right one. */
   constructor(change: Change = ['AA', 'SS', 'SS', 'SS'], systemd = true) {
@@ -150,7 +151,8 @@ export class MaintainedFleet {
   }
 
   #simulation(hooks: Hooks): Simulation {
-    return Object.assign(new Simulation(this.state, hooks), { configMap: this.configMap, now: this.now });
+    const { configMap, now, snapshots } = this;
+    return Object.assign(new Simulation(this.state, hooks), { configMap, now, snapshots });
   }
 
   async #assess(intent: Partial<Intent>, clients: Clients) {

@@ -32,6 +32,7 @@ import {
   hasData,
   Violation,
 } from './oracles.js';
+import { declaredFor } from './releases.js';
 import { followVersionAdvice } from './version-advice.js';
 import type { Command, World } from './world.js';
 import { DRILL, FOREIGN, holdsDrill } from './wrong-hosts.js';
@@ -160,6 +161,9 @@ class Operator {
     // A join URL that does not answer makes the operator check the addresses, as the same words in a refusal do.
     if (world.state.routes !== undefined && run.failures.some(({ reason }) => reason.includes('node_address')))
       this.#change('correct the addresses', { ...world.state, routes: undefined });
+    // The operator's playbook has installed the declared release on a node whose restart was unfinished.
+    if (run.plan.refusals.some(({ message }) => message.includes('To accept this version and continue')))
+      await world.run({ ...command, ignorePreflight: ['version-skew'] });
     if (run.plan.cluster.problems.some(({ code }) => code === 'new-first-server'))
       await this.#keepFirstServer(run.plan.base ?? undefined);
     world.state = quiesce(world.state);
@@ -231,6 +235,9 @@ class Operator {
     reconnect: ({ host }, { advice }) => {
       const { state } = this.#world;
       const machine = machineAt(state, this.#hostCalled(host));
+      const isMisaddressed = machine !== this.#hostCalled(host) && machineOf(state, machine).at === 'dead';
+      if (isMisaddressed && advice.message.includes('correct its ansible_host'))
+        return this.#change('correct the addresses', { ...state, routes: undefined });
       // Where the message offers nothing else, the operator looks into the host key, and finds the other device.
       if (machineOf(state, machine).death === 'other host key' && advice.remedy?.fallback === undefined)
         return this.#change(`free the address of ${machine}`, powerOff(state, machine));
@@ -251,7 +258,11 @@ class Operator {
       const { state, inventory } = this.#world;
       // The playbook connects to the same addresses as fleet-role.
       const at = (names: readonly string[]) => names.map((name) => machineAt(state, name));
-      const reached = { servers: at(inventory.servers), agents: at(inventory.agents) };
+      const reached = {
+        servers: at(inventory.servers),
+        agents: at(inventory.agents),
+        version: declaredFor(inventory, host),
+      };
       return this.#change(`install ${host}`, playbook(state, reached, at([host])));
     },
     declare: (_action, { actions, advice }) => {
@@ -316,7 +327,8 @@ class Operator {
       const { state } = this.#world;
       const machine = machineAt(state, host);
       // Removing files needs only SSH, which still answers while the Docker engine does not.
-      const needsNoEngine = kind === 'remove-files' && machineOf(state, machine).engine !== undefined;
+      const { engine, death } = machineOf(state, machine);
+      const needsNoEngine = kind === 'remove-files' && (engine !== undefined || death === 'broken engine');
       if (!isOperable(state, machine) && !needsNoEngine) return false;
       const after = effect(state, machine, role, command);
       if (hasQuorum(state, 0) && !hasQuorum(after, 0) && !/quorum|API/.test(advice.message))
@@ -376,9 +388,12 @@ class Operator {
       Object.keys(state.machines).some(
         (other) => other !== name && hostnameOf(state, other) === hostnameOf(state, name),
       );
+    // Another server may have joined under the machine's original name, and a member cannot be renamed.
+    const unusedName = (name: string, original = originalNameOf(state, name)) =>
+      votersOf(state, 0).some(({ host }) => nodeNameOf(state, host) === original) ? `${original}-new` : original;
     const rightName = (name: string) =>
       isShared(name) && !state.clusters[0]?.some(({ host }) => host === name)
-        ? originalNameOf(state, name)
+        ? unusedName(name)
         : nodeNameOf(state, name);
     const wrong = hosts.filter((name) => isOperable(state, name) && hostnameOf(state, name) !== rightName(name));
     const restore = (before: State, name: string) => {

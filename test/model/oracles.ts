@@ -274,6 +274,8 @@ export function checkNotRedirected(command: Command, { plan, failures, effects }
   if (effects.length + failures.length > 0 || formatActionCommands(actions.slice(0, 1)).length === 0) return;
   // Before a reset, a recovery inspects every host and datastore, which no other command does.
   if (command.kind === 'recover') return;
+  // A release that has never started has to be dealt with first, and the refusal says how.
+  if (command.kind === 'rejoin' && refusal?.code === 'maintenance-pending') return;
   if (formatActionCommands(actions).at(-1)?.command !== formatActionCommand(command).command)
     throw new Violation('bad advice', `${command.kind} is refused in favour of ${actions[0]?.kind} (${refusal?.code})`);
 }

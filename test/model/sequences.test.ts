@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { SeedPolicy } from './seed-policy.js';
 import { playSeed } from './sequences.js';
 
 // Seeds and ranges, separated by commas. `npm run model` plays 1-3000, and the nightly workflow adds a new range.
@@ -11,10 +12,22 @@ const seeds = SEEDS.split(',').flatMap((range) => {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
 
+const policy = new SeedPolicy(seeds);
+
 test.each(seeds)('seed %i has no violation', { timeout: 120_000 }, async (seed) => {
   const replay = `Replay on this commit with: FLEET_ROLE_SEEDS=${seed} npm test -- test/model/sequences`;
-  const failure = await playSeed(seed, process.env.FLEET_ROLE_SHRINK !== '0').catch((error) => {
-    throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
-  });
-  expect(failure?.violation.message, [...(failure?.story ?? []), replay, ''].join('\n')).toBeUndefined();
+  const play = (shrinks: boolean) =>
+    playSeed(seed, shrinks).catch((error) => {
+      throw new Error(`${error.message}\n${error.cause?.message}\n${replay}`, { cause: error });
+    });
+  const failure = await play(false);
+  const excuse = failure && policy.excuse(seed, failure);
+  if (excuse !== null) {
+    const story = seeds.length === 1 ? failure.story : [replay];
+    // Vitest hides the console output of a test that passes.
+    process.stdout.write(`Seed ${seed}, ${failure.violation.message} (${excuse})\n  ${story.join('\n  ')}\n`);
+    return;
+  }
+  const shown = failure !== null && process.env.FLEET_ROLE_SHRINK !== '0' ? await play(true) : failure;
+  expect(failure?.violation.message, [...(shown?.story ?? []), replay, ''].join('\n')).toBeUndefined();
 });

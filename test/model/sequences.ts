@@ -16,6 +16,7 @@ import {
   withTlsSan,
 } from './fleet.js';
 import { type Roles, withLost, withRoles } from './history.js';
+import { findKnownFault } from './known-faults.js';
 import { withVersions } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { hasData, serverDefect, Violation } from './oracles.js';
@@ -162,6 +163,17 @@ const death = fc.record({
   /** The operator may replace the server without asking, in a run that meets trouble. */
   move: fc.option(commandEvent, { freq: 2 }),
 });
+/**
+ * An agent fails for good, and its address still answers SSH: before one event, or once everything else is repaired.
+ * A stranger that accepts the login is left out, because it could not be told from the agent after a new installation.
+ */
+const agentDeath = fc.record({
+  before: fc.constantFrom(0, 1, 3, null, null, null),
+  kind: fc.constantFrom('its own fault', 'its own fault', 'other host key'),
+  host: choice,
+  /** The operator may delete the agent from the inventory without asking, in a run that meets trouble. */
+  removal: fc.option(commandEvent, { freq: 2 }),
+});
 /** The operator restores the snapshot from the sequence's start, before one event or once everything is repaired. */
 const rewind = fc.record({ before: fc.constantFrom(0, 1, 2, 4, null, null), run: commandEvent });
 /** A bot raises the version. `run` is null if GitHub drops the pending job, because a newer one enters its group. */
@@ -214,6 +226,7 @@ const sequence = fc.record({
   death: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 1 }, death),
   rewind: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, rewind),
   upgrades: fc.oneof({ withCrossShrink: true }, fc.constant(null), { arbitrary: upgrades, weight: 2 }),
+  agentDeath: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, agentDeath),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -406,6 +419,25 @@ async function makeSlip(world: World, { kind, change, host, isBrief }: ValueOf<t
   }
 }
 
+const ownFaultOf = (state: State, name: string) =>
+  machineOf(state, name).systemd ? 'read-only disk' : 'broken engine';
+
+async function killAgent(world: World, { kind, host, removal }: ValueOf<typeof agentDeath>): Promise<void> {
+  const { state, history } = world;
+  const inventory = history.inventory(history.tip);
+  const working = inventory.agents.filter((name) => isOperable(state, name) && machineOf(state, name).agent === 'runs');
+  const name = pick(working, host);
+  if (name === '') return;
+  const cause = kind === 'its own fault' ? ownFaultOf(state, name) : kind;
+  const after = quiesce(events.die(state, name, cause));
+  if (!hasData(after, inventory)) return;
+  world.story.push(`! ${name} dies: ${JSON.stringify(cause)}`);
+  world.state = after;
+  if (removal === null) return;
+  await world.commit(withRoles(inventory, { [name]: 'nobody' }));
+  await runCommand(world, { ...removal, command: 'push' });
+}
+
 /** Returns the server's name, or null if the fleet does not allow that death. */
 function killServer(world: World, { kind, host, before }: ValueOf<typeof death>): string | null {
   const { state, inventory } = world;
@@ -414,8 +446,8 @@ function killServer(world: World, { kind, host, before }: ValueOf<typeof death>)
   const acceptsLogin = kind === 'stranger' || kind === 'an agent';
   if (acceptsLogin && (before !== null || agent === undefined || isTiedByPasswordOnly(state) || state.routes))
     return null;
-  const ownFault = machineOf(state, name).systemd ? 'read-only disk' : 'broken engine';
-  const cause = kind === 'its own fault' ? ownFault : kind === 'an agent' ? { takenBy: agent ?? '' } : kind;
+  const cause =
+    kind === 'its own fault' ? ownFaultOf(state, name) : kind === 'an agent' ? { takenBy: agent ?? '' } : kind;
   const after = quiesce(events.die(state, name, cause));
   if (!world.isAdopted || serverDefect(state, name) !== null || !hasQuorum(after, 0)) return null;
   world.story.push(`! ${name} dies: ${JSON.stringify(cause)}`);
@@ -499,6 +531,8 @@ async function playEvent(world: World, event: Sequence['events'][number]): Promi
 export interface Failure {
   readonly violation: Violation;
   readonly story: readonly string[];
+  /** The name of the known fault that explains the violation. */
+  readonly knownFault: string | undefined;
 }
 
 async function play({ roles, events: list, ...options }: Sequence): Promise<Failure | null> {
@@ -508,6 +542,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
     for (const [index, event] of list.entries()) {
       if (index === options.upgrades?.before) await playUpgrades(world, options.upgrades);
       if (index === options.death?.before) killServer(world, options.death);
+      if (index === options.agentDeath?.before) await killAgent(world, options.agentDeath);
       for (const each of options.slips) if (each.before === index) await makeSlip(world, each);
       for (const each of options.work) await doWork(world, each, index);
       if (index === options.rewind?.before) await runRewind(world, options.rewind);
@@ -526,9 +561,14 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
       await followAdvice(world, options);
     }
     if (options.death?.before === null) await replaceAndRepair(world, options.death, options);
+    if (options.agentDeath?.before === null) {
+      await killAgent(world, options.agentDeath);
+      await followAdvice(world, options);
+    }
     return null;
   } catch (error) {
-    if (error instanceof Violation) return { violation: error, story: world.story };
+    if (error instanceof Violation)
+      return { violation: error, story: world.story, knownFault: findKnownFault(error, world.state) };
     throw new Error(world.story.join('\n'), { cause: error });
   }
 }
@@ -536,8 +576,12 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
 /** Plays the sequence of a seed. With `shrinks`, a failure is reduced to a short sequence that fails in the same way. */
 export async function playSeed(seed: number, shrinks = true): Promise<Failure | null> {
   let shortest: Failure | null = null;
-  const signature = ({ violation }: Failure) => violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
+  // Shrinking can take minutes, and a test that times out would not show its violation.
+  const deadline = Date.now() + 60_000;
+  const signature = ({ violation, knownFault }: Failure) =>
+    knownFault ?? violation.message.replace(/n\d|(?<=^dead end[^,]*),.*/g, '');
   const holds = fc.asyncProperty(sequence, async (each) => {
+    if (shortest !== null && Date.now() > deadline) return true;
     const failure = await play(each);
     if (failure === null || signature(failure) !== signature(shortest ?? failure)) return true;
     shortest = failure;

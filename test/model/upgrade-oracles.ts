@@ -1,15 +1,11 @@
 import { type Inventory, powerOff } from './events.js';
 import { hasKubelet, hasQuorum, k3sOf, machineOf, type State, servedBy, votersOf } from './fleet.js';
 import { type Effect, Violation } from './oracles.js';
+import { declaredFor, minorOf, rankOf } from './releases.js';
 
 // Judgements about k3s releases, from the model's own state.
 
-const minorOf = (version: string): number => Number(version.split('.')[1]);
-const rankOf = (version: string): number => minorOf(version) * 1000 + Number.parseInt(version.split('.')[2], 10);
 const runningOn = (state: State, name: string): string => k3sOf(machineOf(state, name)).running;
-
-export const declaredFor = ({ version, versions }: Inventory, name: string): string =>
-  versions?.[name] ?? version ?? '';
 
 /** The working nodes that lack the declared release. */
 export function listOutdated(state: State, inventory: Inventory): readonly string[] {

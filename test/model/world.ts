@@ -19,7 +19,7 @@ import { computeVerdict } from '../../src/report/verdict.js';
 import type { Intent } from '../../src/state/cluster-state.js';
 import type { ClusterStatus } from '../../src/status/status-json.js';
 import { runBothPasses } from './apply-and-upgrade.js';
-import { advance, etcdContentOf, type Hooks, Simulation, stepOf } from './clients.js';
+import { advance, type Hooks, Simulation, stepOf } from './clients.js';
 import type { Inventory } from './events.js';
 import { isActive, isTiedByPasswordOnly, machineAt, machineOf, nodeNameOf, type State, transitions } from './fleet.js';
 import { History } from './history.js';
@@ -44,6 +44,7 @@ import {
   Violation,
 } from './oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
+import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
 import { Backups, checkInstallation, checkSkew, listOutdated } from './upgrade-oracles.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
@@ -73,7 +74,7 @@ export class World {
   /** The readiness probe that times out in the next command. */
   slow: Hooks['slow'];
   #configMap: Backend['configMap'];
-  readonly #snapshots: Simulation['snapshots'] = new Map();
+  readonly #snapshots: Snapshots = new Map();
   readonly #backups = new Backups();
   #now = 1_800_000_000_000;
 
@@ -91,7 +92,11 @@ export class World {
 
   /** As k3s does on its schedule. */
   saveSnapshot(name: string): void {
-    this.#snapshots.set(name, etcdContentOf(this.state, this.#configMap));
+    this.#snapshots.set(name, snapshotOf(this.state, this.#configMap));
+  }
+
+  snapshotAt(path: string): Snapshot | undefined {
+    return findSnapshot(this.#snapshots, path);
   }
 
   get isAdopted(): boolean {

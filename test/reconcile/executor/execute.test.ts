@@ -52,7 +52,7 @@ describe.each([
     const { log, plan } = await applyToModel(change);
     expect(disruptive(log)[0]).toBe(`snapshot ${stays}`);
     expect(plan.notes.filter(({ code }) => code !== 'leftover-keys').map(({ message }) => message)).toEqual([
-      `An etcd snapshot was saved on ${stays}: /snapshots/new.`,
+      `An etcd snapshot was saved on ${stays}: /snapshots/1.`,
     ]);
   });
 

@@ -16980,7 +16980,7 @@ function isUninstalled({ hosts }) {
 }
 function adviseInstallation(facts, host) {
     if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent))
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. In the clone that it will use, run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
     if (isUninstalled(facts))
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Bootstrap the cluster with your provisioning tool.', (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host));
     return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
@@ -17430,10 +17430,10 @@ function addPowerOff({ nodeMapping }, host, repair) {
     const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
     if (mayBeOtherMachine)
         return repair;
-    const giveUp = `If ${host.name} is beyond repair, power it off and run this again.`;
+    const giveUp = `${host.name} is beyond repair, power it off`;
     const text = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(repair)
-        ? `${repair.text.slice(0, -1)}. ${giveUp} Otherwise, run:`
-        : `${repair.text} ${giveUp}`;
+        ? `${repair.text.replace(/:$/, '')} (if ${giveUp} instead):`
+        : `${repair.text} If ${giveUp} and run this again.`;
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)({ ...repair, text }, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .powerOff */ .DI)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
 }
 function addFallback(repair, giveUp) {

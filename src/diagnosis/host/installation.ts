@@ -34,9 +34,12 @@ export function isUninstalled({ hosts }: Facts): boolean {
 
 function adviseInstallation(facts: Facts, host: HostFacts): Advice {
   // A drift check reads the last applied commit, but a playbook reads the working tree, which may list this host as the
-  // first server. A status reads the working tree too, and so knows whether the installation is safe.
+  // first server. After a pull, a status reads the same inventory as the playbook, in a workflow too.
   if (isDriftCheck(facts.state.intent))
-    return advise('Do not run your playbook yet. In the clone that it will use, run:', STATUS);
+    return advise(
+      'Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:',
+      STATUS,
+    );
   if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', installK3s(host));
   return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }

@@ -46,10 +46,10 @@ function extendRepair(facts: Facts, host: HostFacts, repair: Advice): Advice {
 function addPowerOff({ nodeMapping }: Facts, host: HostFacts, repair: Advice): Advice {
   const mayBeOtherMachine = host.current === null || nodeMapping.conflicts.has(host.name);
   if (mayBeOtherMachine) return repair;
-  const giveUp = `If ${host.name} is beyond repair, power it off and run this again.`;
+  const giveUp = `${host.name} is beyond repair, power it off`;
   const text = hasCommands(repair)
-    ? `${repair.text.slice(0, -1)}. ${giveUp} Otherwise, run:`
-    : `${repair.text} ${giveUp}`;
+    ? `${repair.text.replace(/:$/, '')} (if ${giveUp} instead):`
+    : `${repair.text} If ${giveUp} and run this again.`;
   return withFallback({ ...repair, text }, powerOff(host), STATUS);
 }
 

@@ -2,11 +2,9 @@ import { expect, test } from 'vitest';
 import { die, powerOff, stopEngine } from '../../model/events.js';
 import { adopted, flat } from '../five-hosts.js';
 
-const GIVE_UP = 'If n5 is beyond repair, power it off and run this again.';
-
 test.each([
-  ['broken engine', `Start Docker there. ${GIVE_UP} Otherwise, run: `],
-  ['read-only disk', `/etc has turned read-only. ${GIVE_UP}`],
+  ['broken engine', 'Start Docker there (if n5 is beyond repair, power it off instead): '],
+  ['read-only disk', '/etc has turned read-only. If n5 is beyond repair, power it off and run this again.'],
 ])('an agent with a %s is removed by following the advice', async (death, advice) => {
   const session = await adopted(death === 'read-only disk');
   session.state = die(session.state, 'n5', death);
@@ -25,5 +23,5 @@ test('no host is offered that advice while the API cannot show whether it has a 
   session.state = ['n1', 'n2', 'n5'].reduce(stopEngine, session.state);
   const screen = flat(await session.run('status', { exitCode: 1 }));
   expect(screen).toContain('The Docker engine on n5');
-  expect(screen).not.toContain('power it off and run this again');
+  expect(screen).not.toContain('power it off instead');
 });

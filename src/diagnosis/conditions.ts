@@ -4,6 +4,7 @@ import { memoize } from '../state/memoize.js';
 import { addDisruptionWarnings } from './advice/disruption-warnings.js';
 import { certificateExpired, certificatesExpiring, serverCertificatesExpired } from './certificates.js';
 import { wrongClocks } from './cluster/clocks.js';
+import { headscaleServer } from './cluster/headscale.js';
 import { noLogin } from './cluster/no-login.js';
 import { nodePressure } from './cluster/pressure.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
@@ -109,6 +110,7 @@ const CLUSTER_DETECTORS = {
   'wrong-clock': wrongClocks,
   'inactive-guards': inactiveGuards,
   'pending-rollout': pendingRollout,
+  'headscale-server': headscaleServer,
 } satisfies Record<string, ClusterDetector>;
 
 export type HostCondition = keyof typeof HOST_DETECTORS;

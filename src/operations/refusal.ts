@@ -119,6 +119,7 @@ export const NOTE_CODES = [
   'guards-not-in-force',
   'ghost-member',
   'restart-pending',
+  'hosts-headscale',
   'snapshot-saved',
   'key-rotation',
   'role-flags',

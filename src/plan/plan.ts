@@ -86,10 +86,10 @@ export function toleranceOf({ after, healthy }: Voters): number {
   return healthy - quorumOf(after.length);
 }
 
-/** The servers whose guards are not active. Adoption is complete only when there are none. */
+/** The servers whose guards a rollout has yet to activate. Adoption is complete only when there are none. */
 export function unguardedServers(state: ClusterState): readonly string[] {
   const { hosts } = new Facts(state);
-  return hosts.filter(isUnguardedServer).map(({ name }) => name);
+  return hosts.filter((host) => isUnguardedServer(host) && !host.needsManualRestart).map(({ name }) => name);
 }
 
 /** False if the host was not reached, or if its services could not be read. */

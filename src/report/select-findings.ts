@@ -66,6 +66,7 @@ const GROUP_BY_CODE: Readonly<Partial<Record<NoteCode, NoteGroup>>> = {
   'role-flags': 'warnings',
   'runs-on-node': 'warnings',
   'playbook-restarts': 'warnings',
+  'hosts-headscale': 'warnings',
   'data-loss': 'risks',
   unfenced: 'risks',
   'setting-differs': 'risks',

@@ -4,6 +4,7 @@ import { quorumOf } from '../../state/etcd/members.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../text/lists.js';
+import { RECOVERY_PLAYBOOK } from '../cluster/headscale.js';
 import { reconnect } from './manual-actions.js';
 
 // A command that the operator pastes bypasses the drain and the quorum rules of fleet-role's own steps. Every fix
@@ -21,32 +22,32 @@ interface Stop {
 /** Adds warnings about the jobs and the quorum that the advice's commands disrupt. */
 export function addDisruptionWarnings(facts: Facts, advice: Advice): Advice {
   const stops = listStops(facts, advice);
-  const jobWarnings = warnAboutJobs(facts, stops);
+  const sideEffects = [...warnAboutJobs(facts, stops), ...warnAboutHeadscale(stops)];
   const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
   const neededVoter = stoppedVoters.find((host) => isNeededForQuorum(facts, host));
   if (neededVoter === undefined)
-    return addWarnings(advice, [...warnAboutParallelRestarts(facts, stoppedVoters), ...jobWarnings]);
+    return addWarnings(advice, [...warnAboutParallelRestarts(facts, stoppedVoters), ...sideEffects]);
 
   // The fix would take the API down. That can be avoided only if another voter is down and can be brought back first.
   const downVoters = facts.hosts.filter(
     (host) => facts.members.memberOf(host.host)?.learner === false && !isActiveVoter(host),
   );
   if (downVoters.length === 0)
-    return addWarnings(advice, [`The fix takes the API down until ${neededVoter.name} is back.`, ...jobWarnings]);
-  return adviseRestoringVotersFirst(advice, neededVoter, downVoters, jobWarnings);
+    return addWarnings(advice, [`The fix takes the API down until ${neededVoter.name} is back.`, ...sideEffects]);
+  return adviseRestoringVotersFirst(advice, neededVoter, downVoters, sideEffects);
 }
 
 function adviseRestoringVotersFirst(
   advice: Advice,
   neededVoter: HostFacts,
   downVoters: readonly HostFacts[],
-  jobWarnings: readonly string[],
+  sideEffects: readonly string[],
 ): Advice {
   const risk = `without ${neededVoter.name} too, etcd loses quorum and the API stops`;
   const lead = `First bring back ${listOf(downVoters)}: ${risk}.`;
   // If the text itself describes a command, the text has to stay, and can only be preceded by the warning.
   const hasCommandInText = listHostCommands(advice).some((command) => !advice.shown.includes(command));
-  if (hasCommandInText) return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobWarnings);
+  if (hasCommandInText) return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, sideEffects);
 
   // The original fix becomes the fallback. Its commands are quoted in a sentence, because a tired operator would paste
   // a block of commands. If they follow a manual step, they make no sense without the words for that step.
@@ -56,7 +57,7 @@ function adviseRestoringVotersFirst(
     : `Only if that is impossible, run ${quoteCommands(...advice.shown)}.`;
   const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(reconnect);
   return {
-    text: [lead, lastResort, ...jobWarnings].join(' '),
+    text: [lead, lastResort, ...sideEffects].join(' '),
     shown: [],
     remedy: { actions: [...reconnects, STATUS], fallback: advice.remedy.actions },
   };
@@ -95,6 +96,11 @@ function warnAboutJobs(facts: Facts, stops: readonly Stop[]): readonly string[] 
   const hosts = stops.filter((stop) => endsJobs(facts, stop)).map(({ host }) => host);
   if (hosts.length === 0) return [];
   return [`The fix ends the jobs on ${listOf(hosts)}, so let them finish first.`];
+}
+
+function warnAboutHeadscale(stops: readonly Stop[]): readonly string[] {
+  const name = stops.find(({ host }) => host.needsManualRestart)?.host.name;
+  return name === undefined ? [] : [`To bring ${name} back afterwards, run the playbook ${RECOVERY_PLAYBOOK}.`];
 }
 
 /** Pods outlive a stop of the systemd unit, but not that of a container. A Node that is not Ready runs no job. */

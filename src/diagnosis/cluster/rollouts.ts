@@ -45,6 +45,7 @@ export const inactiveGuards: ClusterDetector = (facts) => {
     (host) =>
       (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
       host.pendingActivation === null &&
+      !host.needsManualRestart &&
       !awaitsInstallation(host),
   );
   if (hosts.length === 0) return [];
@@ -69,7 +70,7 @@ export const pendingRollout: ClusterDetector = (facts) => {
         : `The agents on ${listOf(agents)} keep their old join URL until they restart with the new one.`;
     findings.push({ cause, fix, hosts: namesOf(agents) });
   }
-  const servers = facts.hosts.filter((host) => host.staleSettings.length > 0);
+  const servers = facts.hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
   if (servers.length > 0) {
     const containers = servers.length === 1 ? 'container' : 'containers';
     const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');

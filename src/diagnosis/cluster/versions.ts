@@ -7,9 +7,10 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade/faults.js';
-import { listHaltedHosts, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { findManualUpgrade, listHaltedHosts, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
+import { adviseManualRestart, explainManualRestart } from './headscale.js';
 
 /** The hosts that run another k3s than the declared one. `versions` stands in for Nodes that could not be read. */
 export function findVersionDifferences(
@@ -47,6 +48,8 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
     .flatMap((host) => findUpgradeIssues(facts, host))
     .find(({ isInferred }) => !isInferred);
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
+  const manual = findManualUpgrade(facts);
+  if (manual !== undefined) return `${explainManualRestart(manual)} ${adviseManualRestart('upgrade')}`;
   if (!upgradesOnApply(facts))
     return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
   if (listHaltedHosts(facts).some((host) => hosts.includes(host)))

@@ -156,6 +156,7 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'unlisted-node': null,
   'inactive-guards': null,
   'pending-rollout': null,
+  'headscale-server': null,
 };
 
 /** The refusals of the cluster's first blocker with this concern; empty if it has none. */

@@ -133,6 +133,7 @@ const PENDING: Readonly<Partial<Record<NoteCode, string>>> = {
   'version-differs': 'k3s is not at the declared version',
   'restart-pending': 'A rollout is pending',
   'guards-not-in-force': 'A rollout is pending',
+  'hosts-headscale': 'A restart by hand is pending',
   'maintenance-pending': 'A restart or upgrade is unfinished',
   'certificate-expiring': "k3s's certificates expire soon",
 };

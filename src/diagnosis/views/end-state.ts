@@ -100,6 +100,7 @@ const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }
   'unlisted-node': null,
   'inactive-guards': null,
   'pending-rollout': null,
+  'headscale-server': null,
 };
 
 const HOST_ROWS = listRows(HOST_END_STATE);

@@ -149,6 +149,7 @@ const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: C
   'unlisted-node': { stage: 'always', code: 'unlisted-node', severity: 'warning' },
   'inactive-guards': { stage: 'adoption', code: 'guards-not-in-force', severity: 'warning' },
   'pending-rollout': { stage: 'always', code: 'restart-pending', severity: 'warning' },
+  'headscale-server': { stage: 'always', code: 'hosts-headscale', severity: 'warning' },
   'taken-out': { stage: 'always', code: 'taken-out', severity: 'warning' },
   'node-pressure': { stage: 'always', code: 'node-pressure', severity: 'warning' },
   'wrong-clock': { stage: 'always', code: 'wrong-clock', severity: 'warning' },

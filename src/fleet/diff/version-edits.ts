@@ -3,7 +3,7 @@ import { commandFor } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { namesOf } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
-import type { Host, VersionChange } from '../fleet.js';
+import { findManuallyRestartedServer, type Host, type VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
 import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
 import { describeUncheckedRelease, issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
@@ -87,9 +87,12 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
   if (hasFault)
     return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
-  const order = after.settings?.upgradesOnApply
+  let order = after.settings?.upgradesOnApply
     ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
+  const manual = findManuallyRestartedServer(after);
+  if (manual !== undefined && pairs.some(({ host }) => host === manual))
+    order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);

@@ -12,25 +12,29 @@ import { hasDeferredWork, wasServer } from '../../state/lost-hosts/deferred-work
 import type { Unreachable } from '../../state/observed/host.js';
 import { isNodeOperation, rejoinTarget } from '../../state/run-kind.js';
 import { runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { headscaleNotes } from './headscale.js';
 
 /** What a run leaves as it is without failing. `facts` is the state at its end. */
 export function pendingNotes(facts: Facts): readonly Note[] {
   const { desired, observed, intent } = facts.state;
   const isEnabled = desired.cluster.isEnabled === true && intent.recovery === undefined;
   if (!isEnabled || facts.members.nodes === null) return [];
-  if (!observed.isLive) return facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? []);
+  if (!observed.isLive)
+    return [...headscaleNotes(facts), ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? [])];
   return [
+    ...headscaleNotes(facts),
     ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? hostNote(facts, host) ?? []),
     ...outdatedGuards(facts),
     ...protectedSecrets(facts),
   ];
 }
 
-/** An adoption has removed a dead server from etcd. It could not install the guards there. */
+/** A dead server has left etcd. An adoption could not install its guards, or no rollout has activated them. */
 function unguardedServerNote(facts: Facts, host: HostFacts): Note | null {
-  if (!facts.isKnownUnadopted || host.isMember || !wasServer(host) || !isGivenUp(facts, host)) return null;
+  const mayLackGuards = facts.isKnownUnadopted || host.mayHostHeadscale;
+  if (!mayLackGuards || host.isMember || !wasServer(host) || !isGivenUp(facts, host)) return null;
   if (host.desiredRole !== 'agent') return null;
-  const message = `${host.name} has no guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${manualLink('docs/adopt.md#a-server-is-already-dead')}.`;
+  const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${manualLink('docs/adopt.md#a-server-is-already-dead')}.`;
   return { code: 'unreachable', message, hosts: [host.name] };
 }
 

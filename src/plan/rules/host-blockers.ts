@@ -1,6 +1,7 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
+import { adviseManualRestart, explainManualRestart } from '../../diagnosis/cluster/headscale.js';
 import { adviseLeavingCluster } from '../../diagnosis/cluster/own-pod.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
@@ -9,6 +10,7 @@ import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';
 import { APPLY, FORCED_APPLY, type RemedyAction, rejoin } from '../../operations/remedy.js';
 import { joinsAfterAdoption, refillsCluster } from '../../state/adoption.js';
@@ -17,7 +19,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isGivenUp } from '../../state/lost-hosts/absence.js';
 import { listDeadVoters } from '../../state/lost-hosts/dead-voters.js';
-import { rejoinTarget } from '../../state/run-kind.js';
+import { rejoinTarget, runOf } from '../../state/run-kind.js';
 import { datastoreHint } from '../etcd/assumed-datastore.js';
 
 // Why a run may not change a host: either the diagnosis finds a fault there, or the change itself is not allowed.
@@ -128,6 +130,14 @@ export const versionBlocker: HostCheck = (_facts, host) => {
   return refuse('old-k3s', host, message);
 };
 
+/** `drain` hands the node to the operator, and a rejoin replaces a server that is broken already. */
+const checkHeadscaleServer: HostCheck = ({ state }, host) => {
+  const isExempt = runOf(state).kind === 'drain' || rejoinTarget(state.intent) === host.name;
+  if (!host.needsManualRestart || isExempt) return null;
+  const advice = adviseManualRestart(COMMANDS[state.intent.mode].upgrades ? 'upgrade' : 'restart');
+  return refuse('hosts-headscale', host, `${explainManualRestart(host)} ${advice}`);
+};
+
 /** Combines checks into one, which gives the first refusal and skips the remaining checks. */
 function firstOf(...checks: readonly HostCheck[]): HostCheck {
   return (facts, host) => {
@@ -159,4 +169,4 @@ export const datastoreUnknownBlocker = createHostBlockerCheck('files');
 export const identityBlocker = createHostBlockerCheck('machine');
 
 /** Why this host may not be drained, stopped or restarted; null if it may. */
-export const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker);
+export const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscaleServer);

@@ -1,3 +1,4 @@
+import { RECOVERY_PLAYBOOK } from '../../diagnosis/cluster/headscale.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
 import { UPGRADE } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
@@ -50,11 +51,14 @@ function checkApiOutage({ facts, changing }: Scope, event: 'restart' | 'downtime
 }
 
 /** Headscale coordinates the mesh network. Unless the inventory names its host, it runs on the bootstrap server. */
-function checkHeadscale({ name, host, current }: HostFacts): readonly CheckResult[] {
+function checkHeadscale({ name, host, current, needsManualRestart }: HostFacts): readonly CheckResult[] {
   const { headscale, bootstrap } = host;
   const isDeclared = headscale?.host === null ? bootstrap : headscale?.host === name;
   if (!isDeclared && !current?.hostsHeadscale) return [];
   const effect = "no machine can join the mesh, including a workflow's runner";
   const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
-  return [createResultBuilder('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
+  const recovery = needsManualRestart ? ` After its restart, run the playbook ${RECOVERY_PLAYBOOK}.` : '';
+  return [
+    createResultBuilder('api-outage')('warning', [name], evidence, `Restart no other node meanwhile.${recovery}`),
+  ];
 }

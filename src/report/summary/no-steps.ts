@@ -80,7 +80,8 @@ function explainUnmanagedHosts(report: RunReport, plan: ClusterPlan): string | n
   return describeNothingToDo(report, plan, describeNotEnabled(plan.cluster));
 }
 
-function explainVersionChange(report: RunReport, { cluster }: ClusterPlan): string | null {
+function explainVersionChange(report: RunReport, plan: ClusterPlan): string | null {
+  const { cluster } = plan;
   const changes = cluster.versionChanges ?? [];
   const versions = changes.map(
     ({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${count(hosts.length, 'host')}`,
@@ -89,11 +90,11 @@ function explainVersionChange(report: RunReport, { cluster }: ClusterPlan): stri
   if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
     return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
   if (versions.length === 0) return null;
-  return `No role changes. ${describeVersionChanges(cluster, changes, formatList(versions), report.plan.observed)}`;
+  return `No role changes. ${describeVersionChanges(plan, changes, formatList(versions), report.plan.observed)}`;
 }
 
 function describeVersionChanges(
-  { settings }: Cluster,
+  { cluster: { settings }, notes }: ClusterPlan,
   changes: readonly VersionChange[],
   versions: string,
   isObserved: boolean,
@@ -108,6 +109,8 @@ function describeVersionChanges(
   }
   if (changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
     return `The k3s version (${versions}) is left to your playbook.`;
+  const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
+  if (manual !== undefined) return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
   if (settings?.upgradesOnApply)
     return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;

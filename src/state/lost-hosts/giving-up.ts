@@ -27,17 +27,18 @@ export function mayGiveUp(facts: Facts, host: HostFacts): boolean {
  * Whether k3s could start again as a server that no guard holds, on a lost host that has not been powered off. A
  * removed server would then join again, or bootstrap a second cluster.
  */
-export function mayStartUnguarded({ isAdopted }: Facts, { observation }: HostFacts): boolean {
+export function mayStartUnguarded(facts: Facts, { observation, mayHostHeadscale }: HostFacts): boolean {
   if (observation?.kind !== 'unreachable' || !observation.answersSsh) return false;
   const { inspected } = observation;
 
-  // An apply is recorded only once the guards of every server are active. Where the services cannot be inspected, an
-  // adopted cluster therefore counts as guarded, unless the host's files show otherwise.
-  if (inspected === undefined) return !isAdopted;
+  // An apply is recorded only once the guards of every server but Headscale's are active. Where the services cannot be
+  // inspected, such a server therefore counts as guarded, unless its files show otherwise.
+  const wasGuarded = facts.isAdopted && !mayHostHeadscale;
+  if (inspected === undefined) return !wasGuarded;
   const hasNoContainers = inspected.engine !== undefined || inspected.takenDown !== undefined;
-  if (hasNoContainers) return !isAdopted || lacksGuardFiles(inspected);
+  if (hasNoContainers) return !wasGuarded || lacksGuardFiles(inspected);
   const server = valueOr(inspected.services, null)?.server;
-  if (server === undefined) return !isAdopted || Boolean(inspected.guardDifferences?.length);
+  if (server === undefined) return !wasGuarded || Boolean(inspected.guardDifferences?.length);
 
   if (server.state === 'absent') return false;
   if (!server.guarded) return true;

@@ -31,6 +31,11 @@ export function runsNewerVersion({ node, host, entry }: HostFacts): boolean {
   return !entry.leaving && isOlderThan(host.k3sVersion?.text ?? '', node?.version ?? '');
 }
 
+/** The server that the operator has to upgrade before fleet-role upgrades the other nodes, if there is one. */
+export function findManualUpgrade({ hosts }: Facts): HostFacts | undefined {
+  return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
+}
+
 /** The versions that the inventory declares for these hosts, as the cluster stores them. */
 export function formatTarget(hosts: readonly Host[]): string {
   return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');

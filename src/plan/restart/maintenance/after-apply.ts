@@ -5,6 +5,7 @@ import type { Facts } from '../../../state/facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
 import {
   findFailedNode,
+  findManualUpgrade,
   formatTarget,
   hasUnfinishedUpgrade,
   listHaltedHosts,
@@ -30,6 +31,7 @@ const UPGRADE: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade' };
 export function isUpgradeDue(facts: Facts): boolean {
   if (!upgradesOnApply(facts) || facts.state.desired.cluster.isEnabled !== true) return false;
   if (hasUnfinishedUpgrade(facts)) return true;
+  if (findManualUpgrade(facts) !== undefined) return false;
   return facts.hosts.some((host) => runsOlderVersion(host) && !isLeftForLater(facts, host));
 }
 

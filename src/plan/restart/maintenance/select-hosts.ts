@@ -43,12 +43,14 @@ export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly
   const leaderRank = ({ name }: HostFacts): number => Number(name === facts.state.observed.leader);
   const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
   return listCoveredHosts(leaderLast, request.host)
-    .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host))
+    .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host, request))
     .filter((host) => needsMaintenance(host, request) && !(request.followsApply && runsNewerVersion(host)));
 }
 
-/** A lost server, which may never return, or an agent that still awaits its installation. */
-function isLeftOutUnlessNamed(facts: Facts, host: HostFacts): boolean {
+/** A lost server, which may never return, an agent that still awaits its installation, or the Headscale server. */
+function isLeftOutUnlessNamed(facts: Facts, host: HostFacts, { mode }: MaintenanceRequest): boolean {
+  // No agent may overtake a server, so an upgrade cannot leave that one out. It is refused instead.
+  if (host.needsManualRestart) return !COMMANDS[mode].upgrades;
   if (host.current === null) return wasServer(host) && isDeferred(facts, host);
   return host.node === null && !host.isProvisioned;
 }

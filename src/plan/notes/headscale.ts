@@ -1,0 +1,29 @@
+import { adviseManualRestart, explainManualRestart, headscaleServer } from '../../diagnosis/cluster/headscale.js';
+import { findingToNotice } from '../../diagnosis/finding.js';
+import { isOlderThan } from '../../fleet/k3s-version.js';
+import { commandFor } from '../../messages/option-names.js';
+import type { Note } from '../../operations/refusal.js';
+import type { Facts } from '../../state/facts.js';
+import { isNodeOperation } from '../../state/run-kind.js';
+import { upgradesOnApply } from '../../state/upgrade/progress.js';
+
+/** What a run leaves undone because it may not restart the Headscale server. `facts` is the state at its end. */
+export function headscaleNotes(facts: Facts): readonly Note[] {
+  const host = facts.hosts.find((each) => each.needsManualRestart);
+  if (host === undefined) return [];
+  const { intent, observed } = facts.state;
+  const note = (message: string): readonly Note[] => [{ code: 'hosts-headscale', message, hosts: [host.name] }];
+  if (isNodeOperation(intent)) {
+    const isLeftOut = intent.mode === 'restart' && intent.maintenance?.host === null && !intent.maintenance.abandons;
+    return isLeftOut ? note(`${explainManualRestart(host)} ${adviseManualRestart('restart')}`) : [];
+  }
+
+  const declared = host.host.k3sVersion?.text ?? '';
+  const running = observed.isLive ? host.node?.version : host.entry.before?.k3sVersion?.text;
+  if (!isOlderThan(running ?? '', declared))
+    return headscaleServer(facts).map((found) => findingToNotice('hosts-headscale', found));
+  const command = commandFor(upgradesOnApply(facts) ? 'apply' : 'upgrade');
+  return note(
+    `No node is upgraded until ${host.name} runs k3s ${declared}. ${explainManualRestart(host)} ${adviseManualRestart('upgrade')} Then run ${command} for the other nodes.`,
+  );
+}

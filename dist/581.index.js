@@ -467,8 +467,8 @@ function adviseAdoption({ cluster: { name }, isLost }) {
     return `fleet-role does not manage ${name} yet. "fleet-role init" and an adoption with the current roles must come first.`;
 }
 
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/draft.js + 4 modules
-var inventory_editor_draft = __webpack_require__(1833);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/draft.js + 3 modules
+var inventory_editor_draft = __webpack_require__(23762);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/host-aliases.js
@@ -974,8 +974,8 @@ function readHistory({ checkout, source, inputs }, repository) {
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/github/merge-effect.js + 1 modules
 var merge_effect = __webpack_require__(47260);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
-var plain_tokens = __webpack_require__(52544);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/unpublished.js
+var unpublished = __webpack_require__(28706);
 ;// CONCATENATED MODULE: ./lib/cli/move/next-commands.js
 
 
@@ -987,9 +987,21 @@ async function nextCommands(draft, move, fleetBranch, applyCommand) {
     const { checkout } = draft.before;
     const written = draft.edits.map(({ path }) => path);
     const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
-    const commit = commitCommands(checkout, [...written, ...editedEarlier], commitSubject(move, editedEarlier));
-    const notes = display_text(...describeEdit(checkout, move, written, editedEarlier));
+    const files = [...new Set([...written, ...editedEarlier])];
+    const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
     const mergeEffect = await (0,merge_effect/* findMergeEffect */.p)(draft.before.files, draft.before.inputs.inventory);
+    const pushes = mergeEffect !== null || checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') !== null;
+    const changes = [...(pushes ? (0,unpublished/* listUnpushed */.lR)(checkout) : []), ...(0,unpublished/* listUncommitted */.CC)(checkout, files)];
+    const { refusal, diff } = (0,unpublished/* reviewChanges */.o2)(checkout, changes);
+    const notes = [...display_text(...describeEdit(move, written, editedEarlier))];
+    if (refusal !== null) {
+        const next = mergeEffect === null ? `run "${applyCommand}"` : 'open a pull request';
+        return [...notes, ...display_text(refusal, `Then commit ${(0,lists/* formatList */.ki)(files, files.length)}, and ${next}.`)];
+    }
+    if (pushes && diff.length > 0) {
+        const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
+        notes.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
+    }
     if (mergeEffect !== null) {
         const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
         const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
@@ -1002,7 +1014,7 @@ async function nextCommands(draft, move, fleetBranch, applyCommand) {
         ];
     }
     const lines = [...commit];
-    if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}'))
+    if (pushes)
         lines.push(checkout.gitCommand('push'));
     lines.push(applyCommand);
     return [...notes, commandBlock('Commit and apply:', lines)];
@@ -1024,7 +1036,7 @@ function findUncommittedInventoryFiles({ checkout, source }, { cluster }, writte
     const inventoryFiles = [...written, ...source.files, ...variablesFiles];
     return [...checkout.uncommitted()].filter((path) => inventoryFiles.includes(path));
 }
-function describeEdit(checkout, { from, to, isLost, isDeclared, cluster }, written, editedEarlier) {
+function describeEdit({ from, to, isLost, isDeclared, cluster }, written, editedEarlier) {
     const lines = [`Wrote ${(0,lists/* formatList */.ki)(written)}.`];
     if (isLost && isDeclared)
         lines.push(`If ${from} is off, keep it off until the apply has finished.`);
@@ -1032,7 +1044,7 @@ function describeEdit(checkout, { from, to, isLost, isDeclared, cluster }, writt
         lines.push(`${to} is no longer declared lost. The apply needs it to be up.`);
     if (editedEarlier.length > 0)
         lines.push(`The commit will include your earlier edits of ${(0,lists/* formatList */.ki)(editedEarlier)}.`);
-    return [...lines, ...(0,plain_tokens/* plainTokenWarnings */.L)(checkout, editedEarlier)];
+    return lines;
 }
 function commitSubject({ from, to, isLost, isDeclared }, editedEarlier) {
     if (isDeclared && editedEarlier.length === 0)
@@ -1045,12 +1057,13 @@ function asArguments(checkout, paths) {
 }
 function commitCommands(checkout, paths, subject) {
     const files = asArguments(checkout, paths);
-    return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
+    const isConventional = /^[a-z]+(?:\(.*\))?!?: /.test(checkout.git('log', '-1', '--no-merges', '--format=%s') ?? '');
+    const message = isConventional ? `chore: ${subject.replace(/^./, (first) => first.toLowerCase())}` : subject;
+    return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', message, '--', ...files)];
 }
 function pullRequestCommands({ checkout, files }, { from, to }, fleetBranch, commit) {
     const lines = [];
-    const currentBranch = checkout.currentBranch();
-    if (currentBranch === null || currentBranch === (fleetBranch ?? checkout.defaultBranch())) {
+    if (checkout.topicBranch(fleetBranch) === null) {
         const topic = `move-${from}-${to}-${files.commit.slice(0, 7)}`.replace(/[^\w-]/g, '-');
         lines.push(checkout.gitCommand('switch', '-c', topic));
     }

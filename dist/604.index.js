@@ -7,6 +7,7 @@ export const modules = {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   FH: () => (/* binding */ api),
+/* harmony export */   NK: () => (/* binding */ ignoreStatus),
 /* harmony export */   hY: () => (/* binding */ locateOrigin),
 /* harmony export */   so: () => (/* binding */ GitHubRepository)
 /* harmony export */ });
@@ -21,11 +22,13 @@ const NOT_LOGGED_IN = 4;
 class GitHubRepository {
     server;
     name;
+    defaultBranch;
     isPrivate;
     isInOrganization;
     constructor(server, details) {
         this.server = server;
         this.name = details.full_name;
+        this.defaultBranch = details.default_branch;
         this.isPrivate = details.private;
         this.isInOrganization = details.owner?.type === 'Organization';
     }
@@ -36,6 +39,10 @@ class GitHubRepository {
         if (details?.permissions?.push)
             return new GitHubRepository(origin.server, details);
         throw new _messages_errors_js__WEBPACK_IMPORTED_MODULE_2__/* .UserError */ .yo(`Your gh login cannot write to ${origin.name}. Ask for write access, or change the account with "gh auth login".`);
+    }
+    async wasNamed(name) {
+        const [details] = await api(this.server, `repos/${name}`).catch(ignoreStatus([403, 404], []));
+        return details?.full_name === this.name;
     }
     list(path, key = '') {
         return api(this.server, `repos/${this.name}/${path}`, ['--paginate'], `.${key}[]`);
@@ -129,12 +136,18 @@ class Checkout {
         this.root = root;
     }
     git(...args) {
+        return this.#output(args)?.trim() ?? null;
+    }
+    readAt(commit, path) {
+        return this.#output(['cat-file', 'blob', `${commit}:${path}`]) ?? '';
+    }
+    #output(args) {
         const { status, stdout } = (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.spawnSync)('git', ['-c', 'core.fsmonitor=false', ...args], {
             cwd: this.root,
             encoding: 'utf8',
             maxBuffer: Number.POSITIVE_INFINITY,
         });
-        return status === 0 ? stdout.trim() : null;
+        return status === 0 ? stdout : null;
     }
     get containsWorkingDirectory() {
         return !(0,node_path__WEBPACK_IMPORTED_MODULE_2__.relative)(this.root, process.cwd()).startsWith('..');
@@ -147,6 +160,10 @@ class Checkout {
         const usual = ['origin/main', 'origin/master', 'main', 'master'];
         const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
         return name?.replace(/^origin\//, '') ?? this.currentBranch();
+    }
+    topicBranch(fleetBranch) {
+        const current = this.currentBranch();
+        return [fleetBranch, this.defaultBranch(), 'main', 'master'].includes(current) ? null : current;
     }
     currentBranch() {
         return this.git('symbolic-ref', '--short', 'HEAD');
@@ -911,7 +928,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(819)]).then(__webpack_require__.bind(__webpack_require__, 92819));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(655), __webpack_require__.e(53)]).then(__webpack_require__.bind(__webpack_require__, 94053));
             return runInit(options, context, logger);
         }
         case 'export': {
@@ -919,7 +936,7 @@ async function runCommand(options, given, usesShortOption, logger) {
             return runExport(options, context, logger);
         }
         case 'move': {
-            const { runMove } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(702), __webpack_require__.e(581)]).then(__webpack_require__.bind(__webpack_require__, 29581));
+            const { runMove } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(655), __webpack_require__.e(581)]).then(__webpack_require__.bind(__webpack_require__, 29581));
             return runMove(options, { ...context, terminal }, given, logger);
         }
         default:

@@ -506,7 +506,7 @@ function listSections(lines) {
 /* harmony import */ var _inventory_search_rounds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(71170);
 /* harmony import */ var _inventory_variables_files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59531);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14853);
-/* harmony import */ var _plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52544);
+/* harmony import */ var _unpublished_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(28706);
 
 
 
@@ -542,11 +542,11 @@ async function requireTracked(checkout, files, named, ignored) {
         return;
     const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
     const paths = [path, ...ignoredVariables(files, source, null, ignored)];
-    const withoutSecrets = paths.filter((each) => (0,_plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__/* .plainTokenWarnings */ .L)(checkout, [each]).length === 0);
+    const withoutSecrets = paths.filter((each) => (0,_unpublished_js__WEBPACK_IMPORTED_MODULE_4__/* .plainSecretWarnings */ .ST)(checkout, [each]).length === 0);
     const lines = [
         `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
         `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
-        ...(0,_plain_tokens_js__WEBPACK_IMPORTED_MODULE_4__/* .plainTokenWarnings */ .L)(checkout, paths),
+        ...(0,_unpublished_js__WEBPACK_IMPORTED_MODULE_4__/* .plainSecretWarnings */ .ST)(checkout, paths),
     ];
     if (withoutSecrets.includes(path)) {
         const what = withoutSecrets.length < paths.length ? 'the files without a secret' : 'it';
@@ -572,36 +572,49 @@ async function findIgnoredInventory(checkout, files, named) {
 
 /***/ }),
 
-/***/ 52544:
+/***/ 745:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   L: () => (/* binding */ plainTokenWarnings)
+/* harmony export */   F: () => (/* binding */ findPlainSecrets),
+/* harmony export */   o: () => (/* binding */ withoutPlainSecrets)
 /* harmony export */ });
-/* harmony import */ var _inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(55383);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80314);
+/* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
 
-
-const PLAIN_TOKEN = new RegExp([
-    /^(?![ \t]*[#;]).*?/,
-    /\b(\w*(?:token(?:_secret)?|password|_pass))["']?[ \t]*[:=][ \t]*/,
-    /(?!["']?(?:\$?\{\{|ENC\[)|""|''|!vault|#|(?:true|false|yes|no)\s*$)\S/,
-]
-    .map(({ source }) => source)
-    .join(''), 'im');
-function plainTokenWarnings(checkout, paths) {
-    const tokenIn = (text) => text === null || (0,_inventory_commit_reader_js__WEBPACK_IMPORTED_MODULE_0__/* .isEncrypted */ .p)(text) ? undefined : PLAIN_TOKEN.exec(text)?.[1];
-    const found = [];
-    for (const path of paths) {
-        const name = tokenIn(checkout.read(path));
-        if (name !== undefined && tokenIn(checkout.git('show', `HEAD:${path}`)) !== name)
-            found.push(`${name} in ${path}`);
-    }
-    if (found.length === 0)
-        return [];
-    return [
-        `Do not commit ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)(found)} in plain text: anyone who can read the repository could use it. Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores.`,
-    ];
+const anyOf = (flags, ...patterns) => new RegExp(patterns.map(({ source }) => source).join('|'), flags);
+const PUBLISHABLE = anyOf('gm', /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA\S+/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
+const SECRET_FORMAT = anyOf('', /\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/);
+const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
+const HARMLESS_VALUE = /^["']?(?:["']?(?:\s+#|[\s,}]*$)|# |\$?\{[{%]|~?\/\w*[./]|(?:true|false|yes|no|null|write)\s*$)/i;
+function findPlainSecrets(text) {
+    let open = null;
+    const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
+    return lines.map((line) => {
+        const indent = line.search(/\S/);
+        if (indent < 0)
+            return null;
+        if (open !== null && indent > open.indent && !HARMLESS_VALUE.test(line.trim()))
+            return open.name;
+        open = null;
+        for (const match of line.matchAll(NAME)) {
+            const name = match[1] ?? match[2] ?? '';
+            if (!(0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name))
+                continue;
+            const value = line.slice(match.index + match[0].length);
+            if (/^(?:[|>][+-]?)?\s*$/.test(value))
+                open = { name, indent: match.index };
+            else if (!HARMLESS_VALUE.test(value))
+                return name;
+        }
+        return SECRET_FORMAT.test(line) || line.match(/[a-z\d]{16,}/gi)?.some(looksRandom) ? '' : null;
+    });
+}
+function looksRandom(word) {
+    return (word.match(/\d+|[A-Z]?[a-z]+|[A-Z]+/g) ?? []).length > word.length / 4;
+}
+function withoutPlainSecrets(lines, own) {
+    const secrets = findPlainSecrets(lines.join('\n'));
+    return lines.map((line, index) => (secrets[index] === null || own.has(line.trim()) ? line : '(a secret, not shown)'));
 }
 
 
@@ -744,6 +757,105 @@ function topologyOf({ clusters }, withJoinUrls = true) {
         valid,
         hosts.map(({ name, role, address, joinUrl }) => [name, role, address, withJoinUrls && joinUrl]),
     ]));
+}
+
+
+/***/ }),
+
+/***/ 28706:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   CC: () => (/* binding */ listUncommitted),
+/* harmony export */   Dx: () => (/* binding */ linesOf),
+/* harmony export */   ST: () => (/* binding */ plainSecretWarnings),
+/* harmony export */   lR: () => (/* binding */ listUnpushed),
+/* harmony export */   o2: () => (/* binding */ reviewChanges)
+/* harmony export */ });
+/* harmony import */ var diff__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61318);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80314);
+/* harmony import */ var _plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(745);
+
+
+
+const UNPUSHED = ['HEAD', '--not', '--remotes=origin'];
+function listUncommitted(checkout, paths) {
+    return [...new Set(paths)].map((path) => ({
+        path,
+        commit: null,
+        before: checkout.readAt('HEAD', path),
+        after: checkout.read(path) ?? '',
+    }));
+}
+function listUnpushed(checkout) {
+    if (!checkout.git('rev-parse', '--remotes=origin'))
+        return [];
+    const commits = checkout.git('rev-list', '--reverse', ...UNPUSHED)?.match(/\w+/g) ?? [];
+    return commits.flatMap((commit) => {
+        const message = checkout.git('log', '-1', '--no-show-signature', '--format=%B', commit) ?? '';
+        const paths = checkout.git('diff-tree', '-r', '-c', '--root', '--no-commit-id', '--name-only', '-z', commit);
+        const files = (paths?.match(/[^\0]+/g) ?? []).map((path) => ({
+            path,
+            commit,
+            before: checkout.readAt(`${commit}^`, path),
+            after: checkout.readAt(commit, path),
+        }));
+        return [{ path: null, commit, before: '', after: message }, ...files];
+    });
+}
+function linesOf(...texts) {
+    return new Set(['', ...texts.flatMap((text) => text.split('\n').map((line) => line.trim()))]);
+}
+function reviewChanges(checkout, changes, own = linesOf()) {
+    const secrets = changes.flatMap((change) => listNewSecrets(change, own).map((place) => ({ ...change, place })));
+    if (secrets.length === 0)
+        return { refusal: null, diff: changes.flatMap((change) => diffLines(change, own)) };
+    const places = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_1__/* .formatList */ .ki)([...new Set(secrets.map(({ place }) => place))]);
+    const fix = 'Encrypt it with ansible-vault, or keep it in a variables file of its own that git ignores. If it is no secret, commit and push it yourself.';
+    if (secrets.every(({ commit }) => commit === null))
+        return {
+            refusal: `Do not commit ${places} in plain text: anyone who can read the repository could use it. ${fix}`,
+            diff: [],
+        };
+    const pushed = /^-(\w{12})/m.exec(checkout.git('rev-list', '--boundary', ...UNPUSHED) ?? '')?.[1];
+    const reset = checkout.gitCommand('reset', '--soft', pushed ?? 'origin/HEAD');
+    return {
+        refusal: `Do not push ${places}: it may be a secret. A push also publishes what a later commit has deleted, so turn your unpushed commits back into edits with "${reset}". ${fix}`,
+        diff: [],
+    };
+}
+function nameOf({ path, commit }) {
+    return `${path ?? 'the message'}${commit === null ? '' : ` of commit ${commit.slice(0, 7)}`}`;
+}
+function listNewSecrets(change, own) {
+    const { before, after } = change;
+    if (after.includes('\0'))
+        return after === before ? [] : [`the binary file ${nameOf(change)}`];
+    const [earlier, names] = [linesOf(before), (0,_plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .findPlainSecrets */ .F)(after)];
+    return after.split('\n').flatMap((line, index) => {
+        const name = names[index] ?? null;
+        if (name === null || earlier.has(line.trim()) || own.has(line.trim()))
+            return [];
+        return `${name || `line ${index + 1}`} in ${nameOf(change)}`;
+    });
+}
+function diffLines(change, own) {
+    const split = (text) => (text.includes('\0') ? ['(binary)'] : text.split(/[ \t\r]*\n/));
+    const [before, after] = [split(change.before), split(change.after)];
+    const [shownBefore, shownAfter] = [[...(0,_plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutPlainSecrets */ .o)(before, own)], [...(0,_plain_secrets_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutPlainSecrets */ .o)(after, own)]];
+    const lines = (0,diff__WEBPACK_IMPORTED_MODULE_2__/* .diffArrays */ .E)(before, after).flatMap(({ added, removed, count }) => {
+        const [old, current] = [shownBefore.splice(0, added ? 0 : count), shownAfter.splice(0, removed ? 0 : count)];
+        if (added)
+            return current.map((line) => `+${line}`);
+        return removed ? old.map((line) => `-${line}`) : [];
+    });
+    if (lines.every((line) => own.has(line.slice(1).trim())))
+        return [];
+    return [`@@ ${nameOf(change)}`, ...lines.filter((line) => line.length > 1)];
+}
+function plainSecretWarnings(checkout, paths) {
+    const { refusal } = reviewChanges(checkout, listUncommitted(checkout, paths));
+    return refusal === null ? [] : [refusal];
 }
 
 

@@ -11316,8 +11316,8 @@ class RunOutcome {
     }
 }
 
-// EXTERNAL MODULE: ./lib/plan/make-plan.js + 5 modules
-var make_plan = __webpack_require__(14751);
+// EXTERNAL MODULE: ./lib/plan/make-plan.js + 6 modules
+var make_plan = __webpack_require__(23415);
 // EXTERNAL MODULE: ./lib/plan/prediction/predict-step.js + 1 modules
 var predict_step = __webpack_require__(70688);
 // EXTERNAL MODULE: ./lib/state/facts.js + 4 modules
@@ -15033,8 +15033,10 @@ function unlessCancelled(work, signal) {
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82304);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _manual_actions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(38044);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
+/* harmony import */ var _cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53320);
+/* harmony import */ var _manual_actions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38044);
+
 
 
 
@@ -15042,29 +15044,29 @@ function unlessCancelled(work, signal) {
 
 function addDisruptionWarnings(facts, advice) {
     const stops = listStops(facts, advice);
-    const jobWarnings = warnAboutJobs(facts, stops);
+    const sideEffects = [...warnAboutJobs(facts, stops), ...warnAboutHeadscale(stops)];
     const stoppedVoters = stops.filter(stopsActiveVoter).map(({ host }) => host);
     const neededVoter = stoppedVoters.find((host) => isNeededForQuorum(facts, host));
     if (neededVoter === undefined)
-        return addWarnings(advice, [...warnAboutParallelRestarts(facts, stoppedVoters), ...jobWarnings]);
+        return addWarnings(advice, [...warnAboutParallelRestarts(facts, stoppedVoters), ...sideEffects]);
     const downVoters = facts.hosts.filter((host) => facts.members.memberOf(host.host)?.learner === false && !isActiveVoter(host));
     if (downVoters.length === 0)
-        return addWarnings(advice, [`The fix takes the API down until ${neededVoter.name} is back.`, ...jobWarnings]);
-    return adviseRestoringVotersFirst(advice, neededVoter, downVoters, jobWarnings);
+        return addWarnings(advice, [`The fix takes the API down until ${neededVoter.name} is back.`, ...sideEffects]);
+    return adviseRestoringVotersFirst(advice, neededVoter, downVoters, sideEffects);
 }
-function adviseRestoringVotersFirst(advice, neededVoter, downVoters, jobWarnings) {
+function adviseRestoringVotersFirst(advice, neededVoter, downVoters, sideEffects) {
     const risk = `without ${neededVoter.name} too, etcd loses quorum and the API stops`;
-    const lead = `First bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listOf */ .c3)(downVoters)}: ${risk}.`;
+    const lead = `First bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .listOf */ .c3)(downVoters)}: ${risk}.`;
     const hasCommandInText = listHostCommands(advice).some((command) => !advice.shown.includes(command));
     if (hasCommandInText)
-        return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, jobWarnings);
+        return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, sideEffects);
     const hasManualStep = advice.shown.some(({ kind }) => kind === 'manual');
     const lastResort = hasManualStep
         ? `Until then, the following fix causes an outage. ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)(advice).message}`
         : `Only if that is impossible, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(...advice.shown)}.`;
-    const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(_manual_actions_js__WEBPACK_IMPORTED_MODULE_4__/* .reconnect */ .M6);
+    const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__/* .reconnect */ .M6);
     return {
-        text: [lead, lastResort, ...jobWarnings].join(' '),
+        text: [lead, lastResort, ...sideEffects].join(' '),
         shown: [],
         remedy: { actions: [...reconnects, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ], fallback: advice.remedy.actions },
     };
@@ -15096,7 +15098,11 @@ function warnAboutJobs(facts, stops) {
     const hosts = stops.filter((stop) => endsJobs(facts, stop)).map(({ host }) => host);
     if (hosts.length === 0)
         return [];
-    return [`The fix ends the jobs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listOf */ .c3)(hosts)}, so let them finish first.`];
+    return [`The fix ends the jobs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .listOf */ .c3)(hosts)}, so let them finish first.`];
+}
+function warnAboutHeadscale(stops) {
+    const name = stops.find(({ host }) => host.needsManualRestart)?.host.name;
+    return name === undefined ? [] : [`To bring ${name} back afterwards, run the playbook ${_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOVERY_PLAYBOOK */ .QB}.`];
 }
 function endsJobs({ members }, { host, command }) {
     if (hasHungEngine(host))
@@ -15112,7 +15118,7 @@ function warnAboutParallelRestarts(facts, stoppedVoters) {
     const hung = facts.hosts.filter((host) => hasHungEngine(host) && isActiveVoter(host));
     if (hung.length < 2 || !stoppedVoters.some(hasHungEngine))
         return [];
-    return [`Restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .listOf */ .c3)(hung)} one at a time. Wait for each to be Ready, or etcd loses quorum.`];
+    return [`Restart ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .listOf */ .c3)(hung)} one at a time. Wait for each to be Ready, or etcd loses quorum.`];
 }
 function stopsActiveVoter({ host, command }) {
     return isActiveVoter(host) && (command.role === 'server' || hasHungEngine(host));
@@ -15427,6 +15433,52 @@ const wrongClocks = (facts) => {
 
 /***/ }),
 
+/***/ 53320:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Hb: () => (/* binding */ explainManualRestart),
+/* harmony export */   QB: () => (/* binding */ RECOVERY_PLAYBOOK),
+/* harmony export */   Uo: () => (/* binding */ adviseManualRestart),
+/* harmony export */   i4: () => (/* binding */ headscaleServer)
+/* harmony export */ });
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(988);
+
+
+
+const RECOVERY_PLAYBOOK = 'exadev.github_runner.recover_in_cluster_mesh';
+function explainManualRestart({ name }) {
+    return `${name} runs the in-cluster Headscale and cannot rejoin by itself after a restart, so fleet-role does not restart it.`;
+}
+function adviseManualRestart(purpose) {
+    return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/collection.md#an-in-cluster-headscale')}.`;
+}
+function listPendingSettings(host) {
+    const guards = host.service('server')?.guarded === false ? ['the guards'] : [];
+    return [...guards, ...host.staleSettings.map((name) => `the new ${name}`)];
+}
+const headscaleServer = (facts) => {
+    const host = facts.hosts.find((each) => each.needsManualRestart);
+    if (host === undefined)
+        return [];
+    const hosts = [host.name];
+    if (!host.isApiReady) {
+        const cause = `${host.name} runs the in-cluster Headscale, and cannot rejoin by itself after a restart.`;
+        return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, `If it has restarted, run the playbook ${RECOVERY_PLAYBOOK}.`), hosts }];
+    }
+    const pending = listPendingSettings(host);
+    if (pending.length === 0)
+        return [];
+    const cause = `${explainManualRestart(host)} A restart is still needed to activate ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(pending)} there.`;
+    const fix = `Your next playbook run would recreate that container and leave it down. ${adviseManualRestart('restart')}`;
+    return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, fix), hosts }];
+};
+
+
+/***/ }),
+
 /***/ 67517:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -15597,6 +15649,7 @@ const inactiveGuards = (facts) => {
     const awaitsInstallation = ({ runsUnderSystemd, current }) => runsUnderSystemd && current?.hasGuards === false && !facts.state.intent.skipGuards;
     const hosts = facts.hosts.filter((host) => (isUnguardedServer(host) || isUnguardedAgentContainer(host)) &&
         host.pendingActivation === null &&
+        !host.needsManualRestart &&
         !awaitsInstallation(host));
     if (hosts.length === 0)
         return [];
@@ -15618,7 +15671,7 @@ const pendingRollout = (facts) => {
             : `The agents on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(agents)} keep their old join URL until they restart with the new one.`;
         findings.push({ cause, fix, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(agents) });
     }
-    const servers = facts.hosts.filter((host) => host.staleSettings.length > 0);
+    const servers = facts.hosts.filter((host) => host.staleSettings.length > 0 && !host.needsManualRestart);
     if (servers.length > 0) {
         const containers = servers.length === 1 ? 'container' : 'containers';
         const variables = [...new Set(servers.flatMap((host) => host.staleSettings))].join(' and ');
@@ -15974,16 +16027,18 @@ function describeUnknownNodes(names) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   U: () => (/* binding */ findVersionDifferences)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(82709);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
+/* harmony import */ var _headscale_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53320);
+
 
 
 
@@ -15995,26 +16050,26 @@ function describeUnknownNodes(names) {
 
 
 function findVersionDifferences(facts, versions) {
-    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .currentMaintenance */ .hy)(facts)?.target)
+    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
     const hosts = facts.hosts.filter((host) => !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
-        if (!declared || !running || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .versionsDiffer */ .Oi)(declared.text, running))
+        if (!declared || !running || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .versionsDiffer */ .Oi)(declared.text, running))
             return [];
         return { host, cause: `${declared.variable} is ${declared.text}, but k3s ${running} is installed` };
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
     });
 }
 function describeFix(facts, hosts) {
     const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host));
     if (faults.some(({ kind }) => kind === 'downgrade'))
         return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
-    const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq));
+    const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (faults[0] !== undefined)
@@ -16025,6 +16080,9 @@ function describeFix(facts, hosts) {
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
+    const manual = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findManualUpgrade */ .AH)(facts);
+    if (manual !== undefined)
+        return `${(0,_headscale_js__WEBPACK_IMPORTED_MODULE_7__/* .explainManualRestart */ .Hb)(manual)} ${(0,_headscale_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseManualRestart */ .Uo)('upgrade')}`;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts))
         return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
     if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
@@ -16107,6 +16165,8 @@ const certificatesExpiring = (facts) => {
 
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/clocks.js
 var clocks = __webpack_require__(94093);
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
+var headscale = __webpack_require__(53320);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/no-login.js
 var no_login = __webpack_require__(67517);
 ;// CONCATENATED MODULE: ./lib/diagnosis/cluster/pressure.js
@@ -16603,6 +16663,7 @@ function awaitsDownServer({ members, joinUrls }, { host, current, runningRole })
 
 
 
+
 const HOST_DETECTORS = {
     'offline-for-maintenance': drain/* offlineForMaintenance */.Wx,
     unreachable: (0,beyond_repair/* withReplacementAdvice */.v)(access/* unreachable */.HB),
@@ -16663,6 +16724,7 @@ const CLUSTER_DETECTORS = {
     'wrong-clock': clocks/* wrongClocks */.l,
     'inactive-guards': rollouts/* inactiveGuards */.WL,
     'pending-rollout': rollouts/* pendingRollout */.R8,
+    'headscale-server': headscale/* headscaleServer */.i4,
 };
 function detectInCluster(condition, facts) {
     return CLUSTER_DETECTORS[condition](facts).map((found) => ({
@@ -18506,6 +18568,7 @@ const CLUSTER_BLOCKERS = {
     'unlisted-node': null,
     'inactive-guards': null,
     'pending-rollout': null,
+    'headscale-server': null,
 };
 function findClusterBlockers(facts, concern) {
     const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_3__/* .listRows */ .qs)(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
@@ -18645,6 +18708,7 @@ const PENDING = {
     'version-differs': 'k3s is not at the declared version',
     'restart-pending': 'A rollout is pending',
     'guards-not-in-force': 'A rollout is pending',
+    'hosts-headscale': 'A restart by hand is pending',
     'maintenance-pending': 'A restart or upgrade is unfinished',
     'certificate-expiring': "k3s's certificates expire soon",
 };
@@ -18772,6 +18836,7 @@ const CLUSTER_END_STATE = {
     'unlisted-node': null,
     'inactive-guards': null,
     'pending-rollout': null,
+    'headscale-server': null,
 };
 const HOST_ROWS = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .listRows */ .qs)(HOST_END_STATE);
 function findUnmetEndState(facts, host) {
@@ -18901,6 +18966,7 @@ const CLUSTER_PROBLEMS = {
     'unlisted-node': { stage: 'always', code: 'unlisted-node', severity: 'warning' },
     'inactive-guards': { stage: 'adoption', code: 'guards-not-in-force', severity: 'warning' },
     'pending-rollout': { stage: 'always', code: 'restart-pending', severity: 'warning' },
+    'headscale-server': { stage: 'always', code: 'hosts-headscale', severity: 'warning' },
     'taken-out': { stage: 'always', code: 'taken-out', severity: 'warning' },
     'node-pressure': { stage: 'always', code: 'node-pressure', severity: 'warning' },
     'wrong-clock': { stage: 'always', code: 'wrong-clock', severity: 'warning' },
@@ -20383,13 +20449,15 @@ function listSourceNames(short, before, after) {
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
 /* harmony import */ var _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33912);
+/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54248);
 /* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65098);
 /* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(40937);
 /* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87199);
 /* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89441);
+
 
 
 
@@ -20456,9 +20524,12 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
         return (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
     if (hasFault)
         return 'Do not run your playbook until the nodes run that version, because it would skip the checks and the drains.';
-    const order = after.settings?.upgradesOnApply
+    let order = after.settings?.upgradesOnApply
         ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
         : `fleet-role apply does not upgrade k3s. After the apply, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')} before your playbook.`;
+    const manual = (0,_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .findManuallyRestartedServer */ .Iv)(after);
+    if (manual !== undefined && pairs.some(({ host }) => host === manual))
+        order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
     const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUncheckedRelease */ .hM)(version);
     if (unchecked !== null)
         return `${order} ${unchecked.cause} ${unchecked.fix}`;
@@ -20478,7 +20549,7 @@ function newSettingWarnings({ before, after }) {
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
     const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
-    return [{ code: 'version-change', message, file, line, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
+    return [{ code: 'version-change', message, file, line, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
     return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
@@ -30251,6 +30322,7 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'guards-not-in-force',
     'ghost-member',
     'restart-pending',
+    'hosts-headscale',
     'snapshot-saved',
     'key-rotation',
     'role-flags',
@@ -30531,8 +30603,8 @@ var host_to_node_mapping = __webpack_require__(42826);
 var known = __webpack_require__(88313);
 // EXTERNAL MODULE: ./lib/plan/apply/pending-work.js
 var pending_work = __webpack_require__(13521);
-// EXTERNAL MODULE: ./lib/plan/make-plan.js + 5 modules
-var make_plan = __webpack_require__(14751);
+// EXTERNAL MODULE: ./lib/plan/make-plan.js + 6 modules
+var make_plan = __webpack_require__(23415);
 // EXTERNAL MODULE: ./lib/plan/outline/join-plans.js
 var join_plans = __webpack_require__(35549);
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
@@ -32176,7 +32248,7 @@ function findClusterAtBase(fleet, cluster, head) {
 
 /***/ }),
 
-/***/ 14751:
+/***/ 23415:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -32412,7 +32484,39 @@ var command_properties = __webpack_require__(18297);
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/upgrade/progress.js
 var progress = __webpack_require__(27611);
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
+var headscale = __webpack_require__(53320);
+// EXTERNAL MODULE: ./lib/diagnosis/finding.js
+var finding = __webpack_require__(988);
+// EXTERNAL MODULE: ./lib/fleet/k3s-version.js
+var k3s_version = __webpack_require__(50278);
+;// CONCATENATED MODULE: ./lib/plan/notes/headscale.js
+
+
+
+
+
+
+function headscaleNotes(facts) {
+    const host = facts.hosts.find((each) => each.needsManualRestart);
+    if (host === undefined)
+        return [];
+    const { intent, observed } = facts.state;
+    const note = (message) => [{ code: 'hosts-headscale', message, hosts: [host.name] }];
+    if ((0,run_kind/* isNodeOperation */.os)(intent)) {
+        const isLeftOut = intent.mode === 'restart' && intent.maintenance?.host === null && !intent.maintenance.abandons;
+        return isLeftOut ? note(`${(0,headscale/* explainManualRestart */.Hb)(host)} ${(0,headscale/* adviseManualRestart */.Uo)('restart')}`) : [];
+    }
+    const declared = host.host.k3sVersion?.text ?? '';
+    const running = observed.isLive ? host.node?.version : host.entry.before?.k3sVersion?.text;
+    if (!(0,k3s_version/* isOlderThan */.UM)(running ?? '', declared))
+        return (0,headscale/* headscaleServer */.i4)(facts).map((found) => (0,finding/* findingToNotice */.jO)('hosts-headscale', found));
+    const command = (0,option_names/* commandFor */.Fw)((0,progress/* upgradesOnApply */.$c)(facts) ? 'apply' : 'upgrade');
+    return note(`No node is upgraded until ${host.name} runs k3s ${declared}. ${(0,headscale/* explainManualRestart */.Hb)(host)} ${(0,headscale/* adviseManualRestart */.Uo)('upgrade')} Then run ${command} for the other nodes.`);
+}
+
 ;// CONCATENATED MODULE: ./lib/plan/notes/pending-work.js
+
 
 
 
@@ -32429,19 +32533,21 @@ function pendingNotes(facts) {
     if (!isEnabled || facts.members.nodes === null)
         return [];
     if (!observed.isLive)
-        return facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? []);
+        return [...headscaleNotes(facts), ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? [])];
     return [
+        ...headscaleNotes(facts),
         ...facts.hosts.flatMap((host) => unguardedServerNote(facts, host) ?? hostNote(facts, host) ?? []),
         ...outdatedGuards(facts),
         ...protectedSecrets(facts),
     ];
 }
 function unguardedServerNote(facts, host) {
-    if (!facts.isKnownUnadopted || host.isMember || !(0,deferred_work/* wasServer */.tk)(host) || !(0,lost_hosts_absence/* isGivenUp */.hF)(facts, host))
+    const mayLackGuards = facts.isKnownUnadopted || host.mayHostHeadscale;
+    if (!mayLackGuards || host.isMember || !(0,deferred_work/* wasServer */.tk)(host) || !(0,lost_hosts_absence/* isGivenUp */.hF)(facts, host))
         return null;
     if (host.desiredRole !== 'agent')
         return null;
-    const message = `${host.name} has no guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${(0,manual/* manualLink */.RV)('docs/adopt.md#a-server-is-already-dead')}.`;
+    const message = `${host.name} ${facts.isKnownUnadopted ? 'has no' : 'may have no active'} guards, so it can start a second cluster if it returns. Keep it off the network until you have disabled k3s from its console: see ${(0,manual/* manualLink */.RV)('docs/adopt.md#a-server-is-already-dead')}.`;
     return { code: 'unreachable', message, hosts: [host.name] };
 }
 function hostNote(facts, host) {
@@ -35564,7 +35670,7 @@ function toleranceOf({ after, healthy }) {
 }
 function unguardedServers(state) {
     const { hosts } = new facts/* Facts */.A(state);
-    return hosts.filter(isUnguardedServer).map(({ name }) => name);
+    return hosts.filter((host) => isUnguardedServer(host) && !host.needsManualRestart).map(({ name }) => name);
 }
 function isUnguardedServer({ desiredRole, current }) {
     if (desiredRole !== 'server' || current === null)
@@ -37603,6 +37709,8 @@ function isUpgradeDue(facts) {
         return false;
     if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .hasUnfinishedUpgrade */ .k2)(facts))
         return true;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findManualUpgrade */ .AH)(facts) !== undefined)
+        return false;
     return facts.hosts.some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsOlderVersion */ .BE)(host) && !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .isLeftForLater */ .z4)(facts, host));
 }
 function asUpgradeAfterApply(intent, clusters) {
@@ -37880,10 +37988,12 @@ function selectHosts(facts, request) {
     const leaderRank = ({ name }) => Number(name === facts.state.observed.leader);
     const leaderLast = facts.hosts.toSorted((a, b) => leaderRank(a) - leaderRank(b));
     return listCoveredHosts(leaderLast, request.host)
-        .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host))
+        .filter((host) => request.host !== null || !isLeftOutUnlessNamed(facts, host, request))
         .filter((host) => needsMaintenance(host, request) && !(request.followsApply && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host)));
 }
-function isLeftOutUnlessNamed(facts, host) {
+function isLeftOutUnlessNamed(facts, host, { mode }) {
+    if (host.needsManualRestart)
+        return !_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades;
     if (host.current === null)
         return (0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_2__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host);
     return host.node === null && !host.isProvisioned;
@@ -39413,21 +39523,25 @@ function beginsWithMembershipChange(remedy) {
 /* harmony import */ var _diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25535);
 /* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74189);
 /* harmony import */ var _diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7687);
-/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(72538);
-/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(988);
-/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98258);
-/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1473);
-/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89998);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(50278);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(62801);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(41165);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(55988);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(35855);
-/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(34164);
+/* harmony import */ var _diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53320);
+/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72538);
+/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
+/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98258);
+/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1473);
+/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89998);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(50278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62719);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(18297);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(26884);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62801);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(41165);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(55988);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(35855);
+/* harmony import */ var _etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(34164);
+
+
 
 
 
@@ -39447,7 +39561,7 @@ function beginsWithMembershipChange(remedy) {
 
 
 function refuse(code, { name }, text, ...actions) {
-    return { code, hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .advise */ .TH)(text, ...actions)) };
+    return { code, hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .inlineCommands */ .i5)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .advise */ .TH)(text, ...actions)) };
 }
 const renameBlocker = ({ members, state }, hostFacts) => {
     const { host, before, leaving, movedAcross } = hostFacts.entry;
@@ -39457,7 +39571,7 @@ const renameBlocker = ({ members, state }, hostFacts) => {
             : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster in a separate commit.`;
         return refuse('renamed', hostFacts, message);
     }
-    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__/* .keepsNodeName */ .Qc)(before, host))
+    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__/* .keepsNodeName */ .Qc)(before, host))
         return null;
     const isOldNameInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
     if (state.observed.isLive && hostFacts.node?.ready && !isOldNameInUse)
@@ -39478,12 +39592,12 @@ const checkRunnerNode = ({ state }, host) => {
     }
     if (nodeName === null || !state.intent.runsOn.includes(nodeName))
         return null;
-    const message = `This job runs in a pod on ${name}, where k3s would be stopped. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseLeavingCluster */ .T)(state.intent)} A rerun helps only if its pod starts on a node that does not change.`;
+    const message = `This job runs in a pod on ${name}, where k3s would be stopped. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseLeavingCluster */ .T)(state.intent)} A rerun helps only if its pod starts on a node that does not change.`;
     return refuse('runs-on-node', host, message);
 };
 const checkAdoption = (facts, host) => {
     const { intent } = facts.state;
-    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_14__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
+    if (facts.isAdopted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .rejoinTarget */ .zt)(intent) !== null || !host.isProvisioned)
         return null;
     if (facts.members.recoveries.lastReset !== null)
         return null;
@@ -39491,36 +39605,36 @@ const checkAdoption = (facts, host) => {
     const needsNoRoleChange = runningRole === desiredRole || (runningRole === null && desiredRole !== 'server');
     if (needsNoRoleChange)
         return null;
-    const replacesLostServer = desiredRole === 'server' && (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .refillsCluster */ .Wq)(facts);
-    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_12__/* .isGivenUp */ .hF)(facts, each);
+    const replacesLostServer = desiredRole === 'server' && (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .refillsCluster */ .Wq)(facts);
+    const isLost = (each) => (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_14__/* .isGivenUp */ .hF)(facts, each);
     if (replacesLostServer && (intent.forceUnreachable || facts.hosts.some(isLost)))
         return null;
     return refuseBeforeAdoption(facts, host, replacesLostServer);
 };
 function refuseBeforeAdoption(facts, host, replacesLostServer) {
     const { name, runningRole } = host;
-    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(runningRole)}`;
+    const status = runningRole === null ? 'is not running k3s' : `runs as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(runningRole)}`;
     const cause = `${name} ${status}, which differs from the inventory. The first apply only adopts the cluster and cannot change roles.`;
     if (runningRole !== null && replacesLostServer) {
-        const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
+        const dead = (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_15__/* .listDeadVoters */ .wV)(facts).find(({ desiredRole }) => desiredRole === 'agent');
         if (dead !== undefined)
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
-        return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .FORCED_APPLY */ .ns);
+        return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .FORCED_APPLY */ .ns);
     }
-    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
+    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
-        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
-    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_10__/* .joinsAfterAdoption */ .Co)(facts, host)) {
+        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
+    if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const role = runningRole ?? 'agent';
-        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_16__/* .withArticle */ .vJ)(role)} for now, and run:`;
-        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
+        const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(role)} for now, and run:`;
+        return refuse('adoption', host, `${cause} ${edit}`, { kind: 'declare', host: name, role }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
     }
-    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_11__/* .isForeign */ .jq)(facts, host)) {
+    if (host.hasEtcdDatastore && host.isMember && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_13__/* .isForeign */ .jq)(facts, host)) {
         const start = (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .startService */ .iL)(host, 'server');
-        if (start !== _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ)
-            return refuse('adoption', host, `${cause} Start k3s there:`, start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
+        if (start !== _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ)
+            return refuse('adoption', host, `${cause} Start k3s there:`, start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
     }
-    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .rejoin */ .AH)(name));
+    return refuse('adoption', host, `${cause} To join it first, run:`, (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .rejoin */ .AH)(name));
 }
 const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (owner === undefined || owner.desiredRole === 'server')
@@ -39529,15 +39643,22 @@ const checkSqliteMove = ({ sqliteServer: owner, state }, host) => {
     if (!isPartOfMove)
         return null;
     const cause = `${owner.name} holds the cluster's only datastore in SQLite, which cannot be moved to another server.`;
-    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_15__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
-    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_9__/* .APPLY */ .pJ);
+    const message = `${cause}${(0,_etcd_assumed_datastore_js__WEBPACK_IMPORTED_MODULE_17__/* .datastoreHint */ .RX)(state)} Demote or remove ${owner.name} in a later commit. First migrate the cluster to etcd: declare three servers including ${owner.name}, and run:`;
+    return refuse('sqlite-moves', host, message, { kind: 'declare', host: owner.name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .APPLY */ .pJ);
 };
 const versionBlocker = (_facts, host) => {
     const version = host.node?.version ?? '';
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .OLDEST_SUPPORTED */ .nq))
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .isOlderThan */ .UM)(version, _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq))
         return null;
-    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
+    const message = `${host.name} runs k3s ${version}, but role changes require ${_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, from a separate commit that changes no role.`;
     return refuse('old-k3s', host, message);
+};
+const checkHeadscaleServer = ({ state }, host) => {
+    const isExempt = (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .runOf */ .ng)(state).kind === 'drain' || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .rejoinTarget */ .zt)(state.intent) === host.name;
+    if (!host.needsManualRestart || isExempt)
+        return null;
+    const advice = (0,_diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseManualRestart */ .Uo)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
+    return refuse('hosts-headscale', host, `${(0,_diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
 };
 function firstOf(...checks) {
     return (facts, host) => {
@@ -39549,11 +39670,11 @@ function firstOf(...checks) {
         return null;
     };
 }
-const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('datastore'));
-const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access');
-const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('files');
-const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine');
-const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker);
+const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('datastore'));
+const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access');
+const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('files');
+const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine');
+const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscaleServer);
 
 
 /***/ }),
@@ -40184,6 +40305,8 @@ __webpack_require__.d(__webpack_exports__, {
   a: () => (/* binding */ checkNodeOperation)
 });
 
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
+var cluster_headscale = __webpack_require__(53320);
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
 var k3s_version = __webpack_require__(50278);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
@@ -40302,6 +40425,7 @@ function checkInlineToken(command, hosts, upgrades) {
 
 
 
+
 function checkNodeOperation(scope) {
     const [takenOut] = scope.changing.filter((host) => scope.has(host, 'take-out'));
     if (takenOut !== undefined)
@@ -40341,14 +40465,17 @@ function checkApiOutage({ facts, changing }, event) {
         return [result('pass', names, `${evidence} ${variables/* UPGRADE */.XU} accepts that.`)];
     return [result('failure', names, evidence, 'Choose a time when that is acceptable.')];
 }
-function checkHeadscale({ name, host, current }) {
+function checkHeadscale({ name, host, current, needsManualRestart }) {
     const { headscale, bootstrap } = host;
     const isDeclared = headscale?.host === null ? bootstrap : headscale?.host === name;
     if (!isDeclared && !current?.hostsHeadscale)
         return [];
     const effect = "no machine can join the mesh, including a workflow's runner";
     const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
-    return [(0,check/* createResultBuilder */.Vt)('api-outage')('warning', [name], evidence, 'Restart no other node meanwhile.')];
+    const recovery = needsManualRestart ? ` After its restart, run the playbook ${cluster_headscale/* RECOVERY_PLAYBOOK */.QB}.` : '';
+    return [
+        (0,check/* createResultBuilder */.Vt)('api-outage')('warning', [name], evidence, `Restart no other node meanwhile.${recovery}`),
+    ];
 }
 
 
@@ -40721,8 +40848,8 @@ __webpack_require__.d(__webpack_exports__, {
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/plan/inputs/former-hosts.js
 var former_hosts = __webpack_require__(86790);
-// EXTERNAL MODULE: ./lib/plan/make-plan.js + 5 modules
-var make_plan = __webpack_require__(14751);
+// EXTERNAL MODULE: ./lib/plan/make-plan.js + 6 modules
+var make_plan = __webpack_require__(23415);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
@@ -46125,6 +46252,7 @@ const GROUP_BY_CODE = {
     'role-flags': 'warnings',
     'runs-on-node': 'warnings',
     'playbook-restarts': 'warnings',
+    'hosts-headscale': 'warnings',
     'data-loss': 'risks',
     unfenced: 'risks',
     'setting-differs': 'risks',
@@ -46682,16 +46810,17 @@ function explainUnmanagedHosts(report, plan) {
         return null;
     return describeNothingToDo(report, plan, describeNotEnabled(plan.cluster));
 }
-function explainVersionChange(report, { cluster }) {
+function explainVersionChange(report, plan) {
+    const { cluster } = plan;
     const changes = cluster.versionChanges ?? [];
     const versions = changes.map(({ from, to, hosts }) => `${from ?? 'unset'} → ${to ?? 'unset'} on ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(hosts.length, 'host')}`);
     if (versions.length === 0 && cluster.warnings.some(({ code }) => code === 'version-change'))
         return 'No role changes. The apply upgrades any node that runs an older k3s version than the declared one.';
     if (versions.length === 0)
         return null;
-    return `No role changes. ${describeVersionChanges(cluster, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions), report.plan.observed)}`;
+    return `No role changes. ${describeVersionChanges(plan, changes, (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)(versions), report.plan.observed)}`;
 }
-function describeVersionChanges({ settings }, changes, versions, isObserved) {
+function describeVersionChanges({ cluster: { settings }, notes }, changes, versions, isObserved) {
     if (changes.every(({ to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to ?? '') === null))
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
     if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
@@ -46700,6 +46829,9 @@ function describeVersionChanges({ settings }, changes, versions, isObserved) {
     }
     if (changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
+    const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
+    if (manual !== undefined)
+        return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
     return `The k3s version (${versions}) is left to ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade')}.`;
@@ -49304,9 +49436,16 @@ class HostFacts {
             return [];
         return this.current?.staleSettings ?? [];
     }
+    get needsManualRestart() {
+        const isRunningServer = this.desiredRole === 'server' && this.isMember && this.isUp('server');
+        return this.mayHostHeadscale && isRunningServer && this.#members.all.length > 1;
+    }
+    get mayHostHeadscale() {
+        return [this.host, this.entry.before, this.current].some((each) => each?.hostsHeadscale);
+    }
     get pendingActivation() {
         const role = this.desiredRole;
-        if (role === 'nobody' || !this.isUp(role) || this.isTakenOut)
+        if (role === 'nobody' || !this.isUp(role) || this.isTakenOut || this.needsManualRestart)
             return null;
         return (0,_restart_rollout_js__WEBPACK_IMPORTED_MODULE_3__/* .pendingActivation */ .C)(this.#state, role, this.current);
     }
@@ -49743,18 +49882,19 @@ function mayGiveUp(facts, host) {
     const isDown = !host.node?.ready || host.node.hasServerMetadata;
     return (host.cannotBeMember || facts.members.isSqlite) && isDown;
 }
-function mayStartUnguarded({ isAdopted }, { observation }) {
+function mayStartUnguarded(facts, { observation, mayHostHeadscale }) {
     if (observation?.kind !== 'unreachable' || !observation.answersSsh)
         return false;
     const { inspected } = observation;
+    const wasGuarded = facts.isAdopted && !mayHostHeadscale;
     if (inspected === undefined)
-        return !isAdopted;
+        return !wasGuarded;
     const hasNoContainers = inspected.engine !== undefined || inspected.takenDown !== undefined;
     if (hasNoContainers)
-        return !isAdopted || lacksGuardFiles(inspected);
+        return !wasGuarded || lacksGuardFiles(inspected);
     const server = (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .valueOr */ .dd)(inspected.services, null)?.server;
     if (server === undefined)
-        return !isAdopted || Boolean(inspected.guardDifferences?.length);
+        return !wasGuarded || Boolean(inspected.guardDifferences?.length);
     if (server.state === 'absent')
         return false;
     if (!server.guarded)
@@ -51604,6 +51744,7 @@ function outOfTurnEntry(state, members, named) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $c: () => (/* binding */ upgradesOnApply),
+/* harmony export */   AH: () => (/* binding */ findManualUpgrade),
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
@@ -51633,6 +51774,9 @@ function runsOlderVersion({ node, host, entry }) {
 }
 function runsNewerVersion({ node, host, entry }) {
     return !entry.leaving && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(host.k3sVersion?.text ?? '', node?.version ?? '');
+}
+function findManualUpgrade({ hosts }) {
+    return hosts.find((host) => host.needsManualRestart && runsOlderVersion(host));
 }
 function formatTarget(hosts) {
     return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');

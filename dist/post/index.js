@@ -38660,6 +38660,9 @@ function allHosts({ clusters }) {
 function hasEnabledCluster({ clusters }) {
     return clusters.some(({ isEnabled }) => isEnabled === true);
 }
+function findManuallyRestartedServer({ hosts, servers }) {
+    return servers.length > 1 ? hosts.find(({ hostsHeadscale }) => hostsHeadscale) : undefined;
+}
 
 ;// CONCATENATED MODULE: ./lib/operations/step-properties.js
 
@@ -39021,9 +39024,16 @@ class host_facts_HostFacts {
             return [];
         return this.current?.staleSettings ?? [];
     }
+    get needsManualRestart() {
+        const isRunningServer = this.desiredRole === 'server' && this.isMember && this.isUp('server');
+        return this.mayHostHeadscale && isRunningServer && this.#members.all.length > 1;
+    }
+    get mayHostHeadscale() {
+        return [this.host, this.entry.before, this.current].some((each) => each?.hostsHeadscale);
+    }
     get pendingActivation() {
         const role = this.desiredRole;
-        if (role === 'nobody' || !this.isUp(role) || this.isTakenOut)
+        if (role === 'nobody' || !this.isUp(role) || this.isTakenOut || this.needsManualRestart)
             return null;
         return pendingActivation(this.#state, role, this.current);
     }
@@ -43383,7 +43393,7 @@ function toleranceOf({ after, healthy }) {
 }
 function unguardedServers(state) {
     const { hosts } = new Facts(state);
-    return hosts.filter(isUnguardedServer).map(({ name }) => name);
+    return hosts.filter((host) => isUnguardedServer(host) && !host.needsManualRestart).map(({ name }) => name);
 }
 function isUnguardedServer({ desiredRole, current }) {
     if (desiredRole !== 'server' || current === null)

@@ -103,7 +103,8 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--runs-on <labels>':
     'Comma-separated labels of the runner that logs in to the hosts. The runner must not be in a pod of this cluster.',
   '--plan-runs-on <labels>': 'Comma-separated labels of the runner that plans pull requests. Default: ubuntu-latest.',
-  '--action <reference>': 'OWNER/REPOSITORY@REF of the Action. Defaults to the origin of this copy.',
+  '--action <reference>':
+    'OWNER/REPOSITORY@REF of the Action, or its git URL with #SHA. Defaults to the origin of this copy.',
   '--no-workflow': 'Write no workflow, and print the steps for applying from this terminal.',
   '--overwrite': 'Replace an existing workflow file, including any edits of yours.',
   '--remove': "Revoke the workflow's key on the hosts, and delete its secrets.",

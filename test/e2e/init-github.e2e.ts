@@ -2,6 +2,7 @@ import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { WORKFLOW_PATH } from '../../src/cli/init/workflow.js';
+import { generateKey } from '../../src/cli/init/workflow-key.js';
 import { command, tryCommand } from '../helpers/command.js';
 import { plainEvent, pullRequestEvent, pushEvent } from '../helpers/events.js';
 import { ACTION, GitHubAccount, TOKEN } from '../helpers/github-account.js';
@@ -78,12 +79,15 @@ afterEach(async () => {
 });
 
 const YES: Reply = ['Continue?', 'y'];
+/** Takes the suggested answer. */
+const ENTER: Reply = ['Continue?', '\r'];
 const OAUTH: readonly Reply[] = [
   ['client ID', 'the-id\r'],
   ['client secret', 'the-secret\r'],
 ];
 const FIRST = `--no-observe --action ${ACTION}`;
 const PUBLIC = `${FIRST} --network public`;
+const PLANS = `${FIRST} --network terminal`;
 
 async function init(options: string, replies: readonly Reply[] = [YES], expected = 0): Promise<string> {
   const { code, output } = await user.terminal(`init ${options}`.trim().split(' '), replies);
@@ -149,7 +153,7 @@ test('in a fork, one init sets up origin, a second changes nothing, and --remove
   ]);
 });
 
-test('after Ctrl-C at each step, init continues, and repeats only the public key that had no secret', async () => {
+test('after Ctrl-C at each step, init continues, and replaces only a key whose secret it had not stored', async () => {
   const interrupt = async (reached: Promise<unknown>, replies: readonly Reply[] = []): Promise<void> => {
     const words = `init ${FIRST} --network tailscale`.split(' ');
     const { code, output } = await user.terminal(words, [YES, ...replies, ['', () => reached.then(() => '\x03')]]);
@@ -164,12 +168,12 @@ test('after Ctrl-C at each step, init continues, and repeats only the public key
   const hang = `touch ${marker}; sleep 20; exit 1\n`;
   const hanging = async () => expect.poll(() => rm(marker).then(() => true), { timeout: 60_000 }).toBe(true);
 
-  await interrupt(request(/POST.*variables/));
-  await interrupt(request(/PUT.*SSH_KEY/));
   await hosts[1].account.enter(hang);
   await interrupt(hanging());
   await hosts[1].account.enter('');
   await interrupt(request(/POST.*variables/));
+  await interrupt(request(/POST.*variables/));
+  await interrupt(request(/PUT.*SSH_KEY/));
   expect(await init('', [YES, OAUTH[0], ['client secret', '\x03']], 1)).toContain('To continue, run this again');
   await interrupt(request(/PUT.*OAUTH_SECRET/), [OAUTH[1]]);
   for (const hook of ['pre-commit', 'pre-push']) {
@@ -181,9 +185,9 @@ test('after Ctrl-C at each step, init continues, and repeats only the public key
   expect(await init('')).toContain('The access test passed');
   expect(github.writes).toEqual([
     'POST actions/variables',
+    'POST actions/variables',
     'PATCH actions/variables/FLEET_SSH_PUBLIC_KEY',
     'PUT actions/secrets/FLEET_SSH_KEY',
-    'POST actions/variables',
     'PUT actions/secrets/TS_OAUTH_CLIENT_ID',
     'PUT actions/secrets/TS_OAUTH_SECRET',
     'POST pulls',
@@ -194,6 +198,8 @@ test('after Ctrl-C at each step, init continues, and repeats only the public key
 });
 
 test('init continues after a sleeping host, an untrusted host key, a failed plan and a failed test', async () => {
+  const { runJob } = github;
+  github.runJob = async () => false;
   await hosts[1].sshd.pause();
   expect(await init(PUBLIC, [YES], 1)).toContain('unfinished on n2');
   await hosts[1].sshd.changeHostKey();
@@ -204,8 +210,6 @@ test('init continues after a sleeping host, an untrusted host key, a failed plan
   await user.git('switch', 'main');
   expect(await init(PUBLIC, [], 1)).toMatch(/pull\/1 is open already.*git switch fleet-role-init/);
   await user.git('switch', 'fleet-role-init');
-  const { runJob } = github;
-  github.runJob = async () => false;
   expect(await init('', [YES], 1)).toMatch(/allow access.*The plan failed: https/);
   github.runJob = async (event, inputs) => {
     const wrongKey = {
@@ -277,6 +281,80 @@ test("init uses the organisation's secrets, and replaces the key once the job ha
   expect(await init('', [['Replace your', 'n'], ['Replace the repo', 'y'], YES])).toContain('pull/2');
   const newKey = github.environmentSecrets.get('FLEET_SSH_KEY');
   expect([github.secrets.size, await logsIn(0, oldKey), await logsIn(0, newKey)]).toEqual([0, false, true]);
+});
+
+test('a new key replaces the one from before a renaming, also on a host that sleeps through that', async () => {
+  await init(PUBLIC);
+  const oldKey = github.secrets.get('FLEET_SSH_KEY');
+  const foreign = `restrict ${generateKey().publicKey} fleet-role:octo/other\n`;
+  github.formerNames.push('octo/earlier');
+  for (const index of [0, 1])
+    await writeFile(keysFile(index), foreign + (await keysOn(index)).replace('octo/fleet', 'octo/earlier'));
+  github.secrets.delete('FLEET_SSH_KEY');
+  await hosts[1].sshd.pause();
+  expect(await init('', [YES], 1)).toMatch(/n2 may still accept the earlier key.*unfinished on n2/);
+  await hosts[1].sshd.resume();
+  expect([await logsIn(0, oldKey), await logsIn(1, oldKey)]).toEqual([false, true]);
+  expect(await init('', [['Replace both', 'y'], YES])).toMatch(/key on n2 is not the one.*access test passed/);
+  const line = `restrict ${github.variables.get('FLEET_SSH_PUBLIC_KEY')} fleet-role:octo/fleet\n`;
+  expect([await keysOn(0), await keysOn(1)]).toEqual([foreign + line, foreign + line]);
+});
+
+test("no line of the user's is published unseen, and no secret at all", async () => {
+  const published = () => origin.repository.git('log', '--all', '--patch');
+  await user.commit({ 'group_vars/all.yml': 'k3s_token: changeme\n', '.gitignore': 'group_vars/server.yml\n' });
+  await user.git('push', '--quiet');
+  await user.write('group_vars/all.yml', 'k3s_token: only-on-this-laptop\ntimezone: UTC\n');
+  for (const options of [PLANS, `${PLANS} --dry-run`])
+    expect(await init(options, [], 1)).toMatch(/^(?!.*laptop).*Do not commit k3s_token in group_vars\/all.yml/);
+
+  await user.write('group_vars/server.yml', 'k3s_token: only-on-this-laptop\n');
+  await user.write('group_vars/all.yml', 'k3s_token: changeme\ntimezone: UTC\n');
+  expect(await init(`${PLANS} --dry-run`, [])).toContain('+timezone: UTC');
+  expect(await init(PLANS, [ENTER], 1)).toMatch(/\+timezone: UTC.*Nothing was changed/);
+  const hook = await user.write('.git/hooks/pre-commit', '#!/bin/sh\necho later >notes; git add notes\n', 0o700);
+  expect(await init(PLANS, [YES], 1)).toContain('notes has changed since you agreed');
+  expect(await published()).not.toMatch(/timezone|later/);
+  await rm(hook);
+  expect(await init(PLANS)).toMatch(/\+timezone: UTC.*\+later.*Merge https/);
+  expect(await published()).toMatch(/^(?!.*laptop).*timezone/s);
+});
+
+test("the pull request goes into GitHub's default branch, and init pushes neither to that nor to the fleet branch", async () => {
+  await user.git('push', '--quiet', 'origin', 'main:master', 'main:production');
+  await user.git('remote', 'set-head', 'origin', 'master');
+  const tips = () => origin.repository.git('rev-parse', 'main', 'production');
+  const before = await tips();
+  expect(await init(`${PLANS} --branch production --dry-run`, [])).toContain('from fleet-role-init into production');
+
+  // Without GitHub, init goes by the clone's record.
+  await user.git('remote', 'set-head', 'origin', 'master');
+  await init(`${PUBLIC} --yes`, []);
+  expect(await init('', [ENTER], 1)).toContain('The workflow applies master, but the default branch is main');
+  await origin.repository.git('branch', '--delete', '--force', 'master');
+  expect(await init('', [], 1)).toMatch(/has no branch master.*add --branch main/);
+  expect(await init('--branch main', [ENTER])).toContain('from fleet-role-init into main');
+  expect([await tips(), github.pulls.map(({ base }) => base.ref)]).toEqual([before, ['main']]);
+});
+
+test('repeating init finishes the set-up in a new fork, after a run that could not start, and with a strict hook', async () => {
+  await user.write('.git/hooks/commit-msg', `#!/bin/sh\ngrep -qE '^[a-z]+(\\(.+\\))?: [a-z]' "$1"\n`, 0o700);
+  github.areWorkflowsEnabled = false;
+  const waits = new Promise((resolve) => {
+    github.onRequest = (line) => /GET.*runs/.test(line) && resolve(line);
+  });
+  const url = `git+https://github.com/${ACTION.replace('@', '.git#')}`;
+  const replies: readonly Reply[] = [['Which copy', `${url}\r`], ENTER, ['', () => waits.then(() => '\x03')]];
+  await user.terminal(['init', '--no-observe', '--network', 'public'], replies);
+  expect([github.pulls.length, github.runs]).toEqual([1, []]);
+
+  Object.assign(github, { areWorkflowsEnabled: true, canStartRuns: false });
+  expect(await init('', [ENTER], 1)).toContain('The plan failed');
+  Object.assign(github, { canStartRuns: true, dispatchesFromBranches: false, failsOnce: /GET.*runs/ });
+  expect(await init('', [ENTER])).toMatch(/The plan passed.*cannot run the access test until.*Merge https\S+pull\/1 /);
+  await mergeAndPull();
+  expect(await init('', [ENTER])).toContain('The access test passed on main');
+  expect(await readFile(join(user.repository, WORKFLOW_PATH), 'utf8')).toContain(`uses: ${ACTION}\n`);
 });
 
 test('a jump host gets the key too, and forwards the connection of the Action', async () => {

@@ -27,6 +27,17 @@ await sodium.ready;
 export class GitHubAccount {
   role: 'read' | 'write' | 'admin' = 'admin';
   isPrivate = true;
+  defaultBranch = 'main';
+  /** GitHub redirects these names of the repository. */
+  readonly formerNames: string[] = [];
+  /** False in a new fork. An event that passes meanwhile is not replayed. */
+  areWorkflowsEnabled = true;
+  /** False while an organisation's policy forbids an action of the workflow. */
+  canStartRuns = true;
+  /** Whether a workflow that has run, but is not on the default branch, accepts a manual run. The documentation has both. */
+  dispatchesFromBranches = true;
+  /** The next request that matches gets a 502. */
+  failsOnce: RegExp | null = null;
   /** The labels of each runner that is online. */
   readonly runners: string[][] = [];
   readonly secrets = new Map<string, string>();
@@ -55,7 +66,9 @@ export class GitHubAccount {
     this.requests.push(`${request.method} ${url.pathname}`);
     await this.onRequest(this.requests.at(-1));
     const headers = { 'content-type': 'application/json', 'x-oauth-scopes': 'repo, read:org, workflow' };
-    response.writeHead(status, headers).end(JSON.stringify(answer));
+    response
+      .writeHead(status, status === 301 ? { ...headers, location: answer.url } : headers)
+      .end(JSON.stringify(answer));
   });
 
   private constructor(origin: UnreachableFleet) {
@@ -99,13 +112,21 @@ export class GitHubAccount {
 
   async #answer(method: string, { host, pathname, searchParams }: URL, body): Promise<Answer> {
     if (host !== 'api.github.com') return NOT_FOUND;
+    if (this.failsOnce?.test(`${method} ${pathname}`)) {
+      this.failsOnce = null;
+      return refusal(502, 'Bad Gateway');
+    }
+    if (this.formerNames.some((name) => pathname === `/repos/${name}`))
+      return [301, { message: 'Moved Permanently', url: 'https://api.github.com/repositories/1' }];
     if (pathname === '/') return [200, {}];
     if (pathname === '/graphql') return [200, { data: { viewer: { login: 'octo' } } }];
     if (pathname.startsWith('/repos/octo/fleet-role/commits/'))
       return pathname.endsWith(ACTION.slice(-40)) ? [200, { sha: ACTION.slice(-40) }] : refusal(422, 'No commit found');
     const permissions = { push: this.role !== 'read', admin: this.role === 'admin' };
-    if (pathname === '/repos/octo/fleet')
-      return [200, { full_name: 'octo/fleet', private: this.isPrivate, owner: { type: 'Organization' }, permissions }];
+    if (pathname === '/repos/octo/fleet' || pathname === '/repositories/1') {
+      const details = { full_name: 'octo/fleet', private: this.isPrivate, default_branch: this.defaultBranch };
+      return [200, { ...details, owner: { type: 'Organization' }, permissions }];
+    }
     const path = /^\/repos\/octo\/fleet\/(.*)/.exec(pathname)?.[1];
     if (path === undefined) return NOT_FOUND;
     if (!permissions.push || (path === 'actions/runners' && !permissions.admin)) return refusal(403, 'Forbidden');
@@ -119,11 +140,12 @@ export class GitHubAccount {
           { runners: this.runners.map((labels) => ({ status: 'online', labels: labels.map((name) => ({ name })) })) },
         ];
       case 'GET pulls':
+        await this.#planPullRequests();
         return [200, this.pulls.filter(({ state }) => state === 'open')];
       case 'POST pulls':
         return this.#open(body);
       case 'PATCH pulls/ID':
-        return [200, Object.assign(this.pulls[Number(id) - 1], body)];
+        return this.#update(this.pulls[Number(id) - 1], body);
       case 'GET actions/runs': {
         const matches = (run) =>
           run.event === searchParams.get('event') && run.head_branch === searchParams.get('branch');
@@ -133,6 +155,8 @@ export class GitHubAccount {
         return [200, { workflow_runs: listed }];
       }
       case 'POST actions/runs/ID/rerun':
+        if (this.runs[Number(id) - 1].conclusion === 'startup_failure')
+          return refusal(403, 'This workflow run cannot be retried');
         this.runs[Number(id) - 1].start();
         return [201, {}];
       case 'POST actions/workflows/ID/dispatches':
@@ -189,11 +213,18 @@ export class GitHubAccount {
     return [201, this.pulls.at(-1)];
   }
 
+  #update(pull, { state = pull.state, base = pull.base.ref }): Answer {
+    // Reopening is an event for `pull_request`, as a push is. A new base is not.
+    if (pull.state === 'closed' && state === 'open') pull.head.sha = undefined;
+    return [200, Object.assign(pull, { state, base: { ref: base } })];
+  }
+
   async #planPullRequests(): Promise<void> {
     for (const pull of this.pulls.filter(({ state }) => state === 'open')) {
       const headSha = await this.#tip(pull.head.ref);
       if (pull.head.sha === headSha) continue;
       pull.head.sha = headSha;
+      if (!this.areWorkflowsEnabled) continue;
       const event = pullRequestEvent({ baseSha: await this.#tip(pull.base.ref), headSha });
       const paths = await this.#origin.repository.git('ls-tree', '--name-only', headSha, '.github/workflows/');
       for (const path of paths.split('\n'))
@@ -203,8 +234,9 @@ export class GitHubAccount {
   }
 
   async #dispatch(path: string, { ref, inputs }): Promise<Answer> {
-    const isOnMain = Object.keys(await this.#triggers('main', path)).length > 0;
-    if (!isOnMain && !this.runs.some((run) => run.path === path)) return NOT_FOUND;
+    const isOnDefault = Object.keys(await this.#triggers(this.defaultBranch, path)).length > 0;
+    const isKnown = isOnDefault || (this.dispatchesFromBranches && this.runs.some((run) => run.path === path));
+    if (!isKnown || !this.areWorkflowsEnabled) return NOT_FOUND;
     const fields = (await this.#triggers(ref, path)).workflow_dispatch?.inputs ?? {};
     const isAccepted = (name) => name in fields && fields[name].options?.includes(inputs[name]) !== false;
     if (!Object.keys(inputs).every(isAccepted)) return refusal(422, 'Unexpected inputs provided');
@@ -226,7 +258,8 @@ export class GitHubAccount {
       conclusion: null,
       start: async () => {
         Object.assign(run, { run_attempt: run.run_attempt + 1, run_started_at: now(), conclusion: null });
-        run.conclusion = (await this.runJob(event, inputs).catch(console.error)) ? 'success' : 'failure';
+        if (!this.canStartRuns) run.conclusion = 'startup_failure';
+        else run.conclusion = (await this.runJob(event, inputs).catch(console.error)) ? 'success' : 'failure';
       },
     };
     this.runs.push(run);

@@ -481,9 +481,30 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
   {
     name: 'init: a secret is replaced without a question',
     file: 'src/cli/init/grant-access.ts',
-    from: 'await questions?.confirm(question, false)',
+    from: 'await session.questions?.confirm(question, false)',
     to: 'true',
     test: { file: 'test/cli/init/grant-access.test.ts', name: 'only if the user agrees' },
+  },
+  {
+    name: "init: the variable's key is authorised although the hosts have another",
+    file: 'src/cli/init/grant-access.ts',
+    from: 'if (hostsWithOtherKey.length > 0) {',
+    to: 'if (false) {',
+    test: { file: 'test/cli/init/grant-access.test.ts', name: 'changes no host' },
+  },
+  {
+    name: 'init: a secret in an unpushed commit is published',
+    file: 'src/cli/init/common-steps.ts',
+    from: 'workflow === null ? [] : listUnpushed(checkout)',
+    to: '[]',
+    test: { file: 'test/cli/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },
+  },
+  {
+    name: 'rollout: the server of an in-cluster Headscale is restarted',
+    file: 'src/state/host-facts.ts',
+    from: 'this.mayHostHeadscale && isRunningServer',
+    to: 'false && isRunningServer',
+    test: { file: 'test/docs/samples/collection.test.ts', name: 'finish without it, on Macs$' },
   },
   {
     name: 'turning off: a refusal holds back only its own host',

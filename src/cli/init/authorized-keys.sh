@@ -1,6 +1,7 @@
 #!/bin/sh
-# Makes LINE the only line with the comment TAG in the authorized_keys of the home directory $1. An empty LINE removes
-# all such lines. KEY is the public key, if it is known. Prints "changed" if the file was replaced.
+# Makes LINE the only line with the comment TAG in the authorized_keys of the home directory $1. TAG may list several
+# comments, separated by spaces. An empty LINE removes all such lines. KEY is the public key, if it is known. Prints
+# "changed" if the file was replaced.
 set -eu
 umask 077
 export LC_ALL=C
@@ -15,13 +16,16 @@ has_key() { [ -n "$KEY" ] && [ "${1#*"$KEY"}" != "$1" ]; }
 
 # Whether init wrote this line, and no longer wants it.
 is_outdated() {
-  has_key "$1" || { [ "${1##* }" = "$TAG" ]; return; }
+  if ! has_key "$1"; then
+    for tag in $TAG; do [ "${1##* }" != "$tag" ] || return 0; done
+    return 1
+  fi
   if [ -z "$LINE" ]; then
     # After the repository has been renamed, the key still has its earlier tag.
     case ${1##* } in fleet-role*:*) return 0 ;; esac
   elif [ "$1" != "$LINE" ]; then
     # A line with the key stays if the user has given it other options, such as from=.
-    case $1 in "restrict $KEY $TAG" | "restrict,port-forwarding $KEY $TAG") return 0 ;; esac
+    case $1 in "restrict $KEY ${LINE##* }" | "restrict,port-forwarding $KEY ${LINE##* }") return 0 ;; esac
   fi
   return 1
 }

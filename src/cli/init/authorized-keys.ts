@@ -12,9 +12,13 @@ import type { InitSession } from './session.js';
 import type { Names } from './workflow-names.js';
 
 const SCRIPT_SECONDS = 30;
+const READ_KEYS = 'cat "$1/.ssh/authorized_keys" 2>/dev/null || true';
+const TAGGED_LINE = /^(?![ \t]*#).*?(ssh-ed25519 \S+) (fleet-role[\w.-]*:[\w.-]+\/[\w.-]+)\s*?$/gm;
 
 export interface KeyEdit {
   readonly tag: string;
+  /** The tags from before the repository was renamed or transferred. */
+  readonly formerTags: readonly string[];
   /** Empty if it is unknown. */
   readonly publicKey: string;
   /** Empty to remove the key. */
@@ -27,6 +31,14 @@ export interface KeyOutcome {
   readonly isVerified: boolean;
   readonly isChanged: boolean;
   readonly problem: string | null;
+  /** What a login without an edit has found. */
+  readonly tagged: readonly TaggedKey[];
+}
+
+/** A line that init has written, for any repository. */
+export interface TaggedKey {
+  readonly key: string;
+  readonly tag: string;
 }
 
 /** The comment that marks the line of one repository and inventory. `--remove` looks for it, so its format is fixed. */
@@ -39,7 +51,7 @@ export function keyLine(publicKey: string, tag: string, logins: readonly Login[]
   return `restrict${logins.some(({ jumps }) => jumps.length > 0) ? ',port-forwarding' : ''} ${publicKey} ${tag}`;
 }
 
-/** Without an edit, this only logs in. */
+/** Without an edit, this only logs in and reads the file. */
 export function editAuthorizedKeys(
   { settings, io }: InitSession,
   logins: readonly Login[],
@@ -54,8 +66,13 @@ export function editAuthorizedKeys(
     useInventoryKeyFiles: true,
   });
   const run = ({ name, connection }: Login, become: boolean): Promise<Result> => {
-    const constants = edit && { TAG: edit.tag, KEY: edit.publicKey, LINE: edit.line, MAY_CREATE: String(!become) };
-    const script = constants === null ? 'true' : remoteScript('cli/init/authorized-keys.sh', constants);
+    const constants = edit && {
+      TAG: [edit.tag, ...edit.formerTags].join(' '),
+      KEY: edit.publicKey,
+      LINE: edit.line,
+      MAY_CREATE: String(!become),
+    };
+    const script = constants === null ? READ_KEYS : remoteScript('cli/init/authorized-keys.sh', constants);
     return connector.connect(name, { ...connection, become }).run(script, '', SCRIPT_SECONDS);
   };
   const visit = async (login: Login): Promise<KeyOutcome> => {
@@ -71,10 +88,12 @@ export function editAuthorizedKeys(
 }
 
 function toOutcome(login: Login, result: Result): KeyOutcome {
-  const outcome = { login, isVerified: true, isChanged: false };
+  const outcome = { login, isVerified: true, isChanged: false, tagged: [] };
   switch (result.kind) {
-    case 'done':
-      return { ...outcome, isChanged: result.stdout.includes('changed'), problem: null };
+    case 'done': {
+      const tagged = [...result.stdout.matchAll(TAGGED_LINE)].map(([, key = '', tag = '']) => ({ key, tag }));
+      return { ...outcome, isChanged: /^changed$/m.test(result.stdout), problem: null, tagged };
+    }
     case 'exited':
       return {
         ...outcome,

@@ -11,7 +11,7 @@ import { findOwnRunner } from './existing-workflow.js';
 import type { GitHubRepository } from './github-cli.js';
 import type { Access } from './logins.js';
 import { isNetwork, NETWORKS, type Network, readMesh, suggestNetwork } from './network.js';
-import { isActionReference, ownAction, PLACEHOLDER_ACTION } from './own-action.js';
+import { ACTION_FORMS, ownAction, PLACEHOLDER_ACTION, parseActionReference } from './own-action.js';
 import { defaultLabels, isHosted, parseLabels } from './runners.js';
 import type { InitSession } from './session.js';
 import { triggerPaths } from './trigger-paths.js';
@@ -21,9 +21,9 @@ type Choices = { -readonly [Key in keyof WorkflowSpec]?: WorkflowSpec[Key] };
 
 /** The choices that the options make. */
 export function readChoices(options: Options, { branch, sshUser }: Settings): Partial<WorkflowSpec> {
-  const { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
-  if (action !== undefined && !isActionReference(action))
-    throw new UserError(`The option --action is ${JSON.stringify(action)}. Use the form OWNER/REPOSITORY@REF.`);
+  const { network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
+  const action = options.action === undefined ? undefined : parseActionReference(options.action);
+  if (action === null) throw new UserError(`The option --action is ${JSON.stringify(options.action)}. ${ACTION_FORMS}`);
   if (network !== undefined && !isNetwork(network))
     throw new UserError(
       `The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(NETWORKS).join(', ')}.`,
@@ -71,7 +71,7 @@ export async function completeChoices(
   workflowPath: string,
 ): Promise<WorkflowSpec> {
   const { checkout, inputs } = project;
-  const branch = chosen.branch ?? checkout.defaultBranch();
+  const branch = chosen.branch ?? github?.defaultBranch ?? checkout.defaultBranch();
   if (branch === null) throw new UserError('The default branch is unknown. Name the fleet branch with --branch.');
   const mesh = readMesh(project);
   const directAddresses = access.logins.filter(({ jumps }) => jumps.length === 0).map(({ host }) => host);

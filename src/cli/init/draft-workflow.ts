@@ -3,10 +3,12 @@ import { UserError } from '../../messages/errors.js';
 import { withGivenOptions } from '../../messages/option-names.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
+import { withoutPlainSecrets } from '../inventory-editor/plain-secrets.js';
 import type { Project } from '../inventory-editor/project.js';
+import { linesOf } from '../inventory-editor/unpublished.js';
 import { say, show } from '../print.js';
 import { completeChoices, withEarlierChoices } from './choices.js';
-import { choicesIn, isGenerated, withEarlierSelection } from './existing-workflow.js';
+import { choicesIn, isGenerated, pinsIn, withEarlierSelection } from './existing-workflow.js';
 import type { GitHubRepository } from './github-cli.js';
 import { type Access, planAccess } from './logins.js';
 import { ownAction, PLACEHOLDER_ACTION } from './own-action.js';
@@ -44,7 +46,8 @@ export async function draftWorkflow(
   const earlier = choicesIn(before ?? '');
   const chosen = withEarlierChoices(given, earlier);
   const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
-  const spec = await completeChoices(chosen, project, access, session, github, names.path);
+  const choices = await completeChoices(chosen, project, access, session, github, names.path);
+  const spec = { ...choices, pins: pinsIn(before ?? '') };
   if (!spec.requiresReview)
     say(
       `The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
@@ -57,7 +60,7 @@ export async function draftWorkflow(
     before !== edit.after &&
     !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
   if (isEdited && !options.overwrite) {
-    show(editBlocks(edit));
+    show(editBlocks(edit, (lines) => withoutPlainSecrets(lines, linesOf(edit.after))));
     if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
       say(
         `Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`,

@@ -16,6 +16,7 @@ import {
   PLANS_ONLY,
   renderWorkflow,
   SOPS_SECRET,
+  USES,
   WORKFLOW_PATH,
   type WorkflowSpec,
 } from './workflow.js';
@@ -53,6 +54,13 @@ const RELEASED_FORMS: readonly string[] = [
   'aa4ce1c3709e6846',
 ];
 
+/** The first releases named Tailscale's action by its tag. */
+const FIRST_TAILSCALE_ACTION = 'tailscale/github-action@v4';
+
+export function pinsIn(text: string): readonly string[] {
+  return text.match(USES)?.filter((uses) => uses !== FIRST_TAILSCALE_ACTION) ?? [];
+}
+
 /** Identifies a version of the form. The workflow's name is part of `check-name`, and does not count. */
 export function formDigest(text: string, { name }: Names): string {
   const form = (text.match(FORM_LINES) ?? []).join('').replace(`'${name} `, `'${DEFAULT_NAMES.name} `);
@@ -61,10 +69,10 @@ export function formDigest(text: string, { name }: Names): string {
 
 /** Whether init wrote this text and the user has not edited it. If so, its own choices reproduce it. */
 export function isGenerated(text: string, spec: WorkflowSpec, names: Names): boolean {
-  const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
-  // Earlier releases had no drift issue, and the first of them named Tailscale's action by its tag.
+  const generated = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
+  // Earlier releases had no drift issue.
   const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
-  const withTag = (each: string): string => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+  const withTag = (each: string): string => each.replace(/tailscale\/github-action@.*/, FIRST_TAILSCALE_ACTION);
   // They also had the schedule in this file.
   const withSchedule = (each: string): string =>
     each.replace(/^ {2}#.*\n {2}workflow_call:$/m, '  schedule:\n    - cron: "17 4 * * *"');

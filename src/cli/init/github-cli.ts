@@ -14,6 +14,7 @@ const NOT_LOGGED_IN = 4;
 interface Details {
   readonly full_name: string;
   readonly private: boolean;
+  readonly default_branch: string;
   readonly owner?: { readonly type: string };
   readonly permissions?: { readonly push: boolean };
 }
@@ -22,12 +23,14 @@ export class GitHubRepository {
   readonly server: string;
   /** `owner/name` as GitHub spells it, which after a renaming differs from the remote's URL. */
   readonly name: string;
+  readonly defaultBranch: string;
   readonly isPrivate: boolean;
   readonly isInOrganization: boolean;
 
   private constructor(server: string, details: Details) {
     this.server = server;
     this.name = details.full_name;
+    this.defaultBranch = details.default_branch;
     this.isPrivate = details.private;
     this.isInOrganization = details.owner?.type === 'Organization';
   }
@@ -41,6 +44,12 @@ export class GitHubRepository {
     throw new UserError(
       `Your gh login cannot write to ${origin.name}. Ask for write access, or change the account with "gh auth login".`,
     );
+  }
+
+  /** Whether this repository had that `owner/name` before a renaming or a transfer. GitHub redirects such a name. */
+  async wasNamed(name: string): Promise<boolean> {
+    const [details] = await api<Details>(this.server, `repos/${name}`).catch(ignoreStatus([403, 404], []));
+    return details?.full_name === this.name;
   }
 
   /** Reads all pages of a list. `key` names it if the response is an object. */
@@ -83,7 +92,7 @@ export function locateOrigin(checkout: Checkout): { readonly server: string; rea
   return { server: parts.at(-3) ?? 'github.com', name: parts.slice(-2).join('/') };
 }
 
-function ignoreStatus<T>(statuses: readonly number[], fallback: T): (error: Error) => T {
+export function ignoreStatus<T>(statuses: readonly number[], fallback: T): (error: Error) => T {
   return (error) => {
     if (statuses.some((status) => error.message.includes(`HTTP ${status}`))) return fallback;
     throw error;

@@ -3,13 +3,14 @@
 import { UserError } from '../../messages/errors.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
-import { show } from '../print.js';
+import { say, show } from '../print.js';
 import { ask } from '../prompt.js';
-import { editAuthorizedKeys, type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
+import { editAuthorizedKeys, type KeyEdit, type KeyOutcome, keyLine, keyTag } from './authorized-keys.js';
 import { stepBlocks } from './common-steps.js';
 import { type Credential, listCredentials } from './credentials.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import type { GitHubRepository } from './github-cli.js';
+import { findInstalledKeys } from './installed-keys.js';
 import { CANCELLED } from './interrupt.js';
 import { updateKnownHosts } from './known-hosts.js';
 import { policySteps } from './network-steps.js';
@@ -18,7 +19,7 @@ import type { InitSession } from './session.js';
 import { generateKey, isBarePublicKey } from './workflow-key.js';
 
 export interface Grant {
-  /** A `foreign` key was stored by the user, so init does not know its public key. */
+  /** A `stored` key is one that the hosts have already. A `foreign` key is any other, and init never authorises it. */
   readonly key: 'unused' | 'new' | 'stored' | 'foreign';
   readonly storesHostKeys: boolean;
   /** Those that the workflow reads and GitHub lacks. */
@@ -40,20 +41,57 @@ export async function planGrant(
 }
 
 async function planKey(
-  { questions }: InitSession,
-  { names, text }: DraftedWorkflow,
+  session: InitSession,
+  workflow: DraftedWorkflow,
   store: SecretStore | null,
 ): Promise<Grant['key']> {
-  const { privateKey, publicKey } = keyNames(names);
-  if (!reads(text, privateKey)) return 'unused';
+  const { privateKey, publicKey } = keyNames(workflow.names);
+  if (!reads(workflow.text, privateKey)) return 'unused';
   if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0)) return 'new';
   const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
-  if (isOurs && store.hasSecret(privateKey)) return 'stored';
-  const question = isOurs
-    ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
-    : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
-  if (await questions?.confirm(question, false)) return 'new';
-  return isOurs ? 'stored' : 'foreign';
+  if (!isOurs || !store.hasSecret(privateKey)) {
+    const question = isOurs
+      ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
+      : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
+    if (await session.questions?.confirm(question, false)) return 'new';
+  }
+  return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
+}
+
+/**
+ * Every writer of the repository can edit the variable with the public key, even while an environment protects the
+ * secret. The variable therefore counts only if the hosts have that key, and no other, under this repository's tag.
+ */
+async function planStoredKey(
+  session: InitSession,
+  { names, access }: DraftedWorkflow,
+  store: SecretStore,
+): Promise<Grant['key']> {
+  const { publicKey } = keyNames(names);
+  const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(
+    session,
+    access.logins,
+    names,
+    store,
+  );
+  if (hostsWithOtherKey.length > 0) {
+    const cause = `The workflow's key on ${formatList(hostsWithOtherKey)} is not the one in ${publicKey}.`;
+    if (await session.questions?.confirm(`${cause} Replace both with a new key?`, false)) return 'new';
+    throw new UserError(
+      `Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`,
+    );
+  }
+  if (hostsWithStoredKey.length > 0) return 'stored';
+  requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
+  // The user may have authorised the key in a file that init cannot edit. The access test then decides.
+  const question = `No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it. Replace it with a new key?`;
+  return (await session.questions?.confirm(question, true)) ? 'new' : 'foreign';
+}
+
+function requireAllHosts(outcomes: readonly KeyOutcome[], consequence: string): void {
+  const problems = outcomes.flatMap(({ login, isVerified, problem }) => (isVerified || login.isLost ? [] : problem));
+  if (problems.length > 0)
+    throw new UserError([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
 }
 
 export function describeGrant(grant: Grant, { access }: DraftedWorkflow, place: string): readonly string[] {
@@ -75,47 +113,38 @@ export async function grantAccess(
   store: SecretStore,
   grant: Grant,
 ): Promise<readonly KeyOutcome[]> {
-  const { names } = workflow;
-  let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
-  if (grant.key === 'new' && store.pathsOf(keyNames(names).privateKey).length > 0)
-    await requireAllHosts(session, workflow);
-  if (grant.key === 'new')
-    publicKey = await session.progress.during(
-      'Storing a key',
-      () => storeNewKey(workflow, store),
-      'Stored a new SSH key',
-    );
-  const outcomes = await connectHosts(session, workflow, store, {
-    ...grant,
-    publicKey,
-    tag: keyTag(names, github.name),
+  const { names, access } = workflow;
+  const { privateKey, publicKey } = keyNames(names);
+  const tag = keyTag(names, github.name);
+  const editFor = (key: string, formerTags: readonly string[] = []): KeyEdit => ({
+    tag,
+    formerTags,
+    publicKey: key,
+    line: keyLine(key, tag, access.logins),
   });
+  let outcomes: readonly KeyOutcome[];
+  if (grant.key === 'new') {
+    const installed = await findInstalledKeys(session, access.logins, names, store);
+    // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
+    if (store.pathsOf(privateKey).length > 0) requireAllHosts(installed.outcomes, 'The key was not replaced.');
+    // The secret is deleted first and written last. After an interruption, the next init therefore makes another key.
+    const key = generateKey();
+    await session.progress.during('Deleting the earlier key', () => store.delete(privateKey));
+    outcomes = await connectHosts(session, workflow, store, editFor(key.publicKey, installed.formerTags), grant);
+    const storeKey = async (): Promise<void> => {
+      await store.setVariable(publicKey, key.publicKey);
+      await store.setSecret(privateKey, key.privateKey);
+    };
+    await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
+    const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
+    if (missed.length > 0 && store.variable(publicKey) !== undefined)
+      say(`${formatList(missed)} may still accept the earlier key.`);
+  } else {
+    const edit = grant.key === 'stored' ? editFor(store.variable(publicKey) ?? '') : null;
+    outcomes = await connectHosts(session, workflow, store, edit, grant);
+  }
   await storeCredentials(session, workflow, store, grant);
   return outcomes;
-}
-
-/** Replacing a key that works would lock the workflow out of every host that cannot get the new one. */
-async function requireAllHosts(session: InitSession, { access }: DraftedWorkflow): Promise<void> {
-  const logins = access.logins.filter(({ isLost }) => !isLost);
-  const outcomes = await session.progress.during('Logging in to the hosts', () =>
-    editAuthorizedKeys(session, logins, null),
-  );
-  const problems = outcomes.flatMap(({ isVerified, problem }) => (isVerified ? [] : problem));
-  if (problems.length > 0)
-    throw new UserError([...problems, 'The key was not replaced. Fix that, and run this again.'].join('\n'));
-}
-
-/**
- * Returns the public key. The secret is written last, so after an interruption there is either a matching pair or no
- * secret.
- */
-async function storeNewKey({ names }: DraftedWorkflow, store: SecretStore): Promise<string> {
-  const { privateKey, publicKey } = keyNames(names);
-  const key = generateKey();
-  await store.delete(privateKey);
-  await store.setVariable(publicKey, key.publicKey);
-  await store.setSecret(privateKey, key.privateKey);
-  return key.publicKey;
 }
 
 /** Authorises the key if init knows it, and stores the host keys. */
@@ -123,10 +152,10 @@ async function connectHosts(
   session: InitSession,
   { access: { logins }, names }: DraftedWorkflow,
   store: SecretStore,
-  { publicKey, tag, storesHostKeys }: { publicKey: string | undefined; tag: string; storesHostKeys: boolean },
+  edit: KeyEdit | null,
+  { storesHostKeys }: Grant,
 ): Promise<readonly KeyOutcome[]> {
   const { progress } = session;
-  const edit = publicKey === undefined ? null : { publicKey, tag, line: keyLine(publicKey, tag, logins) };
   if (edit === null && !storesHostKeys) return [];
   let outcomes = await progress.during(
     'Logging in to the hosts',

@@ -19,12 +19,14 @@ import type { Options } from '../arguments.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { editBlocks } from '../inventory-editor/edit-diff.js';
 import { filesWithVariables } from '../inventory-editor/group-all.js';
+import { withoutPlainSecrets } from '../inventory-editor/plain-secrets.js';
 import { type Project, withoutHosts } from '../inventory-editor/project.js';
+import { linesOf } from '../inventory-editor/unpublished.js';
 import { readWorkspaceProject, withWorkspace } from '../inventory-editor/workspace.js';
 import { phaseView } from '../live-progress.js';
 import { say, show } from '../print.js';
 import { readChoices } from './choices.js';
-import { stepBlocks } from './common-steps.js';
+import { planCommit, stepBlocks } from './common-steps.js';
 import { offerComparison } from './compare-with-cluster.js';
 import { discoveryBlocks } from './discovery-report.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';
@@ -113,7 +115,8 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
   const paths = [...workflowPaths, ...filesWithVariables(project), ...edits.map(({ path }) => path)];
   const showsDetails = !usesGitHub || settings.dryRun;
-  if (showsDetails) show(edits.flatMap((edit) => editBlocks(edit)));
+  const ownLines = linesOf(...(workflow?.edits ?? []).map(({ after }) => after));
+  if (showsDetails) show(edits.flatMap((edit) => editBlocks(edit, (lines) => withoutPlainSecrets(lines, ownLines))));
   show(await selectionBlocks(project, others, inventoryEdits));
   const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
 
@@ -121,11 +124,12 @@ async function setUpRepository(initial: InitSession): Promise<void> {
   if (workflow !== null && github !== null) {
     await setUp(session, github, workflow, { edits, paths });
   } else if (!settings.dryRun) {
+    const commit = planCommit(project, paths, workflow, edits);
     await confirmAndWrite(session, edits, usesGitHub);
-    const steps = workflow ? stepsAfterFiles(session, workflow, paths) : terminalSteps(project, paths, options);
+    const steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
     show([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
   } else if (workflow !== null) {
-    await showSetUp(session, workflow);
+    await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
   }
   show(aboutUpgrades);
   if (settings.dryRun) say('This was a dry run. Nothing was written.');

@@ -48,7 +48,7 @@ function grantStep(logins: readonly Login[]): Step {
   const { grant, names } = sshGrant(logins, 'tag:HOSTS');
   const replace = names.length === 0 ? '' : ` Replace tag:HOSTS with the tag or the addresses of ${formatList(names)}.`;
   return [
-    `Add these entries to your Tailscale policy, so that the runner may reach the hosts.${replace} LAN addresses also need a subnet router, and Tailscale SSH needs a rule under "ssh".`,
+    `Add these entries to your Tailscale policy, so that the runner may reach the hosts.${replace} LAN addresses also need a subnet router. Tailscale SSH needs a rule under "ssh", and admits the runner only to hosts that have a tag.`,
     `"tagOwners": {"${RUNNER_TAG}": ["autogroup:admin"]},`,
     `"grants": [${grant}],`,
   ];

@@ -9,10 +9,11 @@ import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';
 import {
   adoptionRestarts,
+  type Commit,
   composeFileSteps,
   describeSwitches,
   directorySteps,
-  planCommit,
+  refusalSteps,
   rolloutSteps,
   type Step,
 } from './common-steps.js';
@@ -39,14 +40,14 @@ export function listDoubts(workflow: DraftedWorkflow, options: Options, isPrivat
   return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
 
-/** What remains if init has only written the files. `paths` are those to commit. */
+/** What remains if init has only written the files. */
 export function stepsAfterFiles(
   { options, settings }: InitSession,
   workflow: DraftedWorkflow,
-  paths: readonly string[],
+  commit: Commit,
 ): readonly Step[] {
   const { project, spec, names, text, isGenerated } = workflow;
-  const commit = planCommit(project, paths, 'The workflow');
+  if (commit.refusal !== null) return refusalSteps(commit.refusal);
   const steps = [
     ...listDoubts(workflow, options),
     ...actionSteps(workflow),

@@ -6,8 +6,19 @@ import { Checkout } from '../inventory-editor/checkout.js';
 /** Written if the origin of this copy is unknown and the user names none. */
 export const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';
 
+export const ACTION_FORMS = 'Use the form OWNER/REPOSITORY@REF, or the git URL that you installed from, with its #SHA.';
+
 export function isActionReference(text: string): boolean {
   return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
+}
+
+/** The `uses:` value for a reference, or for the git URL from which npm installs the CLI; null for any other text. */
+export function parseActionReference(text: string): string | null {
+  const reference = text.trim().replace(/^(.*)#/, (url, repository: string) => {
+    const name = gitHubName(repository);
+    return name === null ? url : `${name}@`;
+  });
+  return isActionReference(reference) ? reference : null;
 }
 
 /** The `uses:` value for this copy of fleet-role: the commit of a clone or of a release's tarball, or else a tag. */

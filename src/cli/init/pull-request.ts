@@ -5,7 +5,8 @@ import { ENABLED, PINS } from '../../fleet/variables.js';
 import { oneLine } from '../../hosts/ssh/failures.js';
 import { UserError } from '../../messages/errors.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
-import { COMMIT_SUBJECT } from './common-steps.js';
+import { linesOf, listUnpushed } from '../inventory-editor/unpublished.js';
+import { COMMIT_SUBJECT, type Commit } from './common-steps.js';
 import type { GitHubRepository } from './github-cli.js';
 import { CANCELLED } from './interrupt.js';
 import type { Names } from './workflow-names.js';
@@ -13,7 +14,8 @@ import type { Names } from './workflow-names.js';
 export interface PullRequest {
   readonly number: number;
   readonly html_url: string;
-  readonly head: { readonly ref: string; readonly repo: { readonly full_name: string } | null };
+  readonly base: { readonly ref: string };
+  readonly head: { readonly ref: string; readonly sha: string; readonly repo: { readonly full_name: string } | null };
 }
 
 export interface Proposal {
@@ -23,6 +25,7 @@ export interface Proposal {
   readonly existing: PullRequest | undefined;
   /** The number of earlier commits that the push publishes. */
   readonly unpushed: number;
+  readonly hasWorkflow: boolean;
   /** The base lacks the workflow, and the variables that enable fleet-role. */
   readonly isAdoption: boolean;
   /** The base has the workflow already, and this is not a branch on which an earlier init has stopped. */
@@ -48,8 +51,7 @@ export async function planProposal(
   github: GitHubRepository,
   { base, names, paths, edits }: { base: string; names: Names; paths: readonly string[]; edits: readonly FileEdit[] },
 ): Promise<Proposal | null> {
-  const remote = `refs/remotes/origin/${base}`;
-  git(checkout, 'fetch', '--quiet', 'origin', `+refs/heads/${base}:${remote}`);
+  const remote = fetchBase(checkout, github, base);
   const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
   const textAt = (commit: string, path: string): string => checkout.git('show', `${commit}:${path}`) ?? '';
   const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
@@ -65,7 +67,7 @@ export async function planProposal(
   };
   const setsNew = (variable: string): boolean =>
     paths.some((path) => isNew(path, (text) => String(text.match(new RegExp(`${variable}.*`, 'g')))));
-  const current = checkout.currentBranch() ?? base;
+  const current = checkout.topicBranch(base) ?? base;
   const open = await listPullRequests(github);
   const existing = open.find(({ head }) => head.ref === current && current !== base);
   const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
@@ -87,16 +89,30 @@ export async function planProposal(
     head: current === base ? unusedBranch(checkout, names) : current,
     existing,
     unpushed,
+    hasWorkflow,
     isAdoption,
     startsUpdate,
   };
 }
 
+/**
+ * Returns the base's remote-tracking ref. All those refs are updated, because they decide which commits GitHub has
+ * already, and so is the clone's record of the default branch.
+ */
+function fetchBase(checkout: Checkout, { name, defaultBranch }: GitHubRepository, base: string): string {
+  git(checkout, 'fetch', '--quiet', '--prune', '--no-prune-tags', 'origin', '+refs/heads/*:refs/remotes/origin/*');
+  git(checkout, 'symbolic-ref', 'refs/remotes/origin/HEAD', `refs/remotes/origin/${defaultBranch}`);
+  const remote = `refs/remotes/origin/${base}`;
+  if (checkout.git('rev-parse', '--verify', remote) !== null) return remote;
+  const rename =
+    base === defaultBranch ? '' : ` If ${defaultBranch} has replaced it, add --branch ${defaultBranch} instead.`;
+  throw new UserError(`${name} has no branch ${base}. Push that branch, and run this again.${rename}`);
+}
+
 function unusedBranch(checkout: Checkout, { name }: Names): string {
-  const onGitHub = git(checkout, 'ls-remote', '--heads', 'origin', `${name}-init*`);
   for (let attempt = 1; ; attempt++) {
     const branch = `${name}-init${attempt === 1 ? '' : `-${attempt}`}`;
-    if (!checkout.git('branch', '--list', branch) && !onGitHub.includes(`/${branch}\n`)) return branch;
+    if (!checkout.git('branch', '--all', '--list', branch, `origin/${branch}`)) return branch;
   }
 }
 
@@ -109,22 +125,33 @@ export async function propose(
   checkout: Checkout,
   github: GitHubRepository,
   { base, head, existing }: Proposal,
-  files: readonly string[],
+  { files, reviewed }: Commit,
 ): Promise<string> {
   if (files.length > 0) {
     git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
     git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
   }
-  git(checkout, 'push', '--quiet', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+  rejectUnreviewedLines(checkout, reviewed);
+  git(checkout, 'push', '--quiet', '--no-follow-tags', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+  // The pull request was opened before the user corrected the fleet branch.
+  if (existing && existing.base.ref !== base) await github.send('PATCH', `pulls/${existing.number}`, { base });
   const body = 'Written by `fleet-role init`. The check run `fleet-role plan` shows what an apply will change.';
   return (existing ?? (await github.send<PullRequest>('POST', 'pulls', { title: COMMIT_SUBJECT, body, base, head })))
     .html_url;
 }
 
+/** A file may have been edited since the user agreed, and a hook may have added to the commit. */
+function rejectUnreviewedLines(checkout: Checkout, reviewed: ReadonlySet<string>): void {
+  for (const { path, before, after } of listUnpushed(checkout)) {
+    const earlier = linesOf(before);
+    if (path !== null && [...linesOf(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
+      throw new UserError(`${path} has changed since you agreed, so nothing was pushed. To review it, run this again.`);
+  }
+}
+
 const GIT_FIXES: readonly (readonly [RegExp, string])[] = [
   [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
   [/fetch first|non-fast-forward/, 'Run "git pull --no-rebase"'],
-  [/couldn't find remote ref/, 'Push that branch to origin'],
 ];
 
 /** This blocks, so that no progress line overwrites a prompt for a passphrase. */
@@ -132,7 +159,8 @@ function git({ root }: Checkout, ...args: readonly string[]): string {
   const { status, signal, stdout, stderr } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
   if (status === 0) return stdout;
   if (signal === 'SIGINT') throw new UserError(CANCELLED);
-  const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
+  const otherwise = args[0] === 'commit' ? 'Fix that or commit the staged files yourself' : 'Fix that';
+  const [, fix = otherwise] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
   const lines = (stderr || stdout)
     .split('\n')
     .map(oneLine)

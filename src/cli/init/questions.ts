@@ -1,12 +1,12 @@
 import { UserError } from '../../messages/errors.js';
 import type { Options } from '../arguments.js';
 import { NETWORKS, type Network } from './network.js';
-import { isActionReference, PLACEHOLDER_ACTION } from './own-action.js';
+import { ACTION_FORMS, PLACEHOLDER_ACTION, parseActionReference } from './own-action.js';
 
 export interface Questions {
   confirm(message: string, suggested: boolean): Promise<boolean>;
   network(suggested: Network): Promise<Network>;
-  action(): Promise<string>;
+  action(): Promise<string | null>;
 }
 
 /** Prompts on standard error. Each throws a UserError after Ctrl-C. */
@@ -22,13 +22,13 @@ export async function createQuestions(): Promise<Questions> {
     action: () =>
       answerOf<string>(
         text({
-          message: 'Which copy of the Action should the workflow use?',
+          message: 'Which copy of the Action should the workflow use? The git URL that you installed from works too.',
           placeholder: PLACEHOLDER_ACTION,
           validate: (value = '') =>
-            isActionReference(value) && value !== PLACEHOLDER_ACTION ? undefined : 'Use the form OWNER/REPOSITORY@REF.',
+            [null, PLACEHOLDER_ACTION].includes(parseActionReference(value)) ? ACTION_FORMS : undefined,
           output,
         }),
-      ),
+      ).then(parseActionReference),
   };
 }
 

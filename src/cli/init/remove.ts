@@ -16,6 +16,7 @@ import { listCredentials } from './credentials.js';
 import { choicesIn, chooseNames } from './existing-workflow.js';
 import { type GitHubRepository, locateOrigin } from './github-cli.js';
 import { describeChanged } from './grant-access.js';
+import { findInstalledKeys } from './installed-keys.js';
 import { knownHostName } from './known-hosts.js';
 import { type Login, planAccess } from './logins.js';
 import type { Network } from './network.js';
@@ -80,9 +81,11 @@ export async function removeSetUp(
       `Closed ${url}`,
     );
   const key = store?.variable(publicKey) ?? '';
+  const formerTags = store ? (await findInstalledKeys(session, logins, names, store)).formerTags : [];
   const outcomes = await progress.during(
     'Logging in to the hosts',
-    () => editAuthorizedKeys(session, logins, { tag, publicKey: isBarePublicKey(key) ? key : '', line: '' }),
+    () =>
+      editAuthorizedKeys(session, logins, { tag, formerTags, publicKey: isBarePublicKey(key) ? key : '', line: '' }),
     (all) => describeChanged('Revoked', all),
   );
 

@@ -33,7 +33,7 @@ const ORGANIZATION_SECRETS = 'actions/organization-secrets';
 export class SecretStore {
   /** The environment of the job that reads the key, if the user has given it one. */
   readonly environment: string | null;
-  readonly #github: GitHubRepository;
+  readonly github: GitHubRepository;
   /** The text of the jobs outside that environment, whose secrets have to stay in the repository. */
   readonly #otherJobs: string;
   /** What `load` has found, by the path of its list in GitHub's API. */
@@ -45,14 +45,14 @@ export class SecretStore {
     const environment = jobs.find((job) => reads(JSON.stringify(job), keyNames(names).privateKey))?.environment;
     this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
     this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
-    this.#github = github;
+    this.github = github;
   }
 
   async load(): Promise<this> {
     const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
-    if (this.#github.isInOrganization) paths.add(ORGANIZATION_SECRETS);
+    if (this.github.isInOrganization) paths.add(ORGANIZATION_SECRETS);
     for (const path of paths)
-      this.#lists.set(path, await this.#github.list<Entry>(path, path === VARIABLES ? 'variables' : 'secrets'));
+      this.#lists.set(path, await this.github.list<Entry>(path, path === VARIABLES ? 'variables' : 'secrets'));
     return this;
   }
 
@@ -77,16 +77,16 @@ export class SecretStore {
   }
 
   setSecret(name: string, value: string): Promise<void> {
-    return this.#github.setSecret(name, value, this.#environmentFor(name));
+    return this.github.setSecret(name, value, this.#environmentFor(name));
   }
 
   setVariable(name: string, value: string): Promise<void> {
-    if (this.variable(name) === undefined) return this.#github.send('POST', VARIABLES, { name, value });
-    return this.#github.send('PATCH', `${VARIABLES}/${name}`, { value });
+    if (this.variable(name) === undefined) return this.github.send('POST', VARIABLES, { name, value });
+    return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
   }
 
   async delete(name: string): Promise<void> {
-    for (const path of this.pathsOf(name)) await this.#github.send('DELETE', path);
+    for (const path of this.pathsOf(name)) await this.github.send('DELETE', path);
   }
 
   #environmentFor(name: string): string | null {

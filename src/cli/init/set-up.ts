@@ -8,10 +8,9 @@ import { textBlocks } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
-import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import { say, show } from '../print.js';
 import type { KeyOutcome } from './authorized-keys.js';
-import { composeFileSteps, intentBlocks, planCommit, type Step, stepBlocks } from './common-steps.js';
+import { type Commit, composeFileSteps, intentBlocks, planCommit, type Step, stepBlocks } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import type { GitHubRepository } from './github-cli.js';
 import { describeGrant, grantAccess, planGrant } from './grant-access.js';
@@ -35,9 +34,10 @@ export async function setUp(
 
   // 1. Find out what is missing, and ask.
   const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
-  const commit = planCommit(project, paths, 'The workflow');
-  const files = proposal === null ? [] : [...new Set([...edits.map(({ path }) => path), ...commit.files])];
-  const ownEdits = commit.files.filter((path) => !isWorkflowPath(path));
+  const commit = planCommit(project, paths, workflow, edits);
+  if (proposal !== null) rejectUnfinishedFiles(workflow, commit);
+  const uncommitted = checkout.uncommitted();
+  const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !isWorkflowPath(path));
   if (proposal?.startsUpdate && ownEdits.length > 0)
     throw new UserError(
       `The pull request would also apply your uncommitted edits of ${formatList(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`,
@@ -48,18 +48,18 @@ export async function setUp(
     if (workflow.isGenerated && (await github.lacksAction(spec.action)))
       throw new UserError(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
   });
-  if (proposal !== null) rejectUnfinishedFiles(workflow, files);
   const grant = await planGrant(session, workflow, store);
   const place = store.environment
     ? `the environment ${store.environment} of ${github.name}`
     : `${github.name}, for use by anyone with write access`;
-  const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, files, github.name)];
+  const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, commit, github.name)];
   if (canTest(workflow)) intents.push(ACCESS_TEST);
   if (intents.length === 0) return say('Nothing is left to set up.');
-  const doubts = [...listDoubts(workflow, options, github.isPrivate), ...(proposal === null ? [] : commit.checks)];
+  const doubts = [...listDoubts(workflow, options, github.isPrivate)];
+  if (proposal !== null) doubts.push(...baseDoubts(session, github, proposal), ...commit.checks);
   show([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
   if (settings.dryRun) return;
-  const question = 'Continue? --dry-run shows the files, and --remove undoes this.';
+  const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
   await requireConfirmation(session, question, doubts.length === 0, 'changed');
 
   // 2. Write the files first, because the next init reads the user's choices from them.
@@ -70,7 +70,7 @@ export async function setUp(
   // 3. Open the pull request, and test it.
   let url: string | null = null;
   if (proposal !== null) {
-    const work = (): Promise<string> => propose(checkout, github, proposal, files);
+    const work = (): Promise<string> => propose(checkout, github, proposal, commit);
     url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
   }
   reportHostProblems(workflow, outcomes);
@@ -82,29 +82,52 @@ export async function setUp(
 const ACCESS_TEST = "test the workflow's access to the hosts";
 
 /** What a set-up from nothing would do, for a dry run that does not contact GitHub. */
-export async function showSetUp(session: InitSession, workflow: DraftedWorkflow): Promise<void> {
+export async function showSetUp(session: InitSession, workflow: DraftedWorkflow, commit: Commit): Promise<void> {
+  rejectSecrets(commit);
   const grant = await planGrant(session, workflow, null);
   const intents = [...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub')];
-  intents.push('commit the files, and open a pull request', ...(canTest(workflow) ? [ACCESS_TEST] : []));
-  show(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project)]));
+  intents.push(
+    `commit the files, and open a pull request into ${workflow.spec.branch}`,
+    ...(canTest(workflow) ? [ACCESS_TEST] : []),
+  );
+  show(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
   show(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
 
 /** init pushes these files itself, so the user gets no later chance to correct them. */
-function rejectUnfinishedFiles({ project }: DraftedWorkflow, files: readonly string[]): void {
-  const tokens = plainTokenWarnings(project.checkout, files).map((warning): Step => [warning]);
-  const steps = [...tokens, ...composeFileSteps(project)];
+function rejectUnfinishedFiles({ project }: DraftedWorkflow, commit: Commit): void {
+  rejectSecrets(commit);
+  const steps = composeFileSteps(project);
   if (steps.length === 0) return;
   show(stepBlocks(steps));
   throw new UserError('Nothing was changed. Make that edit, and run this again.');
 }
 
-function describeProposal(proposal: Proposal | null, files: readonly string[], repository: string): readonly string[] {
+function rejectSecrets({ refusal }: Commit): void {
+  if (refusal !== null) throw new UserError(`${refusal}\nNothing was changed. Correct that, and run this again.`);
+}
+
+/** An init that could not ask GitHub, as with --yes, may have written a former default branch into the workflow. */
+function baseDoubts(
+  { settings }: InitSession,
+  { defaultBranch }: GitHubRepository,
+  { base, hasWorkflow }: Proposal,
+): readonly Step[] {
+  if (base === defaultBranch || hasWorkflow || settings.branch !== null) return [];
+  return [
+    [
+      `The workflow applies ${base}, but the default branch is ${defaultBranch}. To apply that instead, run init again with --branch ${defaultBranch}.`,
+    ],
+  ];
+}
+
+function describeProposal(proposal: Proposal | null, { files }: Commit, repository: string): readonly string[] {
   if (proposal === null) return [];
-  const { head, existing, unpushed } = proposal;
+  const { base, head, existing, unpushed } = proposal;
   const lines = files.length === 0 ? [] : [`commit ${formatList(files, files.length)} to the branch ${head}`];
   if (unpushed > 0) lines.push(`push ${count(unpushed, 'earlier commit')} that only this clone has`);
-  return [...lines, existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`];
+  const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
+  return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }
 
 /** A host whose file init cannot edit may get the key from a playbook, so the access test decides about that one. */

@@ -7,18 +7,23 @@ import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../given-option
 import type { Project } from '../inventory-editor/project.js';
 import {
   adoptionRestarts,
+  type Commit,
   composeFileSteps,
   describeSwitches,
   directorySteps,
-  planCommit,
+  refusalSteps,
   rolloutSteps,
   type Step,
 } from './common-steps.js';
 import { clustersLeftOff } from './variables.js';
 
-/** The steps that remain after `init --no-workflow`. `paths` are the files to commit. */
-export function terminalSteps(project: Project, paths: readonly string[], options: Options): readonly Step[] {
-  const { checks, commands } = planCommit(project, paths, 'An apply');
+/** The steps that remain after `init --no-workflow`. */
+export function terminalSteps(
+  project: Project,
+  { refusal, checks, commands }: Commit,
+  options: Options,
+): readonly Step[] {
+  if (refusal !== null) return refusalSteps(refusal);
   const switches = describeSwitches(project);
   const leftOff = clustersLeftOff(project);
   const steps: Step[] = [...directorySteps(project), ...composeFileSteps(project), ...checks];

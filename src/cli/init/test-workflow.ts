@@ -32,9 +32,14 @@ export async function testWorkflow(
   const branch = proposal?.head ?? spec.branch;
   const target: RunTarget = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
   const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
-  const expectSuccess = async (what: string, start: () => Promise<Run>, ifNoReport: string): Promise<void> => {
-    const passed = (run: Run): string | undefined => (hasFailed(run) ? undefined : `The ${what} passed on ${branch}`);
+  const expectSuccess = async (what: string, start: () => Promise<Run | null>, ifNoReport: string): Promise<void> => {
+    const passed = (run: Run | null): string | undefined =>
+      run === null || hasFailed(run) ? undefined : `The ${what} passed on ${branch}`;
     const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
+    if (run === null)
+      return say(
+        `GitHub cannot run the ${what} until ${names.path} is on ${github.defaultBranch}. After that merge, pull and run init again to test it.`,
+      );
     if (!hasFailed(run)) return;
     const reason = await readFailure(github, run);
     show(textBlocks(reason.length > 0 ? reason : [`The job left no report, so read its log. ${ifNoReport}`]));
@@ -43,7 +48,7 @@ export async function testWorkflow(
   };
 
   if (proposal !== null)
-    await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
+    await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
   if (!canTest(workflow)) return;
   const labels = hostsLabels(spec);
   if (spec.network === 'self-hosted' && !(await github.hasRunner(labels))) show(stepBlocks([registrationStep(labels)]));

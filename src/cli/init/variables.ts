@@ -22,6 +22,7 @@ import type { FileEdit } from '../inventory-editor/checkout.js';
 import { Draft } from '../inventory-editor/draft.js';
 import { findGroupVarsSharing, groupVarsOf, setForAll } from '../inventory-editor/group-all.js';
 import { type Project, topologyOf, withoutGroupOptions } from '../inventory-editor/project.js';
+import { INI } from '../inventory-editor/text/ini.js';
 import { toYaml } from '../inventory-editor/text/yaml-values.js';
 import { ENDPOINT } from './endpoint.js';
 
@@ -87,6 +88,18 @@ export function listInitVariables({ inventory }: Project, host: Host): readonly 
   return [PINS, ...Object.keys(values)]
     .flatMap((name) => inventory.valuesOf(host.name, name).slice(0, 1))
     .filter(({ name, written }) => name === PINS || String(written) === String(values[name]));
+}
+
+/** Those assignments as init writes them, in YAML and INI. An earlier init may have left them uncommitted. */
+export function renderInitVariables(project: Project): readonly string[] {
+  const variables = new Set(allHosts(project.fleet).flatMap((host) => listInitVariables(project, host)));
+  return [...variables].flatMap(({ name, written }) => [
+    '---',
+    ...toYaml({ all: { vars: { [name]: written } } }),
+    INI.assign('', { group: 'all' }, name, written) ?? '',
+    // A mapping in an INI file is read as text.
+    `${name}=${written}`,
+  ]);
 }
 
 function hasChosenWhatToEnable(project: Project): boolean {

@@ -4,9 +4,11 @@
 import { basename } from 'node:path';
 import { UserError } from '../../messages/errors.js';
 import { realSleep, waitFor } from '../../system/wait.js';
-import type { GitHubRepository } from './github-cli.js';
+import { type GitHubRepository, ignoreStatus } from './github-cli.js';
+import type { PullRequest } from './pull-request.js';
 
 const PAUSE_SECONDS = 3;
+const READ_ATTEMPTS = 20;
 const START_MINUTES = 2;
 /** This leaves time to register a runner. */
 const FINISH_MINUTES = 20;
@@ -15,7 +17,6 @@ export interface Run {
   readonly id: number;
   readonly path: string;
   readonly head_sha: string;
-  readonly run_attempt: number;
   readonly run_started_at: string;
   /** Null until the run has finished. */
   readonly conclusion: string | null;
@@ -29,22 +30,34 @@ export interface RunTarget {
   readonly commit: string;
 }
 
-/** @param repeatsFailure whether a failed run dates from an earlier init, so that its cause may have been fixed. */
-export async function awaitPlan(target: RunTarget, repeatsFailure: boolean): Promise<Run> {
+/**
+ * GitHub starts no run for a pull request that was opened while a fork's workflows were disabled, and refuses to repeat
+ * a run that could not start. Reopening the pull request starts a new run, which also sees the base as it is now.
+ * @param existing the pull request as it was before init's push.
+ */
+export async function awaitPlan(target: RunTarget, existing: PullRequest | undefined): Promise<Run> {
   const isCurrent = (run: Run): boolean => run.head_sha === target.commit;
-  const earlier = repeatsFailure ? (await listRuns(target, 'pull_request')).find(isCurrent) : undefined;
-  if (earlier === undefined || !hasFailed(earlier)) return awaitRun(target, 'pull_request', isCurrent);
-  await target.github.send('POST', `actions/runs/${earlier.id}/rerun`);
-  return awaitRun(target, 'pull_request', (run) => run.id === earlier.id && run.run_attempt > earlier.run_attempt);
+  if (existing?.head.sha !== target.commit) return awaitRun(target, 'pull_request', isCurrent);
+  const earlier = (await listRuns(target, 'pull_request')).find(isCurrent);
+  if (earlier !== undefined && !hasFailed(earlier)) return awaitRun(target, 'pull_request', isCurrent);
+  for (const state of ['closed', 'open']) await target.github.send('PATCH', `pulls/${existing.number}`, { state });
+  return awaitRun(target, 'pull_request', (run) => isCurrent(run) && run.id > (earlier?.id ?? 0));
 }
 
-/** @param validSince a test of this commit that has started since then, and has not failed, is not repeated. */
-export async function testAccess(target: RunTarget, mode: string, validSince: number): Promise<Run> {
+/**
+ * Null if GitHub does not know the workflow, which it may not until that is on the default branch.
+ * @param validSince a test of this commit that has started since then, and has not failed, is not repeated.
+ */
+export async function testAccess(target: RunTarget, mode: string, validSince: number): Promise<Run | null> {
   const { github, path, branch, commit } = target;
   const [last] = await listRuns(target, 'workflow_dispatch');
   if (last?.head_sha === commit && !hasFailed(last) && Date.parse(last.run_started_at) >= validSince)
     return awaitRun(target, 'workflow_dispatch', ({ id }) => id === last.id);
-  await github.send('POST', `actions/workflows/${basename(path)}/dispatches`, { ref: branch, inputs: { mode } });
+  const dispatch = github.send('POST', `actions/workflows/${basename(path)}/dispatches`, {
+    ref: branch,
+    inputs: { mode },
+  });
+  if (!(await dispatch.then(() => true, ignoreStatus([404], false)))) return null;
   return awaitRun(target, 'workflow_dispatch', ({ id }) => id > (last?.id ?? 0));
 }
 
@@ -70,10 +83,12 @@ export async function readFailure(github: GitHubRepository, run: Run): Promise<r
     .map((line) => line.replace(/\*\*|`|^- /g, '').replace(/\[([^\]]*)\]\(\S*?\)|\\(\W)/g, '$1$2'));
 }
 
-/** The latest runs, newest first. */
+/** The latest runs, newest first. A wait makes hundreds of requests, so a passing fault of GitHub must not end it. */
 async function listRuns({ github, path, branch }: RunTarget, event: string): Promise<readonly Run[]> {
   const query = new URLSearchParams({ branch, event, per_page: '100' });
-  const page = await github.send<{ readonly workflow_runs: readonly Run[] }>('GET', `actions/runs?${query}`);
+  const read = (): Promise<{ readonly workflow_runs: readonly Run[] }> => github.send('GET', `actions/runs?${query}`);
+  const retry = { sleep: realSleep(), pauseSeconds: PAUSE_SECONDS, attempts: READ_ATTEMPTS };
+  const page = (await waitFor(() => read().catch(ignoreStatus([500, 502, 503, 504], null)), retry)) ?? (await read());
   return page.workflow_runs.filter((run) => run.path.split('@')[0] === path);
 }
 

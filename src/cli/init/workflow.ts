@@ -24,11 +24,16 @@ export const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 /** The comment by which a later init recognises the route `terminal`. */
 export const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
 
+/** The action of a step, with any comment that names its version. */
+export const USES = /(?<=- uses: )[\w./-]+@[\w./-]+(?: # v?\d[\d.]*)?$/gm;
+
 export type Job = 'plan' | 'hosts';
 
 export interface WorkflowSpec {
   /** `OWNER/REPOSITORY@REF`. */
   readonly action: string;
+  /** The `uses:` values of an earlier workflow, with the version comments that Dependabot and Renovate maintain. */
+  readonly pins?: readonly string[];
   readonly network: Network;
   /** Headscale's URL. Without it, the workflow reads the repository variable HEADSCALE_URL. */
   readonly loginServer?: string | null;
@@ -88,7 +93,12 @@ export function renderWorkflow(spec: WorkflowSpec, names: Names = DEFAULT_NAMES)
     document.deleteIn(['jobs', 'hosts']);
     document.commentBefore = ` ${PLANS_ONLY}`;
   }
-  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  return text.replace(USES, (uses) => {
+    // The version of Tailscale's action is not among init's options, so the earlier one stays.
+    const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
+    return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
+  });
 }
 
 /** The workflow that calls the first one every night. */

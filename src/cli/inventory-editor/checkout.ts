@@ -30,12 +30,21 @@ export class Checkout {
 
   /** The output of a git command; null if it fails. */
   git(...args: readonly string[]): string | null {
+    return this.#output(args)?.trim() ?? null;
+  }
+
+  /** A file as it is in a commit; empty if the commit lacks it. */
+  readAt(commit: string, path: string): string {
+    return this.#output(['cat-file', 'blob', `${commit}:${path}`]) ?? '';
+  }
+
+  #output(args: readonly string[]): string | null {
     const { status, stdout } = spawnSync('git', ['-c', 'core.fsmonitor=false', ...args], {
       cwd: this.root,
       encoding: 'utf8',
       maxBuffer: Number.POSITIVE_INFINITY,
     });
-    return status === 0 ? stdout.trim() : null;
+    return status === 0 ? stdout : null;
   }
 
   /** Whether the operator's current directory is within this working tree. */
@@ -54,6 +63,15 @@ export class Checkout {
     const usual = ['origin/main', 'origin/master', 'main', 'master'];
     const name = remote ?? usual.find((each) => this.git('rev-parse', '--verify', each) !== null);
     return name?.replace(/^origin\//, '') ?? this.currentBranch();
+  }
+
+  /**
+   * The current branch if a pull request may start from it; otherwise null. A clone does not learn that the default
+   * branch has changed, so both usual names are ruled out too.
+   */
+  topicBranch(fleetBranch: string | null): string | null {
+    const current = this.currentBranch();
+    return [fleetBranch, this.defaultBranch(), 'main', 'master'].includes(current) ? null : current;
   }
 
   currentBranch(): string | null {

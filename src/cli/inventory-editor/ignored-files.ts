@@ -8,7 +8,7 @@ import { configPaths, searchRounds } from '../../inventory/search-rounds.js';
 import { filesToRead } from '../../inventory/variables-files.js';
 import { UserError } from '../../messages/errors.js';
 import type { Checkout } from './checkout.js';
-import { plainTokenWarnings } from './plain-tokens.js';
+import { plainSecretWarnings } from './unpublished.js';
 
 /** A view of the tree in which one file is added or replaced. */
 export function withFile(files: CommitFiles, path: string, text: string): CommitFiles {
@@ -57,11 +57,11 @@ export async function requireTracked(
   if (path === undefined) return;
   const source = { path, files: [checkout.stat(path)?.isDirectory() ? `${path}/hosts` : path] };
   const paths = [path, ...ignoredVariables(files, source, null, ignored)];
-  const withoutSecrets = paths.filter((each) => plainTokenWarnings(checkout, [each]).length === 0);
+  const withoutSecrets = paths.filter((each) => plainSecretWarnings(checkout, [each]).length === 0);
   const lines = [
     `Your inventory is ${path}, but git ignores it, and fleet-role applies only commits. Nothing was written.`,
     `If it must stay out of this repository, keep it with its group_vars and host_vars in a private or local git repository, and run ${checkout.command} there.`,
-    ...plainTokenWarnings(checkout, paths),
+    ...plainSecretWarnings(checkout, paths),
   ];
   if (withoutSecrets.includes(path)) {
     const what = withoutSecrets.length < paths.length ? 'the files without a secret' : 'it';

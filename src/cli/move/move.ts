@@ -118,7 +118,7 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
     : adoptionCommands(draft, move, commandLine('init'));
   checkout.write(draft.edits);
   showMasked(preview);
-  // These commands need no masking: they have only committed paths, host names and the operator's own options.
+  // These need no masking: they have only paths, host names, the operator's options and unencrypted lines.
   show(commands);
   return 0;
 }

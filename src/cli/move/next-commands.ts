@@ -5,8 +5,8 @@ import type { Block } from '../../report/block.js';
 import { formatList } from '../../text/lists.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Draft } from '../inventory-editor/draft.js';
-import { plainTokenWarnings } from '../inventory-editor/plain-tokens.js';
 import type { Project } from '../inventory-editor/project.js';
+import { listUncommitted, listUnpushed, reviewChanges } from '../inventory-editor/unpublished.js';
 import { adviseAdoption, text } from './display.js';
 import type { Move } from './request.js';
 
@@ -24,10 +24,23 @@ export async function nextCommands(
   const { checkout } = draft.before;
   const written = draft.edits.map(({ path }) => path);
   const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
-  const commit = commitCommands(checkout, [...written, ...editedEarlier], commitSubject(move, editedEarlier));
-  const notes = text(...describeEdit(checkout, move, written, editedEarlier));
-
+  const files = [...new Set([...written, ...editedEarlier])];
+  const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
   const mergeEffect = await findMergeEffect(draft.before.files, draft.before.inputs.inventory);
+  const pushes = mergeEffect !== null || checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') !== null;
+
+  const changes = [...(pushes ? listUnpushed(checkout) : []), ...listUncommitted(checkout, files)];
+  const { refusal, diff } = reviewChanges(checkout, changes);
+  const notes = [...text(...describeEdit(move, written, editedEarlier))];
+  if (refusal !== null) {
+    const next = mergeEffect === null ? `run "${applyCommand}"` : 'open a pull request';
+    return [...notes, ...text(refusal, `Then commit ${formatList(files, files.length)}, and ${next}.`)];
+  }
+  if (pushes && diff.length > 0) {
+    const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
+    notes.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
+  }
+
   if (mergeEffect !== null) {
     const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
     const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
@@ -39,7 +52,7 @@ export async function nextCommands(
     ];
   }
   const lines = [...commit];
-  if (checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}')) lines.push(checkout.gitCommand('push'));
+  if (pushes) lines.push(checkout.gitCommand('push'));
   lines.push(applyCommand);
   return [...notes, commandBlock('Commit and apply:', lines)];
 }
@@ -78,7 +91,6 @@ function findUncommittedInventoryFiles(
 }
 
 function describeEdit(
-  checkout: Checkout,
   { from, to, isLost, isDeclared, cluster }: Move,
   written: readonly string[],
   editedEarlier: readonly string[],
@@ -89,7 +101,7 @@ function describeEdit(
   if (cluster.lostHosts?.includes(to)) lines.push(`${to} is no longer declared lost. The apply needs it to be up.`);
   if (editedEarlier.length > 0)
     lines.push(`The commit will include your earlier edits of ${formatList(editedEarlier)}.`);
-  return [...lines, ...plainTokenWarnings(checkout, editedEarlier)];
+  return lines;
 }
 
 function commitSubject({ from, to, isLost, isDeclared }: Move, editedEarlier: readonly string[]): string {
@@ -106,7 +118,10 @@ function asArguments(checkout: Checkout, paths: readonly string[]): readonly str
 
 function commitCommands(checkout: Checkout, paths: readonly string[], subject: string): readonly string[] {
   const files = asArguments(checkout, paths);
-  return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', subject, '--', ...files)];
+  // A repository that uses Conventional Commits may have a hook that rejects any other subject.
+  const isConventional = /^[a-z]+(?:\(.*\))?!?: /.test(checkout.git('log', '-1', '--no-merges', '--format=%s') ?? '');
+  const message = isConventional ? `chore: ${subject.replace(/^./, (first) => first.toLowerCase())}` : subject;
+  return [checkout.gitCommand('add', '--', ...files), checkout.gitCommand('commit', '-m', message, '--', ...files)];
 }
 
 function pullRequestCommands(
@@ -116,8 +131,7 @@ function pullRequestCommands(
   commit: readonly string[],
 ): readonly string[] {
   const lines: string[] = [];
-  const currentBranch = checkout.currentBranch();
-  if (currentBranch === null || currentBranch === (fleetBranch ?? checkout.defaultBranch())) {
+  if (checkout.topicBranch(fleetBranch) === null) {
     // The name includes the commit, because the same two hosts may have been moved on a branch that still exists.
     const topic = `move-${from}-${to}-${files.commit.slice(0, 7)}`.replace(/[^\w-]/g, '-');
     lines.push(checkout.gitCommand('switch', '-c', topic));

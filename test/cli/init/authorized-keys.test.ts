@@ -34,13 +34,24 @@ function edit(line: string, before?: string) {
     mkdirSync(join(home, '.ssh'), { recursive: true });
     writeFileSync(file, before, 'latin1');
   }
-  const input = remoteScript('cli/init/authorized-keys.sh', { TAG, KEY, LINE: line, MAY_CREATE: 'true' });
+  const input = remoteScript('cli/init/authorized-keys.sh', {
+    TAG: `${TAG} fleet-role:octo/second`,
+    KEY,
+    LINE: line,
+    MAY_CREATE: 'true',
+  });
   return spawnSync('sh', ['-s', home], { input, encoding: 'utf8' });
 }
 
 test.each([
   ['adds the line after an unfinished one', LINE, OTHERS.trimEnd(), `${OTHERS}${LINE}\n`],
   ['replaces an earlier key', LINE, `restrict ssh-ed25519 OLD ${TAG}\r\n${OTHERS}`, `${OTHERS}${LINE}\n`],
+  [
+    'replaces a key with a former tag',
+    LINE,
+    `restrict ssh-ed25519 OLD fleet-role:octo/second\n${OTHERS}`,
+    `${OTHERS}${LINE}\n`,
+  ],
   ['leaves the line where it is', LINE, `${LINE}\n${OTHERS}`, `${LINE}\n${OTHERS}`],
   ["keeps the user's options", LINE, `from="10.*",${LINE}\n`, `from="10.*",${LINE}\n`],
   ['corrects its own options', LINE, `restrict,port-forwarding ${KEY} ${TAG}\n`, `${LINE}\n`],

@@ -77,3 +77,18 @@ describe.each(readdirSync(FOLDER))('the released workflow %s', (file) => {
     expect(inputsOf(written())(null)).toHaveProperty('require-reviewed-plan', 'merges');
   });
 });
+
+test("a bot's update of the actions leaves the workflow init's own, and stays in it", async () => {
+  const session = await Session.start(INVENTORY, exampleHosts());
+  onTestFinished(() => session.close());
+  await session.run('init --yes --no-observe --network tailscale');
+  const path = session.pathOf(WORKFLOW_PATH);
+  const updated = readFileSync(path, 'utf8')
+    .replace(/(?<=tailscale\/github-action@).*/, `${'b'.repeat(40)} # v4.9.0`)
+    .replace(/(?<=\/fleet-role@).*/g, `${'c'.repeat(40)} # v1.1.0`);
+  writeFileSync(path, updated);
+  expect(await session.run('init --yes --no-observe')).toContain('No file needs to be written');
+  await session.run('init --yes --no-observe --comment');
+  expect(readFileSync(path, 'utf8').match(/uses: .*/g)).toEqual(updated.match(/uses: .*/g));
+  expect(readFileSync(path, 'utf8')).toContain('comment: true');
+});

@@ -15,6 +15,7 @@ export function runSetUp(session: Session, options = ''): Promise<string> {
   const prepare = () => {
     vi.spyOn(GitHubRepository, 'open').mockResolvedValue({
       name: 'octo/fleet',
+      defaultBranch: 'main',
       isPrivate: true,
       list: async () => [],
       send: async () => ({ html_url: 'https://github.com/octo/fleet/pull/1' }),
@@ -24,7 +25,7 @@ export function runSetUp(session: Session, options = ''): Promise<string> {
     });
     vi.spyOn(workflowKey, 'generateKey').mockReturnValue({ publicKey: 'ssh-ed25519 AAAA…', privateKey: '' });
     vi.spyOn(authorizedKeys, 'editAuthorizedKeys').mockImplementation(async (_, logins) =>
-      logins.map((login) => ({ login, isVerified: true, isChanged: true, problem: null })),
+      logins.map((login) => ({ login, isVerified: true, isChanged: true, problem: null, tagged: [] })),
     );
     vi.spyOn(knownHosts, 'updateKnownHosts').mockResolvedValue({ text: 'keys', missing: [] });
     for (const name of ['awaitPlan', 'testAccess'])

@@ -1,5 +1,5 @@
-export const id = 702;
-export const ids = [702];
+export const id = 655;
+export const ids = [655];
 export const modules = {
 
 /***/ 52045:
@@ -24,7 +24,7 @@ function changedVariables(before, after) {
 
 /***/ }),
 
-/***/ 1833:
+/***/ 23762:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -103,89 +103,10 @@ var ignored_files = __webpack_require__(48781);
 var entries = __webpack_require__(98049);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/text/host-ranges.js
 var host_ranges = __webpack_require__(22430);
-// EXTERNAL MODULE: ./node_modules/shlex/shlex.js
-var shlex = __webpack_require__(95637);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/ini.js
+var ini = __webpack_require__(99655);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/text/lines.js
 var text_lines = __webpack_require__(43974);
-;// CONCATENATED MODULE: ./lib/cli/inventory-editor/text/ini.js
-
-
-
-
-const INI = { isEditable: () => true, hostEntries: (text) => listEntries(text, 'hosts'), assign: ini_assign };
-const WORD = /[ \t]*(?:[^\s#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/gy;
-function listEntries(text, wanted) {
-    const entries = [];
-    let group = 'ungrouped';
-    let section = 'hosts';
-    for (const { 0: line, index: start } of text.matchAll(/[^\n]*\n/g)) {
-        const header = inventory_files/* INI_HEADER */.Ff.exec(line.trim());
-        if (header !== null) {
-            group = header[1] ?? '';
-            section = header[2] ?? 'hosts';
-            continue;
-        }
-        const key = /^\s*["']?([^\s#;="']+)/.exec(line)?.[1];
-        if (section === wanted && key !== undefined)
-            entries.push({ style: 'ini', group, key, start, end: start + line.length });
-    }
-    return entries;
-}
-function ini_assign(text, owner, name, value) {
-    if (owner === null)
-        return null;
-    const { host, group } = owner;
-    if (host === undefined)
-        return assignForGroup(text, group, name, value);
-    const entry = listEntries(text, 'hosts').findLast((each) => each.group === group && (0,entries/* isEntryOf */.IG)(each, host));
-    if (entry === undefined)
-        return null;
-    const line = text.slice(entry.start, entry.end);
-    return (0,text_lines/* splice */.V4)(text, entry.start, entry.end, assignOnHostLine(line, name, value));
-}
-const ASSIGNED_VALUE = /(=[ \t]*)(.*?)(?=\s+#|\s*$)/;
-function assignForGroup(text, group, name, value) {
-    const entry = listEntries(text, 'vars').findLast((each) => each.group === group && each.key === name);
-    if (entry === undefined) {
-        if (value === undefined || group !== 'all')
-            return null;
-        return addForAll(text, `${name}=${literal(value, true)}`);
-    }
-    if (value === undefined)
-        return withoutEmptyAllVars((0,entries/* removeEntry */.b4)(text, entry));
-    const line = text
-        .slice(entry.start, entry.end)
-        .replace(ASSIGNED_VALUE, (_, equals, old) => equals + literal(value, /^["']/.test(old)));
-    return (0,text_lines/* splice */.V4)(text, entry.start, entry.end, line);
-}
-function addForAll(text, line) {
-    const last = listEntries(text, 'vars').findLast(({ group }) => group === 'all');
-    if (last !== undefined)
-        return (0,text_lines/* insertLines */.FN)(text, last.end, [line]);
-    const header = /^\[all:vars\][^\n]*\n/m.exec(text);
-    if (header !== null)
-        return (0,text_lines/* insertLines */.FN)(text, header.index + header[0].length, [line]);
-    return (0,text_lines/* insertLines */.FN)(text, text.length, ['', '[all:vars]', line]);
-}
-function withoutEmptyAllVars(text) {
-    return text.replace(/(?<=\n)\r?\n\[all:vars\]\r?\n$/, '');
-}
-function assignOnHostLine(line, name, value) {
-    const words = line.match(WORD) ?? [];
-    const commentAndLineBreak = line.slice(words.join('').length);
-    const index = words.findLastIndex((word) => word.trimStart().startsWith(`${name}=`));
-    const space = /^\s+/.exec(words[index] ?? '')?.[0] ?? ' ';
-    const assignment = value === undefined ? '' : `${space}${name}=${(0,shlex/* quote */.hD)(literal(value, false))}`;
-    const edited = index < 0 ? [...words, assignment] : words.with(index, assignment);
-    return edited.join('') + commentAndLineBreak;
-}
-function literal(value, isQuoted) {
-    if (typeof value === 'boolean')
-        return value ? 'True' : 'False';
-    const isPlain = typeof value === 'string' && !isQuoted && !/^(?:\d+\.?\d*|True|False|None)$/.test(value);
-    return isPlain ? value : JSON.stringify(value);
-}
-
 // EXTERNAL MODULE: ./node_modules/yaml/dist/index.js
 var dist = __webpack_require__(38815);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/text/yaml-entries.js
@@ -244,7 +165,7 @@ function skipTrailingComments(text, offset) {
     return offset + comments.length;
 }
 const ONLY_ALL_AND_VARS = /^(?:[\s"':{}]|\ball\b|\bvars\b)*$/;
-function yaml_keys_withoutEmptyAllVars(text) {
+function withoutEmptyAllVars(text) {
     const groups = (0,yaml_entries/* listPairs */.SZ)(text, (0,yaml_entries/* parseRoot */.qo)(text));
     const all = (0,yaml_entries/* findPair */.c6)(groups, 'all');
     const sections = (0,yaml_entries/* listPairs */.SZ)(text, all?.value);
@@ -285,7 +206,7 @@ function yaml_assign(text, owner, name, value) {
     if (owner === null)
         return assignInMapping(text, null, name, value);
     if (owner.host === undefined)
-        return yaml_assignForGroup(text, owner.group, name, value);
+        return assignForGroup(text, owner.group, name, value);
     const { host, group } = owner;
     const entry = (0,yaml_entries/* listGroupEntries */.E$)(text, 'hosts').findLast((each) => each.group === group && (0,entries/* isEntryOf */.IG)(each, host));
     return entry === undefined ? null : assignInMapping(text, entry, name, value);
@@ -297,7 +218,7 @@ function assignInMapping(text, parent, name, value) {
         return value === undefined ? null : addKey(text, parent, [name], value);
     return value === undefined ? (0,entries/* removeEntry */.b4)(text, existing) : (0,yaml_values/* replaceValue */.uQ)(text, existing, value);
 }
-function yaml_assignForGroup(text, group, name, value) {
+function assignForGroup(text, group, name, value) {
     const variables = (0,yaml_entries/* listGroupEntries */.E$)(text, 'vars').filter((each) => each.group === group);
     const existing = (0,yaml_entries/* findPair */.c6)(variables, name);
     if (existing === undefined) {
@@ -308,7 +229,7 @@ function yaml_assignForGroup(text, group, name, value) {
     if (value !== undefined)
         return (0,yaml_values/* replaceValue */.uQ)(text, existing, value);
     const remaining = (0,entries/* removeEntry */.b4)(text, existing);
-    return group === 'all' ? yaml_keys_withoutEmptyAllVars(remaining) : remaining;
+    return group === 'all' ? withoutEmptyAllVars(remaining) : remaining;
 }
 
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/variables-files.js
@@ -434,7 +355,7 @@ class Draft {
             return false;
         const before = earlierEdit === undefined ? checkout.read(path) : earlierEdit.before;
         const text = earlierEdit?.after ?? before ?? NEW_FILE;
-        const format = source.files.includes(path) && !(0,inventory_files/* isYamlInventory */.uF)(path, text) ? INI : YAML;
+        const format = source.files.includes(path) && !(0,inventory_files/* isYamlInventory */.uF)(path, text) ? ini/* INI */.z : YAML;
         if (!format.isEditable(text))
             return false;
         const after = change((0,text_lines/* withFinalNewline */.xc)(text), format);
@@ -679,6 +600,97 @@ function compressToRange(pattern, names) {
         return names;
     const boundOf = (name = '') => name.slice(prefix.length, name.length - suffix.length);
     return [`${prefix}[${boundOf(names[0])}:${boundOf(names.at(-1))}]${suffix}`];
+}
+
+
+/***/ }),
+
+/***/ 99655:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   z: () => (/* binding */ INI)
+/* harmony export */ });
+/* harmony import */ var shlex__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(95637);
+/* harmony import */ var _inventory_inventory_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68486);
+/* harmony import */ var _entries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98049);
+/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43974);
+
+
+
+
+const INI = { isEditable: () => true, hostEntries: (text) => listEntries(text, 'hosts'), assign };
+const WORD = /[ \t]*(?:[^\s#'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/gy;
+function listEntries(text, wanted) {
+    const entries = [];
+    let group = 'ungrouped';
+    let section = 'hosts';
+    for (const { 0: line, index: start } of text.matchAll(/[^\n]*\n/g)) {
+        const header = _inventory_inventory_files_js__WEBPACK_IMPORTED_MODULE_1__/* .INI_HEADER */ .Ff.exec(line.trim());
+        if (header !== null) {
+            group = header[1] ?? '';
+            section = header[2] ?? 'hosts';
+            continue;
+        }
+        const key = /^\s*["']?([^\s#;="']+)/.exec(line)?.[1];
+        if (section === wanted && key !== undefined)
+            entries.push({ style: 'ini', group, key, start, end: start + line.length });
+    }
+    return entries;
+}
+function assign(text, owner, name, value) {
+    if (owner === null)
+        return null;
+    const { host, group } = owner;
+    if (host === undefined)
+        return assignForGroup(text, group, name, value);
+    const entry = listEntries(text, 'hosts').findLast((each) => each.group === group && (0,_entries_js__WEBPACK_IMPORTED_MODULE_2__/* .isEntryOf */ .IG)(each, host));
+    if (entry === undefined)
+        return null;
+    const line = text.slice(entry.start, entry.end);
+    return (0,_lines_js__WEBPACK_IMPORTED_MODULE_3__/* .splice */ .V4)(text, entry.start, entry.end, assignOnHostLine(line, name, value));
+}
+const ASSIGNED_VALUE = /(=[ \t]*)(.*?)(?=\s+#|\s*$)/;
+function assignForGroup(text, group, name, value) {
+    const entry = listEntries(text, 'vars').findLast((each) => each.group === group && each.key === name);
+    if (entry === undefined) {
+        if (value === undefined || group !== 'all')
+            return null;
+        return addForAll(text, `${name}=${literal(value, true)}`);
+    }
+    if (value === undefined)
+        return withoutEmptyAllVars((0,_entries_js__WEBPACK_IMPORTED_MODULE_2__/* .removeEntry */ .b4)(text, entry));
+    const line = text
+        .slice(entry.start, entry.end)
+        .replace(ASSIGNED_VALUE, (_, equals, old) => equals + literal(value, /^["']/.test(old)));
+    return (0,_lines_js__WEBPACK_IMPORTED_MODULE_3__/* .splice */ .V4)(text, entry.start, entry.end, line);
+}
+function addForAll(text, line) {
+    const last = listEntries(text, 'vars').findLast(({ group }) => group === 'all');
+    if (last !== undefined)
+        return (0,_lines_js__WEBPACK_IMPORTED_MODULE_3__/* .insertLines */ .FN)(text, last.end, [line]);
+    const header = /^\[all:vars\][^\n]*\n/m.exec(text);
+    if (header !== null)
+        return (0,_lines_js__WEBPACK_IMPORTED_MODULE_3__/* .insertLines */ .FN)(text, header.index + header[0].length, [line]);
+    return (0,_lines_js__WEBPACK_IMPORTED_MODULE_3__/* .insertLines */ .FN)(text, text.length, ['', '[all:vars]', line]);
+}
+function withoutEmptyAllVars(text) {
+    return text.replace(/(?<=\n)\r?\n\[all:vars\]\r?\n$/, '');
+}
+function assignOnHostLine(line, name, value) {
+    const words = line.match(WORD) ?? [];
+    const commentAndLineBreak = line.slice(words.join('').length);
+    const index = words.findLastIndex((word) => word.trimStart().startsWith(`${name}=`));
+    const space = /^\s+/.exec(words[index] ?? '')?.[0] ?? ' ';
+    const assignment = value === undefined ? '' : `${space}${name}=${(0,shlex__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD)(literal(value, false))}`;
+    const edited = index < 0 ? [...words, assignment] : words.with(index, assignment);
+    return edited.join('') + commentAndLineBreak;
+}
+function literal(value, isQuoted) {
+    if (typeof value === 'boolean')
+        return value ? 'True' : 'False';
+    const isPlain = typeof value === 'string' && !isQuoted && !/^(?:\d+\.?\d*|True|False|None)$/.test(value);
+    return isPlain ? value : JSON.stringify(value);
 }
 
 

@@ -1,8 +1,8 @@
-export const id = 819;
-export const ids = [819];
+export const id = 53;
+export const ids = [53];
 export const modules = {
 
-/***/ 92819:
+/***/ 94053:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -31,8 +31,12 @@ var lists = __webpack_require__(80314);
 var edit_diff = __webpack_require__(76172);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/group-all.js
 var group_all = __webpack_require__(31012);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-secrets.js
+var plain_secrets = __webpack_require__(745);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/project.js + 1 modules
 var inventory_editor_project = __webpack_require__(26006);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/unpublished.js
+var unpublished = __webpack_require__(28706);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/workspace.js
 var inventory_editor_workspace = __webpack_require__(44636);
 // EXTERNAL MODULE: ./lib/cli/live-progress.js
@@ -138,6 +142,7 @@ const PASSWORD_SECRETS = {
 };
 const SOPS_SECRET = 'FLEET_SOPS_AGE_KEY';
 const PLANS_ONLY = 'This workflow only plans. After a merge, pull and run "fleet-role apply".';
+const USES = /(?<=- uses: )[\w./-]+@[\w./-]+(?: # v?\d[\d.]*)?$/gm;
 function renderWorkflow(spec, names = DEFAULT_NAMES) {
     const { network, branch, sshUser, comment } = spec;
     const expression = [branch, sshUser, ...Object.values(spec.inputs)].find((text) => text?.includes('${{'));
@@ -171,7 +176,11 @@ function renderWorkflow(spec, names = DEFAULT_NAMES) {
         document.deleteIn(['jobs', 'hosts']);
         document.commentBefore = ` ${PLANS_ONLY}`;
     }
-    return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+    const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+    return text.replace(USES, (uses) => {
+        const start = uses.startsWith('tailscale/') ? uses.replace(/@.*/, '@') : `${uses} #`;
+        return spec.pins?.find((each) => each.startsWith(start)) ?? uses;
+    });
 }
 function renderNightly({ name }) {
     return (0,assets/* asset */.L)('cli/init/nightly.yml').replaceAll('fleet-role', name);
@@ -247,14 +256,18 @@ const RELEASED_FORMS = [
     '20fedef8c3b53660',
     'aa4ce1c3709e6846',
 ];
+const FIRST_TAILSCALE_ACTION = 'tailscale/github-action@v4';
+function pinsIn(text) {
+    return text.match(USES)?.filter((uses) => uses !== FIRST_TAILSCALE_ACTION) ?? [];
+}
 function formDigest(text, { name }) {
     const form = (text.match(FORM_LINES) ?? []).join('').replace(`'${name} `, `'${DEFAULT_NAMES.name} `);
     return (0,external_node_crypto_.createHash)('sha256').update(form).digest('hex').slice(0, 16);
 }
 function isGenerated(text, spec, names) {
-    const generated = renderWorkflow({ ...spec, ...choicesIn(text) }, names);
+    const generated = renderWorkflow({ ...spec, ...choicesIn(text), pins: pinsIn(text) }, names);
     const withoutDriftIssue = generated.replace(DRIFT_ISSUE_LINES, '');
-    const withTag = (each) => each.replace(/(?<=tailscale\/github-action@).*/, 'v4');
+    const withTag = (each) => each.replace(/tailscale\/github-action@.*/, FIRST_TAILSCALE_ACTION);
     const withSchedule = (each) => each.replace(/^ {2}#.*\n {2}workflow_call:$/m, '  schedule:\n    - cron: "17 4 * * *"');
     const candidates = [generated, withoutDriftIssue]
         .flatMap((each) => [each, withTag(each)])
@@ -354,8 +367,16 @@ var inventory_editor_checkout = __webpack_require__(77957);
 
 
 const PLACEHOLDER_ACTION = 'OWNER/fleet-role@SHA';
+const ACTION_FORMS = 'Use the form OWNER/REPOSITORY@REF, or the git URL that you installed from, with its #SHA.';
 function isActionReference(text) {
     return /^[\w.-]+\/[\w./-]+@[\w./-]+$/.test(text);
+}
+function parseActionReference(text) {
+    const reference = text.trim().replace(/^(.*)#/, (url, repository) => {
+        const name = (0,own_release/* gitHubName */.Z)(repository);
+        return name === null ? url : `${name}@`;
+    });
+    return isActionReference(reference) ? reference : null;
 }
 function ownAction() {
     const clone = ownClone();
@@ -389,9 +410,10 @@ function ownClone() {
 
 
 function readChoices(options, { branch, sshUser }) {
-    const { action, network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
-    if (action !== undefined && !isActionReference(action))
-        throw new errors/* UserError */.yo(`The option --action is ${JSON.stringify(action)}. Use the form OWNER/REPOSITORY@REF.`);
+    const { network, comment, 'runs-on': runner, 'plan-runs-on': planRunner } = options;
+    const action = options.action === undefined ? undefined : parseActionReference(options.action);
+    if (action === null)
+        throw new errors/* UserError */.yo(`The option --action is ${JSON.stringify(options.action)}. ${ACTION_FORMS}`);
     if (network !== undefined && !(0,init_network/* isNetwork */.tY)(network))
         throw new errors/* UserError */.yo(`The option --network is ${JSON.stringify(network)}. Use one of ${Object.keys(init_network/* NETWORKS */.Of).join(', ')}.`);
     if (network === 'terminal' && runner !== undefined)
@@ -428,7 +450,7 @@ function withEarlierChoices(given, earlier) {
 }
 async function completeChoices(chosen, project, access, { settings, questions }, github, workflowPath) {
     const { checkout, inputs } = project;
-    const branch = chosen.branch ?? checkout.defaultBranch();
+    const branch = chosen.branch ?? github?.defaultBranch ?? checkout.defaultBranch();
     if (branch === null)
         throw new errors/* UserError */.yo('The default branch is unknown. Name the fleet branch with --branch.');
     const mesh = (0,init_network/* readMesh */.oH)(project);
@@ -496,22 +518,22 @@ function logsInWithVault({ fleet, inventory }) {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
+var cluster_headscale = __webpack_require__(53320);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
 var fleet_fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-override.js
 var collection_override = __webpack_require__(83115);
 // EXTERNAL MODULE: ./lib/inventory/variables-files.js
 var variables_files = __webpack_require__(59531);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
 // EXTERNAL MODULE: ./lib/report/block.js
 var block = __webpack_require__(67015);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/plain-tokens.js
-var plain_tokens = __webpack_require__(52544);
 // EXTERNAL MODULE: ./lib/fleet/deprecated.js
 var deprecated = __webpack_require__(6599);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/fleet/discovery/discovered-cluster.js
 var discovered_cluster = __webpack_require__(33912);
 // EXTERNAL MODULE: ./lib/fleet/discovery/doubts.js
@@ -610,8 +632,10 @@ var read_fleet = __webpack_require__(72287);
 var collection_settings = __webpack_require__(46618);
 // EXTERNAL MODULE: ./lib/inventory/dumps.js
 var dumps = __webpack_require__(21223);
-// EXTERNAL MODULE: ./lib/cli/inventory-editor/draft.js + 4 modules
-var inventory_editor_draft = __webpack_require__(1833);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/draft.js + 3 modules
+var inventory_editor_draft = __webpack_require__(23762);
+// EXTERNAL MODULE: ./lib/cli/inventory-editor/text/ini.js
+var ini = __webpack_require__(99655);
 // EXTERNAL MODULE: ./lib/cli/inventory-editor/text/yaml-values.js
 var yaml_values = __webpack_require__(25121);
 // EXTERNAL MODULE: ./lib/fleet/join-urls.js
@@ -652,6 +676,7 @@ async function offerEndpoint({ variable, address, endpoint }, joinUrls, question
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/variables.js
+
 
 
 
@@ -717,6 +742,15 @@ function listInitVariables({ inventory }, host) {
     return [fleet_variables/* PINS */.$x, ...Object.keys(values)]
         .flatMap((name) => inventory.valuesOf(host.name, name).slice(0, 1))
         .filter(({ name, written }) => name === fleet_variables/* PINS */.$x || String(written) === String(values[name]));
+}
+function renderInitVariables(project) {
+    const variables = new Set((0,fleet_fleet/* allHosts */.FD)(project.fleet).flatMap((host) => listInitVariables(project, host)));
+    return [...variables].flatMap(({ name, written }) => [
+        '---',
+        ...(0,yaml_values/* toYaml */.fE)({ all: { vars: { [name]: written } } }),
+        ini/* INI */.z.assign('', { group: 'all' }, name, written) ?? '',
+        `${name}=${written}`,
+    ]);
 }
 function hasChosenWhatToEnable(project) {
     const { inventory, fleet } = project;
@@ -796,7 +830,10 @@ async function keepsTopology(project, { files }, withJoinUrls) {
 
 
 
-const COMMIT_SUBJECT = 'Set up fleet-role';
+
+
+
+const COMMIT_SUBJECT = 'ci: set up fleet-role';
 function stepBlocks(steps) {
     return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
 }
@@ -815,30 +852,42 @@ function composeFileSteps(project) {
         line,
     ]);
 }
-function planCommit(project, paths, reader) {
+function planCommit(project, paths, workflow, edits) {
     const { checkout, source, files, inputs, inventory } = project;
     const changed = checkout.uncommitted();
     const composeLists = (0,fleet_fleet/* allHosts */.FD)(project.fleet).flatMap(({ name }) => inventory.valuesOf(name, collection_override/* COMPOSE_FILES */.Zz)[0]?.file ?? []);
     const changedAlready = [...paths, ...source.files, ...composeLists].filter((path) => changed.has(path));
     const changedByUserNext = listsToExtend(project).flatMap(({ location }) => location.file ?? []);
-    const toCommit = [...new Set([...changedAlready, ...changedByUserNext])];
+    const toCommit = [...new Set([...edits.map(({ path }) => path), ...changedAlready, ...changedByUserNext])];
     const playbookDir = inputs.playbookDir == null ? null : (0,inventory_paths/* normalizePath */.Fd)(inputs.playbookDir);
     const otherFiles = (0,variables_files/* withoutIgnoredFiles */.Ym)((0,variables_files/* filesToRead */.lG)(files.entries, [source], playbookDir), inventory.groups).filter((path) => changed.has(path) && !toCommit.includes(path));
     const checks = [];
     if (otherFiles.length > 0) {
         checks.push([
-            `${reader} reads only committed variables. Check ${otherFiles.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
+            `${workflow === null ? 'An apply' : 'The workflow'} reads only committed variables. Check ${otherFiles.join(', ')} for unencrypted secrets, and commit what the cluster needs.`,
         ]);
     }
-    for (const warning of (0,plain_tokens/* plainTokenWarnings */.L)(checkout, [...toCommit, ...otherFiles]))
+    for (const warning of (0,unpublished/* plainSecretWarnings */.ST)(checkout, otherFiles))
         checks.push([warning]);
-    if (toCommit.length === 0)
-        return { files: toCommit, checks, commands: [] };
+    const generated = workflow === null ? [] : [renderWorkflow(workflow.spec, workflow.names), renderNightly(workflow.names)];
+    const own = [COMMIT_SUBJECT, ...generated, ...renderInitVariables(project)];
+    const edited = toCommit.filter((path) => !(workflow?.isGenerated && path === workflow.names.path));
+    const changes = [...(workflow === null ? [] : (0,unpublished/* listUnpushed */.lR)(checkout)), ...(0,unpublished/* listUncommitted */.CC)(checkout, edited)];
+    const { refusal, diff } = (0,unpublished/* reviewChanges */.o2)(checkout, changes, (0,unpublished/* linesOf */.Dx)(...own));
+    if (workflow !== null && diff.length > 0)
+        checks.push([
+            'The pull request also publishes these lines, which init did not write. Check them for secrets:',
+            ...diff,
+        ]);
+    const reviewed = (0,unpublished/* linesOf */.Dx)(...own, ...[...changes, ...edits].map(({ after }) => after));
     const commands = [
         (0,shlex/* join */.fj)(['git', 'add', '--', ...toCommit]),
         (0,shlex/* join */.fj)(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
     ];
-    return { files: toCommit, checks, commands };
+    return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 || refusal ? [] : commands };
+}
+function refusalSteps(refusal) {
+    return [[`${refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
 }
 function describeSwitches(project) {
     const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${(0,problem/* locationOf */.hD)(each)})`));
@@ -851,7 +900,7 @@ function rolloutSteps(project, when, command) {
         return [];
     return [
         [
-            `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${outageIn(affected)}`,
+            `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${restartCaveats(affected)}`,
             command,
         ],
     ];
@@ -860,10 +909,13 @@ function adoptionRestarts(project) {
     const affected = project.fleet.clusters.filter((cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'));
     return affected.length === 0
         ? ''
-        : ` It drains and recreates the outdated k3s containers, one at a time.${outageIn(affected)}`;
+        : ` It drains and recreates the outdated k3s containers, one at a time.${restartCaveats(affected)}`;
 }
-function outageIn(clusters) {
-    return clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
+function restartCaveats(clusters) {
+    const api = clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
+    const headscale = clusters.flatMap((cluster) => (0,fleet_fleet/* findManuallyRestartedServer */.Iv)(cluster) ?? []);
+    const exceptions = headscale.map((host) => ` ${(0,cluster_headscale/* explainManualRestart */.Hb)(host)} Your next playbook run would. ${(0,cluster_headscale/* adviseManualRestart */.Uo)('restart')}`);
+    return api + exceptions.join('');
 }
 
 // EXTERNAL MODULE: ./lib/commands/shared/confidential-output.js
@@ -1224,6 +1276,8 @@ async function effectiveSettings(hosts, { temp, logger, workstation }) {
 
 
 
+
+
 async function draftWorkflow(session, github, project, names, given) {
     const { io, checkout, options, questions } = session;
     const unwritable = [names.path, names.nightlyPath].find((path) => !checkout.isEditable(path));
@@ -1233,7 +1287,8 @@ async function draftWorkflow(session, github, project, names, given) {
     const earlier = choicesIn(before ?? '');
     const chosen = withEarlierChoices(given, earlier);
     const access = await planAccess(project.fleet, io, chosen.sshUser ?? null);
-    const spec = await completeChoices(chosen, project, access, session, github, names.path);
+    const choices = await completeChoices(chosen, project, access, session, github, names.path);
+    const spec = { ...choices, pins: pinsIn(before ?? '') };
     if (!spec.requiresReview)
         (0,print/* say */.cv)(`The workflow keeps ${spec.action}, which may be too old to stop a merge whose role changes no pull request showed. ` +
             `To add that check, run init again with --action ${ownAction() ?? PLACEHOLDER_ACTION}.`);
@@ -1242,7 +1297,7 @@ async function draftWorkflow(session, github, project, names, given) {
         before !== edit.after &&
         !isGenerated(before, withEarlierSelection(spec, before, project, names), names);
     if (isEdited && !options.overwrite) {
-        (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit));
+        (0,print/* show */.WU)((0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, (0,unpublished/* linesOf */.Dx)(edit.after))));
         if (!(await questions?.confirm(`Replace your ${names.path}?`, false))) {
             (0,print/* say */.cv)(`Your ${names.path} is kept. Check that it covers this inventory, or add --overwrite to replace it as shown.`);
             const kept = { ...spec, ...earlier };
@@ -1458,7 +1513,7 @@ function grantStep(logins) {
     const { grant, names } = sshGrant(logins, 'tag:HOSTS');
     const replace = names.length === 0 ? '' : ` Replace tag:HOSTS with the tag or the addresses of ${(0,lists/* formatList */.ki)(names)}.`;
     return [
-        `Add these entries to your Tailscale policy, so that the runner may reach the hosts.${replace} LAN addresses also need a subnet router, and Tailscale SSH needs a rule under "ssh".`,
+        `Add these entries to your Tailscale policy, so that the runner may reach the hosts.${replace} LAN addresses also need a subnet router. Tailscale SSH needs a rule under "ssh", and admits the runner only to hosts that have a tag.`,
         `"tagOwners": {"${RUNNER_TAG}": ["autogroup:admin"]},`,
         `"grants": [${grant}],`,
     ];
@@ -1481,7 +1536,7 @@ const VARIABLES = 'actions/variables';
 const ORGANIZATION_SECRETS = 'actions/organization-secrets';
 class SecretStore {
     environment;
-    #github;
+    github;
     #otherJobs;
     #lists = new Map();
     constructor(github, workflow, names) {
@@ -1489,14 +1544,14 @@ class SecretStore {
         const environment = jobs.find((job) => reads(JSON.stringify(job), keyNames(names).privateKey))?.environment;
         this.environment = (typeof environment === 'string' ? environment : environment?.name) ?? null;
         this.#otherJobs = JSON.stringify(jobs.filter((job) => !job?.environment));
-        this.#github = github;
+        this.github = github;
     }
     async load() {
         const paths = new Set([VARIABLES, SECRETS, secretsPath(this.environment)]);
-        if (this.#github.isInOrganization)
+        if (this.github.isInOrganization)
             paths.add(ORGANIZATION_SECRETS);
         for (const path of paths)
-            this.#lists.set(path, await this.#github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
+            this.#lists.set(path, await this.github.list(path, path === VARIABLES ? 'variables' : 'secrets'));
         return this;
     }
     get updatedAt() {
@@ -1513,16 +1568,16 @@ class SecretStore {
         return lists.map((path) => `${path}/${name}`);
     }
     setSecret(name, value) {
-        return this.#github.setSecret(name, value, this.#environmentFor(name));
+        return this.github.setSecret(name, value, this.#environmentFor(name));
     }
     setVariable(name, value) {
         if (this.variable(name) === undefined)
-            return this.#github.send('POST', VARIABLES, { name, value });
-        return this.#github.send('PATCH', `${VARIABLES}/${name}`, { value });
+            return this.github.send('POST', VARIABLES, { name, value });
+        return this.github.send('PATCH', `${VARIABLES}/${name}`, { value });
     }
     async delete(name) {
         for (const path of this.pathsOf(name))
-            await this.#github.send('DELETE', path);
+            await this.github.send('DELETE', path);
     }
     #environmentFor(name) {
         return reads(this.#otherJobs, name) ? null : this.environment;
@@ -1567,8 +1622,9 @@ var given_options = __webpack_require__(77064);
 
 
 
-function terminalSteps(project, paths, options) {
-    const { checks, commands } = planCommit(project, paths, 'An apply');
+function terminalSteps(project, { refusal, checks, commands }, options) {
+    if (refusal !== null)
+        return refusalSteps(refusal);
     const switches = describeSwitches(project);
     const leftOff = clustersLeftOff(project);
     const steps = [...directorySteps(project), ...composeFileSteps(project), ...checks];
@@ -1633,9 +1689,10 @@ function listDoubts(workflow, options, isPrivate = true) {
         steps.push(...assumedUserSteps(project, spec));
     return [...steps, ...routeDoubts(workflow, isPrivate)];
 }
-function stepsAfterFiles({ options, settings }, workflow, paths) {
+function stepsAfterFiles({ options, settings }, workflow, commit) {
     const { project, spec, names, text, isGenerated } = workflow;
-    const commit = planCommit(project, paths, 'The workflow');
+    if (commit.refusal !== null)
+        return refusalSteps(commit.refusal);
     const steps = [
         ...listDoubts(workflow, options),
         ...actionSteps(workflow),
@@ -1795,11 +1852,11 @@ async function createQuestions() {
         confirm: (message, initialValue) => answerOf(confirm({ message, initialValue, output })),
         network: (initialValue) => answerOf(select({ message: 'Which runner reaches the hosts?', options, initialValue, output })),
         action: () => answerOf(text({
-            message: 'Which copy of the Action should the workflow use?',
+            message: 'Which copy of the Action should the workflow use? The git URL that you installed from works too.',
             placeholder: PLACEHOLDER_ACTION,
-            validate: (value = '') => isActionReference(value) && value !== PLACEHOLDER_ACTION ? undefined : 'Use the form OWNER/REPOSITORY@REF.',
+            validate: (value = '') => [null, PLACEHOLDER_ACTION].includes(parseActionReference(value)) ? ACTION_FORMS : undefined,
             output,
-        })),
+        })).then(parseActionReference),
     };
 }
 async function requireConfirmation({ options, questions }, question, suggested, verb) {
@@ -1835,6 +1892,8 @@ var private_key = __webpack_require__(59271);
 
 
 const SCRIPT_SECONDS = 30;
+const READ_KEYS = 'cat "$1/.ssh/authorized_keys" 2>/dev/null || true';
+const TAGGED_LINE = /^(?![ \t]*#).*?(ssh-ed25519 \S+) (fleet-role[\w.-]*:[\w.-]+\/[\w.-]+)\s*?$/gm;
 function keyTag({ name }, repository) {
     return `${name}:${repository.toLowerCase()}`;
 }
@@ -1851,8 +1910,13 @@ function editAuthorizedKeys({ settings, io }, logins, edit) {
         useInventoryKeyFiles: true,
     });
     const run = ({ name, connection }, become) => {
-        const constants = edit && { TAG: edit.tag, KEY: edit.publicKey, LINE: edit.line, MAY_CREATE: String(!become) };
-        const script = constants === null ? 'true' : (0,remote_script/* remoteScript */.m)('cli/init/authorized-keys.sh', constants);
+        const constants = edit && {
+            TAG: [edit.tag, ...edit.formerTags].join(' '),
+            KEY: edit.publicKey,
+            LINE: edit.line,
+            MAY_CREATE: String(!become),
+        };
+        const script = constants === null ? READ_KEYS : (0,remote_script/* remoteScript */.m)('cli/init/authorized-keys.sh', constants);
         return connector.connect(name, { ...connection, become }).run(script, '', SCRIPT_SECONDS);
     };
     const visit = async (login) => {
@@ -1866,10 +1930,12 @@ function editAuthorizedKeys({ settings, io }, logins, edit) {
     });
 }
 function toOutcome(login, result) {
-    const outcome = { login, isVerified: true, isChanged: false };
+    const outcome = { login, isVerified: true, isChanged: false, tagged: [] };
     switch (result.kind) {
-        case 'done':
-            return { ...outcome, isChanged: result.stdout.includes('changed'), problem: null };
+        case 'done': {
+            const tagged = [...result.stdout.matchAll(TAGGED_LINE)].map(([, key = '', tag = '']) => ({ key, tag }));
+            return { ...outcome, isChanged: /^changed$/m.test(result.stdout), problem: null, tagged };
+        }
         case 'exited':
             return {
                 ...outcome,
@@ -1884,6 +1950,32 @@ function toOutcome(login, result) {
 
 // EXTERNAL MODULE: ./lib/cli/prompt.js
 var cli_prompt = __webpack_require__(63550);
+;// CONCATENATED MODULE: ./lib/cli/init/installed-keys.js
+
+
+async function findInstalledKeys(session, logins, names, store) {
+    const outcomes = await session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, null));
+    const prefix = keyTag(names, '');
+    const lines = outcomes
+        .flatMap(({ login, tagged }) => tagged.map((each) => ({ ...each, host: login.name })))
+        .filter(({ tag }) => tag.startsWith(prefix));
+    const currentTag = keyTag(names, store.github.name);
+    const ownTags = new Set([currentTag]);
+    for (const tag of new Set(lines.map((line) => line.tag)))
+        if (tag !== currentTag && (await store.github.wasNamed(tag.slice(prefix.length))))
+            ownTags.add(tag);
+    const stored = store.variable(keyNames(names).publicKey);
+    const own = lines.filter(({ tag }) => ownTags.has(tag));
+    const hostsWithStoredKey = own.flatMap(({ host, key }) => (key === stored ? host : []));
+    const hostsWithOtherKey = [...new Set(own.flatMap(({ host, key }) => (key === stored ? [] : host)))];
+    if (hostsWithOtherKey.length === 0)
+        for (const { key, tag } of lines)
+            if (key === stored)
+                ownTags.add(tag);
+    ownTags.delete(currentTag);
+    return { outcomes, hostsWithStoredKey, hostsWithOtherKey, formerTags: [...ownTags] };
+}
+
 // EXTERNAL MODULE: ./lib/cli/paths.js
 var cli_paths = __webpack_require__(79866);
 ;// CONCATENATED MODULE: ./lib/cli/init/known-hosts.js
@@ -1981,27 +2073,48 @@ function uint32(value) {
 
 
 
+
 async function planGrant(session, workflow, store) {
     const { project, names, text } = workflow;
     const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
     const key = await planKey(session, workflow, store);
     return { key, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
 }
-async function planKey({ questions }, { names, text }, store) {
-    const { privateKey, publicKey } = keyNames(names);
-    if (!reads(text, privateKey))
+async function planKey(session, workflow, store) {
+    const { privateKey, publicKey } = keyNames(workflow.names);
+    if (!reads(workflow.text, privateKey))
         return 'unused';
     if (store === null || (!store.hasSecret(privateKey) && store.pathsOf(privateKey).length === 0))
         return 'new';
     const isOurs = isBarePublicKey(store.variable(publicKey) ?? '');
-    if (isOurs && store.hasSecret(privateKey))
+    if (!isOurs || !store.hasSecret(privateKey)) {
+        const question = isOurs
+            ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
+            : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
+        if (await session.questions?.confirm(question, false))
+            return 'new';
+    }
+    return isOurs ? planStoredKey(session, workflow, store) : 'foreign';
+}
+async function planStoredKey(session, { names, access }, store) {
+    const { publicKey } = keyNames(names);
+    const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, names, store);
+    if (hostsWithOtherKey.length > 0) {
+        const cause = `The workflow's key on ${(0,lists/* formatList */.ki)(hostsWithOtherKey)} is not the one in ${publicKey}.`;
+        if (await session.questions?.confirm(`${cause} Replace both with a new key?`, false))
+            return 'new';
+        throw new errors/* UserError */.yo(`Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`);
+    }
+    if (hostsWithStoredKey.length > 0)
         return 'stored';
-    const question = isOurs
-        ? `Replace the repository's ${privateKey} with a new key in the environment ${store.environment}?`
-        : `Replace the secret ${privateKey}? init did not create it, so it can neither authorise nor revoke that key.`;
-    if (await questions?.confirm(question, false))
-        return 'new';
-    return isOurs ? 'stored' : 'foreign';
+    requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
+    const question = `No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it. Replace it with a new key?`;
+    return (await session.questions?.confirm(question, true)) ? 'new' : 'foreign';
+}
+function requireAllHosts(outcomes, consequence) {
+    const problems = outcomes.flatMap(({ login, isVerified, problem }) => (isVerified || login.isLost ? [] : problem));
+    if (problems.length > 0)
+        throw new errors/* UserError */.yo([...problems, `${consequence} Fix that, and run this again.`].join('\n'));
 }
 function describeGrant(grant, { access }, place) {
     const secrets = [...(grant.key === 'new' ? ['a new SSH key'] : []), ...(0,lists/* namesOf */.eZ)(grant.credentials)];
@@ -2019,38 +2132,41 @@ function describeGrant(grant, { access }, place) {
     return lines;
 }
 async function grantAccess(session, github, workflow, store, grant) {
-    const { names } = workflow;
-    let publicKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
-    if (grant.key === 'new' && store.pathsOf(keyNames(names).privateKey).length > 0)
-        await requireAllHosts(session, workflow);
-    if (grant.key === 'new')
-        publicKey = await session.progress.during('Storing a key', () => storeNewKey(workflow, store), 'Stored a new SSH key');
-    const outcomes = await connectHosts(session, workflow, store, {
-        ...grant,
-        publicKey,
-        tag: keyTag(names, github.name),
+    const { names, access } = workflow;
+    const { privateKey, publicKey } = keyNames(names);
+    const tag = keyTag(names, github.name);
+    const editFor = (key, formerTags = []) => ({
+        tag,
+        formerTags,
+        publicKey: key,
+        line: keyLine(key, tag, access.logins),
     });
+    let outcomes;
+    if (grant.key === 'new') {
+        const installed = await findInstalledKeys(session, access.logins, names, store);
+        if (store.pathsOf(privateKey).length > 0)
+            requireAllHosts(installed.outcomes, 'The key was not replaced.');
+        const key = generateKey();
+        await session.progress.during('Deleting the earlier key', () => store.delete(privateKey));
+        outcomes = await connectHosts(session, workflow, store, editFor(key.publicKey, installed.formerTags), grant);
+        const storeKey = async () => {
+            await store.setVariable(publicKey, key.publicKey);
+            await store.setSecret(privateKey, key.privateKey);
+        };
+        await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
+        const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
+        if (missed.length > 0 && store.variable(publicKey) !== undefined)
+            (0,print/* say */.cv)(`${(0,lists/* formatList */.ki)(missed)} may still accept the earlier key.`);
+    }
+    else {
+        const edit = grant.key === 'stored' ? editFor(store.variable(publicKey) ?? '') : null;
+        outcomes = await connectHosts(session, workflow, store, edit, grant);
+    }
     await storeCredentials(session, workflow, store, grant);
     return outcomes;
 }
-async function requireAllHosts(session, { access }) {
-    const logins = access.logins.filter(({ isLost }) => !isLost);
-    const outcomes = await session.progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, null));
-    const problems = outcomes.flatMap(({ isVerified, problem }) => (isVerified ? [] : problem));
-    if (problems.length > 0)
-        throw new errors/* UserError */.yo([...problems, 'The key was not replaced. Fix that, and run this again.'].join('\n'));
-}
-async function storeNewKey({ names }, store) {
-    const { privateKey, publicKey } = keyNames(names);
-    const key = generateKey();
-    await store.delete(privateKey);
-    await store.setVariable(publicKey, key.publicKey);
-    await store.setSecret(privateKey, key.privateKey);
-    return key.publicKey;
-}
-async function connectHosts(session, { access: { logins }, names }, store, { publicKey, tag, storesHostKeys }) {
+async function connectHosts(session, { access: { logins }, names }, store, edit, { storesHostKeys }) {
     const { progress } = session;
-    const edit = publicKey === undefined ? null : { publicKey, tag, line: keyLine(publicKey, tag, logins) };
     if (edit === null && !storesHostKeys)
         return [];
     let outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, edit), (all) => describeChanged('Authorised', all));
@@ -2105,6 +2221,7 @@ var failures = __webpack_require__(80599);
 
 
 
+
 async function listPullRequests(github) {
     const all = await github.list('pulls?state=open');
     return all.filter(({ head }) => head.repo?.full_name === github.name);
@@ -2113,8 +2230,7 @@ function isInitBranch(branch, { name }) {
     return branch.replace(/-\d+$/, '') === `${name}-init`;
 }
 async function planProposal(checkout, github, { base, names, paths, edits }) {
-    const remote = `refs/remotes/origin/${base}`;
-    git(checkout, 'fetch', '--quiet', 'origin', `+refs/heads/${base}:${remote}`);
+    const remote = fetchBase(checkout, github, base);
     const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
     const textAt = (commit, path) => checkout.git('show', `${commit}:${path}`) ?? '';
     const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
@@ -2127,7 +2243,7 @@ async function planProposal(checkout, github, { base, names, paths, edits }) {
         return [forkPoint, remote].every((commit) => partOf(textAt(commit, path)) !== partOf(text.trim()));
     };
     const setsNew = (variable) => paths.some((path) => isNew(path, (text) => String(text.match(new RegExp(`${variable}.*`, 'g')))));
-    const current = checkout.currentBranch() ?? base;
+    const current = checkout.topicBranch(base) ?? base;
     const open = await listPullRequests(github);
     const existing = open.find(({ head }) => head.ref === current && current !== base);
     const ownFiles = isInitBranch(current, names) ? paths : [names.path, names.nightlyPath];
@@ -2148,15 +2264,24 @@ async function planProposal(checkout, github, { base, names, paths, edits }) {
         head: current === base ? unusedBranch(checkout, names) : current,
         existing,
         unpushed,
+        hasWorkflow,
         isAdoption,
         startsUpdate,
     };
 }
+function fetchBase(checkout, { name, defaultBranch }, base) {
+    git(checkout, 'fetch', '--quiet', '--prune', '--no-prune-tags', 'origin', '+refs/heads/*:refs/remotes/origin/*');
+    git(checkout, 'symbolic-ref', 'refs/remotes/origin/HEAD', `refs/remotes/origin/${defaultBranch}`);
+    const remote = `refs/remotes/origin/${base}`;
+    if (checkout.git('rev-parse', '--verify', remote) !== null)
+        return remote;
+    const rename = base === defaultBranch ? '' : ` If ${defaultBranch} has replaced it, add --branch ${defaultBranch} instead.`;
+    throw new errors/* UserError */.yo(`${name} has no branch ${base}. Push that branch, and run this again.${rename}`);
+}
 function unusedBranch(checkout, { name }) {
-    const onGitHub = git(checkout, 'ls-remote', '--heads', 'origin', `${name}-init*`);
     for (let attempt = 1;; attempt++) {
         const branch = `${name}-init${attempt === 1 ? '' : `-${attempt}`}`;
-        if (!checkout.git('branch', '--list', branch) && !onGitHub.includes(`/${branch}\n`))
+        if (!checkout.git('branch', '--all', '--list', branch, `origin/${branch}`))
             return branch;
     }
 }
@@ -2164,20 +2289,29 @@ function switchToHead(checkout, { head }) {
     if (checkout.currentBranch() !== head)
         git(checkout, 'switch', '--quiet', '--create', head);
 }
-async function propose(checkout, github, { base, head, existing }, files) {
+async function propose(checkout, github, { base, head, existing }, { files, reviewed }) {
     if (files.length > 0) {
         git(checkout, 'add', '--', ...files.filter((path) => checkout.stat(path)));
         git(checkout, 'commit', '--quiet', '--message', COMMIT_SUBJECT, '--', ...files);
     }
-    git(checkout, 'push', '--quiet', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+    rejectUnreviewedLines(checkout, reviewed);
+    git(checkout, 'push', '--quiet', '--no-follow-tags', '--set-upstream', 'origin', `HEAD:refs/heads/${head}`);
+    if (existing && existing.base.ref !== base)
+        await github.send('PATCH', `pulls/${existing.number}`, { base });
     const body = 'Written by `fleet-role init`. The check run `fleet-role plan` shows what an apply will change.';
     return (existing ?? (await github.send('POST', 'pulls', { title: COMMIT_SUBJECT, body, base, head })))
         .html_url;
 }
+function rejectUnreviewedLines(checkout, reviewed) {
+    for (const { path, before, after } of (0,unpublished/* listUnpushed */.lR)(checkout)) {
+        const earlier = (0,unpublished/* linesOf */.Dx)(before);
+        if (path !== null && [...(0,unpublished/* linesOf */.Dx)(after)].some((line) => !earlier.has(line) && !reviewed.has(line)))
+            throw new errors/* UserError */.yo(`${path} has changed since you agreed, so nothing was pushed. To review it, run this again.`);
+    }
+}
 const GIT_FIXES = [
     [/without .?workflow.? scope/, 'Run "gh auth refresh -s workflow"'],
     [/fetch first|non-fast-forward/, 'Run "git pull --no-rebase"'],
-    [/couldn't find remote ref/, 'Push that branch to origin'],
 ];
 function git({ root }, ...args) {
     const { status, signal, stdout, stderr } = (0,external_node_child_process_.spawnSync)('git', args, { cwd: root, encoding: 'utf8' });
@@ -2185,7 +2319,8 @@ function git({ root }, ...args) {
         return stdout;
     if (signal === 'SIGINT')
         throw new errors/* UserError */.yo(CANCELLED);
-    const [, fix = 'Fix that'] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
+    const otherwise = args[0] === 'commit' ? 'Fix that or commit the staged files yourself' : 'Fix that';
+    const [, fix = otherwise] = GIT_FIXES.find(([pattern]) => pattern.test(stderr)) ?? [];
     const lines = (stderr || stdout)
         .split('\n')
         .map(failures/* oneLine */.TN)
@@ -2194,6 +2329,7 @@ function git({ root }, ...args) {
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/remove.js
+
 
 
 
@@ -2254,7 +2390,8 @@ async function removeSetUp(session, project, github) {
     for (const { number, html_url: url } of pulls)
         await progress.during('Closing', async () => github?.send('PATCH', `pulls/${number}`, { state: 'closed' }), `Closed ${url}`);
     const key = store?.variable(publicKey) ?? '';
-    const outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, { tag, publicKey: isBarePublicKey(key) ? key : '', line: '' }), (all) => describeChanged('Revoked', all));
+    const formerTags = store ? (await findInstalledKeys(session, logins, names, store)).formerTags : [];
+    const outcomes = await progress.during('Logging in to the hosts', () => editAuthorizedKeys(session, logins, { tag, formerTags, publicKey: isBarePublicKey(key) ? key : '', line: '' }), (all) => describeChanged('Revoked', all));
     const problems = outcomes.flatMap(({ problem, login }) => (login.isLost ? [] : (problem ?? [])));
     for (const { name, connectionProblem } of (0,fleet_fleet/* allHosts */.FD)(project.fleet))
         if (connectionProblem !== null)
@@ -2371,23 +2508,33 @@ var wait = __webpack_require__(24748);
 
 
 
+
 const PAUSE_SECONDS = 3;
+const READ_ATTEMPTS = 20;
 const START_MINUTES = 2;
 const FINISH_MINUTES = 20;
-async function awaitPlan(target, repeatsFailure) {
+async function awaitPlan(target, existing) {
     const isCurrent = (run) => run.head_sha === target.commit;
-    const earlier = repeatsFailure ? (await listRuns(target, 'pull_request')).find(isCurrent) : undefined;
-    if (earlier === undefined || !hasFailed(earlier))
+    if (existing?.head.sha !== target.commit)
         return awaitRun(target, 'pull_request', isCurrent);
-    await target.github.send('POST', `actions/runs/${earlier.id}/rerun`);
-    return awaitRun(target, 'pull_request', (run) => run.id === earlier.id && run.run_attempt > earlier.run_attempt);
+    const earlier = (await listRuns(target, 'pull_request')).find(isCurrent);
+    if (earlier !== undefined && !hasFailed(earlier))
+        return awaitRun(target, 'pull_request', isCurrent);
+    for (const state of ['closed', 'open'])
+        await target.github.send('PATCH', `pulls/${existing.number}`, { state });
+    return awaitRun(target, 'pull_request', (run) => isCurrent(run) && run.id > (earlier?.id ?? 0));
 }
 async function testAccess(target, mode, validSince) {
     const { github, path, branch, commit } = target;
     const [last] = await listRuns(target, 'workflow_dispatch');
     if (last?.head_sha === commit && !hasFailed(last) && Date.parse(last.run_started_at) >= validSince)
         return awaitRun(target, 'workflow_dispatch', ({ id }) => id === last.id);
-    await github.send('POST', `actions/workflows/${(0,external_node_path_.basename)(path)}/dispatches`, { ref: branch, inputs: { mode } });
+    const dispatch = github.send('POST', `actions/workflows/${(0,external_node_path_.basename)(path)}/dispatches`, {
+        ref: branch,
+        inputs: { mode },
+    });
+    if (!(await dispatch.then(() => true, (0,github_cli/* ignoreStatus */.NK)([404], false))))
+        return null;
     return awaitRun(target, 'workflow_dispatch', ({ id }) => id > (last?.id ?? 0));
 }
 function hasFailed({ conclusion }) {
@@ -2403,7 +2550,9 @@ async function readFailure(github, run) {
 }
 async function listRuns({ github, path, branch }, event) {
     const query = new URLSearchParams({ branch, event, per_page: '100' });
-    const page = await github.send('GET', `actions/runs?${query}`);
+    const read = () => github.send('GET', `actions/runs?${query}`);
+    const retry = { sleep: (0,wait/* realSleep */.u)(), pauseSeconds: PAUSE_SECONDS, attempts: READ_ATTEMPTS };
+    const page = (await (0,wait/* waitFor */.f)(() => read().catch((0,github_cli/* ignoreStatus */.NK)([500, 502, 503, 504], null)), retry)) ?? (await read());
     return page.workflow_runs.filter((run) => run.path.split('@')[0] === path);
 }
 async function awaitRun(target, event, isWanted) {
@@ -2440,8 +2589,10 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
     const target = { github, path: names.path, branch, commit: checkout.git('rev-parse', 'HEAD') ?? '' };
     const ifWrong = `init keeps the stored secrets. To correct one, run "gh secret set NAME --repo ${checkout.originName()}".`;
     const expectSuccess = async (what, start, ifNoReport) => {
-        const passed = (run) => (hasFailed(run) ? undefined : `The ${what} passed on ${branch}`);
+        const passed = (run) => run === null || hasFailed(run) ? undefined : `The ${what} passed on ${branch}`;
         const run = await progress.during(`Waiting for the ${what} on GitHub`, start, passed);
+        if (run === null)
+            return (0,print/* say */.cv)(`GitHub cannot run the ${what} until ${names.path} is on ${github.defaultBranch}. After that merge, pull and run init again to test it.`);
         if (!hasFailed(run))
             return;
         const reason = await readFailure(github, run);
@@ -2451,7 +2602,7 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
         throw new errors/* UserError */.yo(`The ${what} failed: ${run.html_url}\nFix that, and run this again.`);
     };
     if (proposal !== null)
-        await expectSuccess('plan', () => awaitPlan(target, proposal.existing !== undefined), actionAccessAdvice(spec));
+        await expectSuccess('plan', () => awaitPlan(target, proposal.existing), actionAccessAdvice(spec));
     if (!canTest(workflow))
         return;
     const labels = hostsLabels(spec);
@@ -2482,14 +2633,15 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
 
 
 
-
 async function setUp(session, github, workflow, { edits, paths }) {
     const { checkout, settings, options, progress } = session;
     const { project, names, spec, text } = workflow;
     const proposal = await planProposal(checkout, github, { base: spec.branch, names, paths, edits });
-    const commit = planCommit(project, paths, 'The workflow');
-    const files = proposal === null ? [] : [...new Set([...edits.map(({ path }) => path), ...commit.files])];
-    const ownEdits = commit.files.filter((path) => !(0,merge_effect/* isWorkflowPath */.$)(path));
+    const commit = planCommit(project, paths, workflow, edits);
+    if (proposal !== null)
+        rejectUnfinishedFiles(workflow, commit);
+    const uncommitted = checkout.uncommitted();
+    const ownEdits = commit.files.filter((path) => uncommitted.has(path) && !(0,merge_effect/* isWorkflowPath */.$)(path));
     if (proposal?.startsUpdate && ownEdits.length > 0)
         throw new errors/* UserError */.yo(`The pull request would also apply your uncommitted edits of ${(0,lists/* formatList */.ki)(ownEdits)}. Commit them to a branch if it should, or else stash them, and run this again.`);
     const store = new SecretStore(github, text, names);
@@ -2499,22 +2651,22 @@ async function setUp(session, github, workflow, { edits, paths }) {
         if (workflow.isGenerated && (await github.lacksAction(spec.action)))
             throw new errors/* UserError */.yo(`GitHub does not have ${spec.action}. Push that commit, or name another with --action.`);
     });
-    if (proposal !== null)
-        rejectUnfinishedFiles(workflow, files);
     const grant = await planGrant(session, workflow, store);
     const place = store.environment
         ? `the environment ${store.environment} of ${github.name}`
         : `${github.name}, for use by anyone with write access`;
-    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, files, github.name)];
+    const intents = [...describeGrant(grant, workflow, place), ...describeProposal(proposal, commit, github.name)];
     if (canTest(workflow))
         intents.push(ACCESS_TEST);
     if (intents.length === 0)
         return (0,print/* say */.cv)('Nothing is left to set up.');
-    const doubts = [...listDoubts(workflow, options, github.isPrivate), ...(proposal === null ? [] : commit.checks)];
+    const doubts = [...listDoubts(workflow, options, github.isPrivate)];
+    if (proposal !== null)
+        doubts.push(...baseDoubts(session, github, proposal), ...commit.checks);
     (0,print/* show */.WU)([...stepBlocks([...pinSteps(text, names.path), ...doubts]), ...intentBlocks('init will:', intents)]);
     if (settings.dryRun)
         return;
-    const question = 'Continue? --dry-run shows the files, and --remove undoes this.';
+    const question = 'Continue? --dry-run shows the files, and --remove revokes the access.';
     await requireConfirmation(session, question, doubts.length === 0, 'changed');
     if (proposal !== null)
         switchToHead(checkout, proposal);
@@ -2522,7 +2674,7 @@ async function setUp(session, github, workflow, { edits, paths }) {
     const outcomes = await grantAccess(session, github, workflow, store, grant);
     let url = null;
     if (proposal !== null) {
-        const work = () => propose(checkout, github, proposal, files);
+        const work = () => propose(checkout, github, proposal, commit);
         url = await progress.during('Pushing', work, (opened) => (proposal.existing ? undefined : `Opened ${opened}`));
     }
     reportHostProblems(workflow, outcomes);
@@ -2534,29 +2686,44 @@ async function setUp(session, github, workflow, { edits, paths }) {
         (0,print/* show */.WU)(stepBlocks(mergeSteps(workflow, options, url, proposal?.isAdoption)));
 }
 const ACCESS_TEST = "test the workflow's access to the hosts";
-async function showSetUp(session, workflow) {
+async function showSetUp(session, workflow, commit) {
+    rejectSecrets(commit);
     const grant = await planGrant(session, workflow, null);
     const intents = [...describeGrant(grant, workflow, session.checkout.originName() ?? 'your repository on GitHub')];
-    intents.push('commit the files, and open a pull request', ...(canTest(workflow) ? [ACCESS_TEST] : []));
-    (0,print/* show */.WU)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project)]));
+    intents.push(`commit the files, and open a pull request into ${workflow.spec.branch}`, ...(canTest(workflow) ? [ACCESS_TEST] : []));
+    (0,print/* show */.WU)(stepBlocks([...listDoubts(workflow, session.options), ...composeFileSteps(workflow.project), ...commit.checks]));
     (0,print/* show */.WU)(intentBlocks('On a terminal, init will also do whichever of these is missing:', intents));
 }
-function rejectUnfinishedFiles({ project }, files) {
-    const tokens = (0,plain_tokens/* plainTokenWarnings */.L)(project.checkout, files).map((warning) => [warning]);
-    const steps = [...tokens, ...composeFileSteps(project)];
+function rejectUnfinishedFiles({ project }, commit) {
+    rejectSecrets(commit);
+    const steps = composeFileSteps(project);
     if (steps.length === 0)
         return;
     (0,print/* show */.WU)(stepBlocks(steps));
     throw new errors/* UserError */.yo('Nothing was changed. Make that edit, and run this again.');
 }
-function describeProposal(proposal, files, repository) {
+function rejectSecrets({ refusal }) {
+    if (refusal !== null)
+        throw new errors/* UserError */.yo(`${refusal}\nNothing was changed. Correct that, and run this again.`);
+}
+function baseDoubts({ settings }, { defaultBranch }, { base, hasWorkflow }) {
+    if (base === defaultBranch || hasWorkflow || settings.branch !== null)
+        return [];
+    return [
+        [
+            `The workflow applies ${base}, but the default branch is ${defaultBranch}. To apply that instead, run init again with --branch ${defaultBranch}.`,
+        ],
+    ];
+}
+function describeProposal(proposal, { files }, repository) {
     if (proposal === null)
         return [];
-    const { head, existing, unpushed } = proposal;
+    const { base, head, existing, unpushed } = proposal;
     const lines = files.length === 0 ? [] : [`commit ${(0,lists/* formatList */.ki)(files, files.length)} to the branch ${head}`];
     if (unpushed > 0)
         lines.push(`push ${(0,sentences/* count */.U9)(unpushed, 'earlier commit')} that only this clone has`);
-    return [...lines, existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`];
+    const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
+    return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }
 function reportHostProblems(workflow, outcomes) {
     const failed = outcomes.filter(({ login, problem }) => problem && !login.isLost);
@@ -2830,6 +2997,8 @@ function listPlaces(lines) {
 
 
 
+
+
 async function runInit(options, { readInput, operator }, logger) {
     rejectUnsupportedOptions(options);
     const settings = (0,settings_settings/* readSettings */.sb)((name) => (name === 'mode' ? 'status' : readInput(name)));
@@ -2883,20 +3052,22 @@ async function setUpRepository(initial) {
     const workflowPaths = workflowNames === null ? [] : [workflowNames.path, workflowNames.nightlyPath];
     const paths = [...workflowPaths, ...(0,group_all/* filesWithVariables */.nH)(project), ...edits.map(({ path }) => path)];
     const showsDetails = !usesGitHub || settings.dryRun;
+    const ownLines = (0,unpublished/* linesOf */.Dx)(...(workflow?.edits ?? []).map(({ after }) => after));
     if (showsDetails)
-        (0,print/* show */.WU)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit)));
+        (0,print/* show */.WU)(edits.flatMap((edit) => (0,edit_diff/* editBlocks */.D)(edit, (lines) => (0,plain_secrets/* withoutPlainSecrets */.o)(lines, ownLines))));
     (0,print/* show */.WU)(await selectionBlocks(project, others, inventoryEdits));
     const aboutUpgrades = showsDetails ? await upgradeBlocks(project) : [];
     if (workflow !== null && github !== null) {
         await setUp(session, github, workflow, { edits, paths });
     }
     else if (!settings.dryRun) {
+        const commit = planCommit(project, paths, workflow, edits);
         await confirmAndWrite(session, edits, usesGitHub);
-        const steps = workflow ? stepsAfterFiles(session, workflow, paths) : terminalSteps(project, paths, options);
+        const steps = workflow ? stepsAfterFiles(session, workflow, commit) : terminalSteps(project, commit, options);
         (0,print/* show */.WU)([{ kind: 'heading', text: 'Next steps' }, ...stepBlocks(steps)]);
     }
     else if (workflow !== null) {
-        await showSetUp(session, workflow);
+        await showSetUp(session, workflow, planCommit(project, paths, workflow, edits));
     }
     (0,print/* show */.WU)(aboutUpgrades);
     if (settings.dryRun)

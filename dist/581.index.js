@@ -983,25 +983,31 @@ var unpublished = __webpack_require__(28706);
 
 
 
-async function nextCommands(draft, move, fleetBranch, applyCommand) {
-    const { checkout } = draft.before;
-    const written = draft.edits.map(({ path }) => path);
-    const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
+async function planCommit({ before, edits }, move) {
+    const { checkout } = before;
+    const written = edits.map(({ path }) => path);
+    const editedEarlier = findUncommittedInventoryFiles(before, move, written);
     const files = [...new Set([...written, ...editedEarlier])];
-    const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
-    const mergeEffect = await (0,merge_effect/* findMergeEffect */.p)(draft.before.files, draft.before.inputs.inventory);
+    const mergeEffect = await (0,merge_effect/* findMergeEffect */.p)(before.files, before.inputs.inventory);
     const pushes = mergeEffect !== null || checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') !== null;
     const changes = [...(pushes ? (0,unpublished/* listUnpushed */.lR)(checkout) : []), ...(0,unpublished/* listUncommitted */.CC)(checkout, files)];
     const { refusal, diff } = (0,unpublished/* reviewChanges */.o2)(checkout, changes);
-    const notes = [...display_text(...describeEdit(move, written, editedEarlier))];
-    if (refusal !== null) {
+    const review = refusal === null ? [] : [...display_text(refusal)];
+    const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
+    if (pushes && diff.length > 0)
+        review.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
+    return { files, editedEarlier, mergeEffect, pushes, isRefused: refusal !== null, review };
+}
+async function nextCommands(draft, move, fleetBranch, applyCommand) {
+    const { checkout } = draft.before;
+    const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await planCommit(draft, move);
+    const written = draft.edits.map(({ path }) => path);
+    const notes = [...display_text(...describeEdit(move, written, editedEarlier)), ...review];
+    if (isRefused) {
         const next = mergeEffect === null ? `run "${applyCommand}"` : 'open a pull request';
-        return [...notes, ...display_text(refusal, `Then commit ${(0,lists/* formatList */.ki)(files, files.length)}, and ${next}.`)];
+        return [...notes, ...display_text(`Then commit ${(0,lists/* formatList */.ki)(files, files.length)}, and ${next}.`)];
     }
-    if (pushes && diff.length > 0) {
-        const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
-        notes.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
-    }
+    const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
     if (mergeEffect !== null) {
         const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
         const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];
@@ -1211,7 +1217,8 @@ async function editInventory(session, request) {
     ];
     if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
         const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
-        showMasked(preview, display_text('This was a dry run. Nothing was written.', ...prerequisite));
+        const { review } = await planCommit(draft, move);
+        showMasked(preview, review, display_text('This was a dry run. Nothing was written.', ...prerequisite));
         return 0;
     }
     const commandLine = (name) => `fleet-role ${name} ${given.forCommand(name)}`.trimEnd();

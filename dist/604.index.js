@@ -928,7 +928,7 @@ async function runCommand(options, given, usesShortOption, logger) {
     const context = await prepareFrontEnd(options, usesShortOption, confirm, logger);
     switch (options.mode) {
         case 'init': {
-            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(655), __webpack_require__.e(53)]).then(__webpack_require__.bind(__webpack_require__, 94053));
+            const { runInit } = await Promise.all(/* import() */[__webpack_require__.e(613), __webpack_require__.e(655), __webpack_require__.e(506)]).then(__webpack_require__.bind(__webpack_require__, 67506));
             return runInit(options, context, logger);
         }
         case 'export': {

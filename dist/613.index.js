@@ -582,10 +582,13 @@ async function findIgnoredInventory(checkout, files, named) {
 /* harmony import */ var _text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76938);
 
 const anyOf = (flags, ...patterns) => new RegExp(patterns.map(({ source }) => source).join('|'), flags);
-const PUBLISHABLE = anyOf('gm', /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA\S+/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
+const PUBLISHABLE = anyOf('gm', /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/, /ENC\[.*?\]|\bage1\w+/, /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/, /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/);
 const SECRET_FORMAT = anyOf('', /\bK10\w+::|\b[th]skey-\w/, /\b[a-z\d]{6}\.(?=[a-z]*\d)[a-z\d]{16}\b/, /:\/\/[^\s/:@]*:[^\s/@{$]+@/, /PRIVATE KEY-----/);
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
-const HARMLESS_VALUE = /^["']?(?:["']?(?:\s+#|[\s,}]*$)|# |\$?\{[{%]|~?\/\w*[./]|(?:true|false|yes|no|null|write)\s*$)/i;
+const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
+const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;
+const HARMLESS_VALUE = anyOf('i', /^(?:["']{2})?(?:\s*# |[\s,}]*$)/, /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/, /^["']?~?\/\w*[./]/, /^(?:true|false|yes|no|null|write)\s*$/);
+const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 function findPlainSecrets(text) {
     let open = null;
     const lines = text.replace(PUBLISHABLE, (match) => match.replace(/[^\n]/g, '')).split('\n');
@@ -593,12 +596,13 @@ function findPlainSecrets(text) {
         const indent = line.search(/\S/);
         if (indent < 0)
             return null;
-        if (open !== null && indent > open.indent && !HARMLESS_VALUE.test(line.trim()))
+        if (open !== null && indent <= open.indent)
+            open = null;
+        if (open !== null && !HARMLESS_VALUE.test(line.replace(/^\s*(?:- |[\w-]+:\s)?\s*/, '')))
             return open.name;
-        open = null;
-        for (const match of line.matchAll(NAME)) {
+        for (const match of PROSE.test(line) ? [] : line.matchAll(NAME)) {
             const name = match[1] ?? match[2] ?? '';
-            if (!(0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name))
+            if (!((0,_text_secret_names_js__WEBPACK_IMPORTED_MODULE_0__/* .isSecretName */ .eh)(name) || FURTHER_NAME.test(name)) || DESCRIBING_NAME.test(name))
                 continue;
             const value = line.slice(match.index + match[0].length);
             if (/^(?:[|>][+-]?)?\s*$/.test(value))

@@ -15030,11 +15030,11 @@ function unlessCancelled(work, signal) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   m: () => (/* binding */ addDisruptionWarnings)
 /* harmony export */ });
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82304);
+/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(30259);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(82304);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
-/* harmony import */ var _cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53320);
 /* harmony import */ var _manual_actions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(38044);
 
 
@@ -15062,19 +15062,19 @@ function adviseRestoringVotersFirst(advice, neededVoter, downVoters, sideEffects
         return addWarnings({ ...advice, text: `${lead} ${advice.text}` }, sideEffects);
     const hasManualStep = advice.shown.some(({ kind }) => kind === 'manual');
     const lastResort = hasManualStep
-        ? `Until then, the following fix causes an outage. ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .inlineCommands */ .i5)(advice).message}`
-        : `Only if that is impossible, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(...advice.shown)}.`;
+        ? `Until then, the following fix causes an outage. ${(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .inlineCommands */ .i5)(advice).message}`
+        : `Only if that is impossible, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...advice.shown)}.`;
     const reconnects = downVoters.filter(({ answersSsh }) => !answersSsh).map(_manual_actions_js__WEBPACK_IMPORTED_MODULE_5__/* .reconnect */ .M6);
     return {
         text: [lead, lastResort, ...sideEffects].join(' '),
         shown: [],
-        remedy: { actions: [...reconnects, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ], fallback: advice.remedy.actions },
+        remedy: { actions: [...reconnects, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ], fallback: advice.remedy.actions },
     };
 }
 function addWarnings(advice, warnings) {
     if (warnings.length === 0)
         return advice;
-    const sentences = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .hasCommands */ .$H)(advice) ? [...warnings, advice.text] : [advice.text, ...warnings];
+    const sentences = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .hasCommands */ .$H)(advice) ? [...warnings, advice.text] : [advice.text, ...warnings];
     return { ...advice, text: sentences.join(' ') };
 }
 function listHostCommands({ shown, described = [] }) {
@@ -15102,7 +15102,7 @@ function warnAboutJobs(facts, stops) {
 }
 function warnAboutHeadscale(stops) {
     const name = stops.find(({ host }) => host.needsManualRestart)?.host.name;
-    return name === undefined ? [] : [`To bring ${name} back afterwards, run the playbook ${_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOVERY_PLAYBOOK */ .QB}.`];
+    return name === undefined ? [] : [`To bring ${name} back afterwards, run the playbook ${_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOVERY_PLAYBOOK */ .QB}.`];
 }
 function endsJobs({ members }, { host, command }) {
     if (hasHungEngine(host))
@@ -15134,7 +15134,7 @@ function mayBeVoter(host) {
 function isNeededForQuorum(facts, host) {
     const others = facts.hosts.filter((other) => other !== host && isActiveVoter(other));
     const voterCount = facts.members.voters.length || facts.state.desired.cluster.servers.length;
-    return others.length < (0,_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .N)(voterCount);
+    return others.length < (0,_state_etcd_members_js__WEBPACK_IMPORTED_MODULE_3__/* .quorumOf */ .N)(voterCount);
 }
 
 
@@ -15437,24 +15437,14 @@ const wrongClocks = (facts) => {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hb: () => (/* binding */ explainManualRestart),
-/* harmony export */   QB: () => (/* binding */ RECOVERY_PLAYBOOK),
-/* harmony export */   Uo: () => (/* binding */ adviseManualRestart),
-/* harmony export */   i4: () => (/* binding */ headscaleServer)
+/* harmony export */   i: () => (/* binding */ headscaleServer)
 /* harmony export */ });
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(30259);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80314);
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(988);
 
 
 
-const RECOVERY_PLAYBOOK = 'exadev.github_runner.recover_in_cluster_mesh';
-function explainManualRestart({ name }) {
-    return `${name} runs the in-cluster Headscale and cannot rejoin by itself after a restart, so fleet-role does not restart it.`;
-}
-function adviseManualRestart(purpose) {
-    return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/collection.md#an-in-cluster-headscale')}.`;
-}
 function listPendingSettings(host) {
     const guards = host.service('server')?.guarded === false ? ['the guards'] : [];
     return [...guards, ...host.staleSettings.map((name) => `the new ${name}`)];
@@ -15466,13 +15456,13 @@ const headscaleServer = (facts) => {
     const hosts = [host.name];
     if (!host.isApiReady) {
         const cause = `${host.name} runs the in-cluster Headscale, and cannot rejoin by itself after a restart.`;
-        return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, `If it has restarted, run the playbook ${RECOVERY_PLAYBOOK}.`), hosts }];
+        return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, `If it has restarted, run the playbook ${_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOVERY_PLAYBOOK */ .QB}.`), hosts }];
     }
     const pending = listPendingSettings(host);
     if (pending.length === 0)
         return [];
-    const cause = `${explainManualRestart(host)} A restart is still needed to activate ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(pending)} there.`;
-    const fix = `Your next playbook run would recreate that container and leave it down. ${adviseManualRestart('restart')}`;
+    const cause = `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__/* .explainManualRestart */ .Hb)(host)} A restart is still needed to activate ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_2__/* .formatList */ .ki)(pending)} there.`;
+    const fix = `Your next playbook run would recreate that container and leave it down. ${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseManualRestart */ .Uo)('restart')}`;
     return [{ ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .finding */ .gk)(cause, fix), hosts }];
 };
 
@@ -16029,15 +16019,15 @@ function describeUnknownNodes(names) {
 /* harmony export */ });
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
+/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(30259);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96278);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3401);
 /* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(82709);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(82709);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(988);
-/* harmony import */ var _headscale_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53320);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(988);
 
 
 
@@ -16052,7 +16042,7 @@ function describeUnknownNodes(names) {
 function findVersionDifferences(facts, versions) {
     if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .currentMaintenance */ .hy)(facts)?.target)
         return [];
-    const hosts = facts.hosts.filter((host) => !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host));
+    const hosts = facts.hosts.filter((host) => !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host));
     const differences = hosts.flatMap((host) => {
         const declared = host.host.k3sVersion;
         const running = host.node?.version ?? versions?.get(host.name);
@@ -16062,13 +16052,13 @@ function findVersionDifferences(facts, versions) {
     });
     return [...Map.groupBy(differences, ({ cause }) => cause)].map(([cause, entries]) => {
         const group = entries.map(({ host }) => host);
-        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
+        return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${cause} on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .listOf */ .c3)(group)}.`, describeFix(facts, group)), hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .namesOf */ .eZ)(group) };
     });
 }
 function describeFix(facts, hosts) {
-    const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeFaults */ .VH)(facts, host));
+    const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeFaults */ .VH)(facts, host));
     if (faults.some(({ kind }) => kind === 'downgrade'))
-        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
+        return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
     const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
         return (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseOnOldVersion */ .Hy)(tooOld.host);
@@ -16076,18 +16066,18 @@ function describeFix(facts, hosts) {
         return faults[0].message;
     const issue = hosts
         .toSorted((a, b) => Number(b.isMember) - Number(a.isMember))
-        .flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_4__/* .findUpgradeIssues */ ._L)(facts, host))
+        .flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeIssues */ ._L)(facts, host))
         .find(({ isInferred }) => !isInferred);
     if (issue !== undefined)
         return `${issue.cause} ${issue.fix}`;
-    const manual = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findManualUpgrade */ .AH)(facts);
+    const manual = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findManualUpgrade */ .AH)(facts);
     if (manual !== undefined)
-        return `${(0,_headscale_js__WEBPACK_IMPORTED_MODULE_7__/* .explainManualRestart */ .Hb)(manual)} ${(0,_headscale_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseManualRestart */ .Uo)('upgrade')}`;
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .upgradesOnApply */ .$c)(facts))
-        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
-        return `That upgrade was given up. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}.`;
-    return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
+        return `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts))
+        return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
+        return `That upgrade was given up. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+    return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
 
@@ -16724,7 +16714,7 @@ const CLUSTER_DETECTORS = {
     'wrong-clock': clocks/* wrongClocks */.l,
     'inactive-guards': rollouts/* inactiveGuards */.WL,
     'pending-rollout': rollouts/* pendingRollout */.R8,
-    'headscale-server': headscale/* headscaleServer */.i4,
+    'headscale-server': headscale/* headscaleServer */.i,
 };
 function detectInCluster(condition, facts) {
     return CLUSTER_DETECTORS[condition](facts).map((found) => ({
@@ -20201,11 +20191,13 @@ function lostHostsLocation({ hosts }) {
 /* harmony export */ });
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65098);
-/* harmony import */ var _tools_collection_override_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(83115);
-/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(31747);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(89441);
+/* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30259);
+/* harmony import */ var _tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(83115);
+/* harmony import */ var _tools_tools_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(31747);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89441);
+
 
 
 
@@ -20214,30 +20206,39 @@ function lostHostsLocation({ hosts }) {
 
 
 const BY_HAND = 'Take one node at a time. Cordon it and let its jobs finish. Then run the playbook with --limit and uncordon it.';
-function recreatedContainers({ before, after, kept }) {
+function recreatedContainers(edit) {
+    return listRecreations(edit).map((warning) => {
+        const name = (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .findManuallyRestartedServer */ .Iv)(edit.after)?.name;
+        if (name === undefined || !warning.hosts?.includes(name))
+            return warning;
+        const recovery = `${name} runs the in-cluster Headscale, and comes back only after the playbook ${_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOVERY_PLAYBOOK */ .QB}.`;
+        return { ...warning, message: `${warning.message} ${recovery}` };
+    });
+}
+function listRecreations({ before, after, kept }) {
     const inSameRole = kept.filter(({ old, host }) => host.runtime === 'compose' && old.role === host.role);
     if (after.isEnabled !== true) {
         if (before.isEnabled !== true)
             return [];
-        const losingGuards = inSameRole.filter(({ host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_3__/* .losesOverride */ .Z4)(host));
+        const losingGuards = inSameRole.filter(({ host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__/* .losesOverride */ .Z4)(host));
         return recreationWarning(losingGuards, 'to remove the guards', BY_HAND);
     }
-    const gainsGuards = ({ old, host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_3__/* .losesOverride */ .Z4)(old) && host.declaresOverride;
+    const gainsGuards = ({ old, host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__/* .losesOverride */ .Z4)(old) && host.declaresOverride;
     const gainingGuards = inSameRole.filter(gainsGuards);
     const reconfigured = inSameRole.filter((pair) => !gainsGuards(pair) && hasNewSettings(pair.old, pair.host));
-    const relabelled = kept.filter(({ old, host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_3__/* .isCollectionComposeHost */ .fn)(host) && labelsOf(old) !== labelsOf(host));
+    const relabelled = kept.filter(({ old, host }) => (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__/* .isCollectionComposeHost */ .fn)(host) && labelsOf(old) !== labelsOf(host));
     const canUseRestart = before.isEnabled === true && gainingGuards.length === 0 && (0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .canRunOneAtATime */ .jy)(after);
     const rollouts = [
         ...rolloutWarning(gainingGuards, 'to activate the guards', 'all', canUseRestart),
         ...rolloutWarning(reconfigured, 'because the TLS SANs or the join URL change', 'servers', canUseRestart),
     ];
     const [first] = rollouts;
-    if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLLOUT */ .Of))) {
-        const offer = `To have every apply do that itself, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')} once, which sets ${_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .ROLLOUT */ .Of}.`;
+    if (first !== undefined && !after.hosts.some(({ sources }) => sources.has(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLLOUT */ .Of))) {
+        const offer = `To have every apply do that itself, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('init')} once, which sets ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .ROLLOUT */ .Of}.`;
         rollouts[0] = { ...first, message: `${first.message} ${offer}` };
     }
     const fix = canUseRestart
-        ? `After the apply, run the playbook on one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_tools_js__WEBPACK_IMPORTED_MODULE_4__/* .ONE_AT_A_TIME */ .n)}.`
+        ? `After the apply, run the playbook on one drained node at a time: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .ONE_AT_A_TIME */ .n)}.`
         : BY_HAND;
     return [
         ...rollouts,
@@ -20251,13 +20252,13 @@ function recreationWarning(affected, cause, fix) {
     if (affected[0] === undefined)
         return [];
     const hosts = affected.map(({ host }) => host.name);
-    const message = `The next playbook run would recreate the k3s container on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listNames */ .Zv)(hosts)} without a drain, ${cause}. ${fix}`;
+    const message = `The next playbook run would recreate the k3s container on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listNames */ .Zv)(hosts)} without a drain, ${cause}. ${fix}`;
     return [{ code: 'playbook-recreates', message, ...affected[0].host.location, hosts }];
 }
 function rolloutWarning(affected, cause, rollout, canUseRestart) {
     const command = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('apply', (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .flagOf */ .iP)('rollout'), ...(rollout === 'all' ? [rollout] : []));
     const advice = `After the apply and before that run, use ${command} to drain and recreate one node at a time.`;
-    const fix = canUseRestart ? `${advice} Or follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_tools_js__WEBPACK_IMPORTED_MODULE_4__/* .ONE_AT_A_TIME */ .n)}.` : advice;
+    const fix = canUseRestart ? `${advice} Or follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_tools_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .ONE_AT_A_TIME */ .n)}.` : advice;
     return recreationWarning(affected, cause, fix).map((warning) => ({ ...warning, rollout }));
 }
 function withoutRolloutAdvice(cluster, done) {
@@ -20265,7 +20266,7 @@ function withoutRolloutAdvice(cluster, done) {
     return cluster.warnings.every(remains) ? cluster : { ...cluster, warnings: cluster.warnings.filter(remains) };
 }
 function labelsOf(host) {
-    return (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_3__/* .takesPartInController */ .hU)(host) ? `${host.eligible === true} ${host.pinned}` : '';
+    return (0,_tools_collection_override_js__WEBPACK_IMPORTED_MODULE_4__/* .takesPartInController */ .hU)(host) ? `${host.eligible === true} ${host.pinned}` : '';
 }
 const INSTALLER_VARIABLES = ['github_runner_arc_orgs', 'github_runner_arc_heartbeat_gist_id'];
 function arcVariablesOnFormerServers({ after, kept, removed, inventory, baseInventory, }) {
@@ -20296,7 +20297,7 @@ function lateLanAddresses({ kept }) {
         host.etcdLan?.isDeclared &&
         (!old.etcdLan?.isDeclared || old.etcdLan.address !== host.etcdLan.address))
         .map(({ host: { name, location } }) => {
-        const message = `${name} needs its ${_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PREFIX */ .H3}etcd_lan_address in .env before it is promoted. Merge the address first, as a separate commit that keeps ${name} an agent with ${_variables_js__WEBPACK_IMPORTED_MODULE_5__/* .PREFIX */ .H3}voter_eligible: true. Then run the playbook for that host only.`;
+        const message = `${name} needs its ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PREFIX */ .H3}etcd_lan_address in .env before it is promoted. Merge the address first, as a separate commit that keeps ${name} an agent with ${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .PREFIX */ .H3}voter_eligible: true. Then run the playbook for that host only.`;
         return { code: 'etcd-lan-address', message, ...location, hosts: [name], isOfflineOnly: true };
     });
 }
@@ -20451,12 +20452,12 @@ function listSourceNames(short, before, after) {
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80314);
 /* harmony import */ var _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33912);
-/* harmony import */ var _fleet_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54248);
-/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
 /* harmony import */ var _tools_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65098);
-/* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(40937);
-/* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87199);
-/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89441);
+/* harmony import */ var _tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30259);
+/* harmony import */ var _upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(40937);
+/* harmony import */ var _upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87199);
+/* harmony import */ var _variables_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89441);
 
 
 
@@ -20489,15 +20490,15 @@ function upgradePathWarnings({ before, after, kept }, pairs, change) {
         return [];
     const { file, line } = pairs[0]?.host.k3sVersion ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
     const context = {
-        ...(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host)),
+        ...(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .exposuresByRole */ .gZ)(kept.map(({ host }) => host)),
         upgradesOnApply: after.settings?.upgradesOnApply,
     };
     const datastore = pairs.some(({ old }) => old.role === 'server') ? before.datastore : null;
-    const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
+    const agents = datastore === null || (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .mayGoBackInPlace */ .rc)(from, to, datastore === 'etcd')
         ? ''
         : ` If it has failed only on agents, take only those back: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md#take-the-agents-back')}.`;
-    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
-    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_5__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
+    const downgrade = `${from} to ${to} is a downgrade. If a node runs ${from} already, ${(0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseDowngrade */ .gV)(from, to, datastore)}${agents}`;
+    return (0,_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_6__/* .checkUpgradePath */ .Au)(from, to, datastore === 'etcd', context).map((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return { code: 'upgrade-path', message, file, line, hosts };
     });
@@ -20517,7 +20518,7 @@ function versionChangeWarning(edit, pairs, { from, to, hosts }, hasFault) {
     };
 }
 function adviseOnVersion({ after }, pairs, version, hasFault) {
-    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(version) === null)
+    if ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version) === null)
         return 'fleet-role upgrades only to an exact release, and your playbook may install another one without a drain. Declare the release that the nodes should run.';
     const [tooOld] = pairs.filter(({ old }) => oldVersionWarnings([old]).length > 0);
     if (tooOld !== undefined)
@@ -20527,45 +20528,45 @@ function adviseOnVersion({ after }, pairs, version, hasFault) {
     let order = after.settings?.upgradesOnApply
         ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
         : `fleet-role apply does not upgrade k3s. After the apply, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('upgrade')} before your playbook.`;
-    const manual = (0,_fleet_js__WEBPACK_IMPORTED_MODULE_8__/* .findManuallyRestartedServer */ .Iv)(after);
-    if (manual !== undefined && pairs.some(({ host }) => host === manual))
+    const manual = pairs.some(({ host }) => host.hostsHeadscale) ? (0,_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_4__/* .findManuallyRestartedServer */ .Iv)(after) : undefined;
+    if (manual !== undefined)
         order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
-    const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUncheckedRelease */ .hM)(version);
+    const unchecked = (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUncheckedRelease */ .hM)(version);
     if (unchecked !== null)
         return `${order} ${unchecked.cause} ${unchecked.fix}`;
-    const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .listExposures */ .v7)(host, undefined)).length > 0);
+    const hasKnownIssue = pairs.some(({ host }) => (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .issuesIn */ .sQ)(version, (0,_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .listExposures */ .v7)(host, undefined)).length > 0);
     if (!hasKnownIssue)
         return `${order} See ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/upgrade-k3s.md')}.`;
-    return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_4__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
+    return `${order} ${version} has a known issue with vpn-auth, so read ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(_upgrade_known_issues_js__WEBPACK_IMPORTED_MODULE_5__/* .KNOWN_ISSUES_GUIDE */ .Ot)} first.`;
 }
 function newSettingWarnings({ before, after }) {
     const [first] = after.hosts;
     if (first === undefined || before.settings?.upgradesOnApply || !after.settings?.upgradesOnApply)
         return [];
-    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
-    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
+    const { file, line } = first.sources.get(_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU) ?? _discovery_discovered_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .NO_LOCATION */ .Yj;
+    const unpinned = after.hosts.find(({ k3sVersion }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(k3sVersion?.text ?? '') === null);
     if (unpinned !== undefined) {
-        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
+        const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${(0,_tools_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .declareVersion */ .pb)(unpinned, 'v1.34.1+k3s1')}`;
         return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
     }
-    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_6__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
+    const message = `${_variables_js__WEBPACK_IMPORTED_MODULE_7__/* .UPGRADE */ .XU} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commandFor */ .Fw)('status')}.`;
     return [{ code: 'version-change', message, file, line, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_9__/* .namesOf */ .eZ)(after.hosts), isOfflineOnly: true }];
 }
 function describeOutage({ servers }) {
     return servers.length < 3 ? ' Each upgrade of a server makes the API unavailable for about a minute.' : '';
 }
 function isChanged(from, to) {
-    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
+    return from && to && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(from) && (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(to) ? (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .versionsDiffer */ .Oi)(from, to) : from !== to;
 }
 function oldVersionWarnings(hosts) {
     for (const host of hosts) {
         if (host.k3sVersion === null)
             continue;
         const { text, variable, file, line } = host.k3sVersion;
-        const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
-        if (!isOldMinor && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq))
+        const isOldMinor = ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(text) ?? Infinity) < ((0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorReleaseOf */ .oG)(_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq) ?? 0);
+        if (!isOldMinor && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isOlderThan */ .UM)(text, _k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq))
             continue;
-        const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
+        const message = `${variable} is ${text}, but role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later. Upgrade k3s first, in a separate commit, or the apply will be refused.`;
         return [{ code: 'old-k3s', message, file, line, hosts: [host.name] }];
     }
     return [];
@@ -20578,7 +20579,7 @@ function movesOnOldVersion({ kept }) {
         return declared;
     const { old, host } = late;
     const { file, line } = host.k3sVersion ?? host.location;
-    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
+    const message = `Role changes require k3s ${_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .OLDEST_SUPPORTED */ .nq} or later, so the apply will be refused if ${host.name} still runs ${old.k3sVersion?.text}. Merge the version change first, as a separate commit, and upgrade k3s.`;
     return [{ code: 'old-k3s', message, file, line, hosts: [host.name], isOfflineOnly: true }];
 }
 
@@ -22698,6 +22699,31 @@ function declareVersion(host, example) {
     const variable = (0,_tools_js__WEBPACK_IMPORTED_MODULE_5__/* .toolOf */ .wS)(host).versionVariable;
     const name = host.tool === 'unknown' ? `${variable}, or the version variable of your playbook,` : variable;
     return `Set ${name} in the inventory or its group_vars ${release} If it is in a play's vars, move it: fleet-role does not read a play's vars, and they override the inventory.`;
+}
+
+
+/***/ }),
+
+/***/ 30259:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Hb: () => (/* binding */ explainManualRestart),
+/* harmony export */   Iv: () => (/* binding */ findManuallyRestartedServer),
+/* harmony export */   QB: () => (/* binding */ RECOVERY_PLAYBOOK),
+/* harmony export */   Uo: () => (/* binding */ adviseManualRestart)
+/* harmony export */ });
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+
+const RECOVERY_PLAYBOOK = 'exadev.github_runner.recover_in_cluster_mesh';
+function explainManualRestart({ name }) {
+    return `${name} runs the in-cluster Headscale and cannot rejoin by itself after a restart, so fleet-role does not restart it.`;
+}
+function adviseManualRestart(purpose) {
+    return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/collection.md#an-in-cluster-headscale')}.`;
+}
+function findManuallyRestartedServer({ hosts, servers }) {
+    return servers.length > 1 ? hosts.find(({ hostsHeadscale }) => hostsHeadscale) : undefined;
 }
 
 
@@ -32490,7 +32516,11 @@ var headscale = __webpack_require__(53320);
 var finding = __webpack_require__(988);
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
 var k3s_version = __webpack_require__(50278);
+// EXTERNAL MODULE: ./lib/fleet/tools/collection-headscale.js
+var collection_headscale = __webpack_require__(30259);
 ;// CONCATENATED MODULE: ./lib/plan/notes/headscale.js
+
+
 
 
 
@@ -32504,15 +32534,15 @@ function headscaleNotes(facts) {
     const { intent, observed } = facts.state;
     const note = (message) => [{ code: 'hosts-headscale', message, hosts: [host.name] }];
     if ((0,run_kind/* isNodeOperation */.os)(intent)) {
-        const isLeftOut = intent.mode === 'restart' && intent.maintenance?.host === null && !intent.maintenance.abandons;
-        return isLeftOut ? note(`${(0,headscale/* explainManualRestart */.Hb)(host)} ${(0,headscale/* adviseManualRestart */.Uo)('restart')}`) : [];
+        const isLeftOut = intent.maintenance?.host === null && !intent.maintenance.abandons && !command_properties/* COMMANDS */.Lo[intent.mode].upgrades;
+        return isLeftOut ? note(`${(0,collection_headscale/* explainManualRestart */.Hb)(host)} ${(0,collection_headscale/* adviseManualRestart */.Uo)('restart')}`) : [];
     }
     const declared = host.host.k3sVersion?.text ?? '';
     const running = observed.isLive ? host.node?.version : host.entry.before?.k3sVersion?.text;
     if (!(0,k3s_version/* isOlderThan */.UM)(running ?? '', declared))
-        return (0,headscale/* headscaleServer */.i4)(facts).map((found) => (0,finding/* findingToNotice */.jO)('hosts-headscale', found));
+        return (0,headscale/* headscaleServer */.i)(facts).map((found) => (0,finding/* findingToNotice */.jO)('hosts-headscale', found));
     const command = (0,option_names/* commandFor */.Fw)((0,progress/* upgradesOnApply */.$c)(facts) ? 'apply' : 'upgrade');
-    return note(`No node is upgraded until ${host.name} runs k3s ${declared}. ${(0,headscale/* explainManualRestart */.Hb)(host)} ${(0,headscale/* adviseManualRestart */.Uo)('upgrade')} Then run ${command} for the other nodes.`);
+    return note(`No node is upgraded until ${host.name} runs k3s ${declared}. ${(0,collection_headscale/* explainManualRestart */.Hb)(host)} ${(0,collection_headscale/* adviseManualRestart */.Uo)('upgrade')} Then run ${command} for the other nodes.`);
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/notes/pending-work.js
@@ -39523,14 +39553,14 @@ function beginsWithMembershipChange(remedy) {
 /* harmony import */ var _diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25535);
 /* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74189);
 /* harmony import */ var _diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7687);
-/* harmony import */ var _diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53320);
-/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(72538);
-/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
-/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98258);
-/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1473);
-/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89998);
+/* harmony import */ var _diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(72538);
+/* harmony import */ var _diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(988);
+/* harmony import */ var _diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98258);
+/* harmony import */ var _diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1473);
+/* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89998);
 /* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(54248);
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30259);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62719);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(18297);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(26884);
@@ -39571,7 +39601,7 @@ const renameBlocker = ({ members, state }, hostFacts) => {
             : `${host.name} cannot move from cluster ${movedAcross} in a single edit. Remove it from ${movedAcross} and apply, then add it to this cluster in a separate commit.`;
         return refuse('renamed', hostFacts, message);
     }
-    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_8__/* .keepsNodeName */ .Qc)(before, host))
+    if (before === null || (0,_fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_7__/* .keepsNodeName */ .Qc)(before, host))
         return null;
     const isOldNameInUse = members.nodes?.has(before.nodeName ?? '') || members.memberOf(before) !== null;
     if (state.observed.isLive && hostFacts.node?.ready && !isOldNameInUse)
@@ -39592,7 +39622,7 @@ const checkRunnerNode = ({ state }, host) => {
     }
     if (nodeName === null || !state.intent.runsOn.includes(nodeName))
         return null;
-    const message = `This job runs in a pod on ${name}, where k3s would be stopped. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseLeavingCluster */ .T)(state.intent)} A rerun helps only if its pod starts on a node that does not change.`;
+    const message = `This job runs in a pod on ${name}, where k3s would be stopped. ${(0,_diagnosis_cluster_own_pod_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseLeavingCluster */ .T)(state.intent)} A rerun helps only if its pod starts on a node that does not change.`;
     return refuse('runs-on-node', host, message);
 };
 const checkAdoption = (facts, host) => {
@@ -39621,9 +39651,9 @@ function refuseBeforeAdoption(facts, host, replacesLostServer) {
             return { ...refuse('adoption', host, cause), causedBy: dead.name };
         return refuse('adoption', host, `${cause} If ${name} replaces a permanently lost server, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_11__/* .FORCED_APPLY */ .ns);
     }
-    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseUnjoinedServer */ .ID)(facts, host);
+    const fix = (0,_diagnosis_advice_surplus_voter_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseSurplusVoter */ .l)(facts, host) ?? (0,_diagnosis_host_role_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseUnjoinedServer */ .ID)(facts, host);
     if (fix !== null)
-        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
+        return (0,_diagnosis_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)('adoption', { cause, fix: (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, fix), hosts: [name] });
     if (runningRole !== null || (0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_12__/* .joinsAfterAdoption */ .Co)(facts, host)) {
         const role = runningRole ?? 'agent';
         const edit = `Leave this change to a later commit. Declare ${name} as ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_18__/* .withArticle */ .vJ)(role)} for now, and run:`;
@@ -39657,8 +39687,8 @@ const checkHeadscaleServer = ({ state }, host) => {
     const isExempt = (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .runOf */ .ng)(state).kind === 'drain' || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_16__/* .rejoinTarget */ .zt)(state.intent) === host.name;
     if (!host.needsManualRestart || isExempt)
         return null;
-    const advice = (0,_diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseManualRestart */ .Uo)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
-    return refuse('hosts-headscale', host, `${(0,_diagnosis_cluster_headscale_js__WEBPACK_IMPORTED_MODULE_3__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
+    const advice = (0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseManualRestart */ .Uo)(_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_10__/* .COMMANDS */ .Lo[state.intent.mode].upgrades ? 'upgrade' : 'restart');
+    return refuse('hosts-headscale', host, `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_8__/* .explainManualRestart */ .Hb)(host)} ${advice}`);
 };
 function firstOf(...checks) {
     return (facts, host) => {
@@ -39670,10 +39700,10 @@ function firstOf(...checks) {
         return null;
     };
 }
-const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('datastore'));
-const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('access');
-const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('files');
-const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_7__/* .createHostBlockerCheck */ .H)('machine');
+const hostBlocker = firstOf((0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access', 'installation'), renameBlocker, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine', 'node', 'files'), checkAdoption, checkSqliteMove, (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('datastore'));
+const accessBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('access');
+const datastoreUnknownBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('files');
+const identityBlocker = (0,_diagnosis_views_blockers_js__WEBPACK_IMPORTED_MODULE_6__/* .createHostBlockerCheck */ .H)('machine');
 const disruptionBlocker = firstOf(checkRunnerNode, versionBlocker, checkHeadscaleServer);
 
 
@@ -40305,10 +40335,10 @@ __webpack_require__.d(__webpack_exports__, {
   a: () => (/* binding */ checkNodeOperation)
 });
 
-// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
-var cluster_headscale = __webpack_require__(53320);
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
 var k3s_version = __webpack_require__(50278);
+// EXTERNAL MODULE: ./lib/fleet/tools/collection-headscale.js
+var collection_headscale = __webpack_require__(30259);
 // EXTERNAL MODULE: ./lib/fleet/variables.js
 var variables = __webpack_require__(89441);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -40472,7 +40502,7 @@ function checkHeadscale({ name, host, current, needsManualRestart }) {
         return [];
     const effect = "no machine can join the mesh, including a workflow's runner";
     const evidence = `${name} runs Headscale. While it is off, ${effect}.`;
-    const recovery = needsManualRestart ? ` After its restart, run the playbook ${cluster_headscale/* RECOVERY_PLAYBOOK */.QB}.` : '';
+    const recovery = needsManualRestart ? ` After its restart, run the playbook ${collection_headscale/* RECOVERY_PLAYBOOK */.QB}.` : '';
     return [
         (0,check/* createResultBuilder */.Vt)('api-outage')('warning', [name], evidence, `Restart no other node meanwhile.${recovery}`),
     ];
@@ -49441,7 +49471,7 @@ class HostFacts {
         return this.mayHostHeadscale && isRunningServer && this.#members.all.length > 1;
     }
     get mayHostHeadscale() {
-        return [this.host, this.entry.before, this.current].some((each) => each?.hostsHeadscale);
+        return this.current?.hostsHeadscale === true || (this.entry.before ?? this.host).hostsHeadscale;
     }
     get pendingActivation() {
         const role = this.desiredRole;

@@ -38660,9 +38660,6 @@ function allHosts({ clusters }) {
 function hasEnabledCluster({ clusters }) {
     return clusters.some(({ isEnabled }) => isEnabled === true);
 }
-function findManuallyRestartedServer({ hosts, servers }) {
-    return servers.length > 1 ? hosts.find(({ hostsHeadscale }) => hostsHeadscale) : undefined;
-}
 
 ;// CONCATENATED MODULE: ./lib/operations/step-properties.js
 
@@ -39029,7 +39026,7 @@ class host_facts_HostFacts {
         return this.mayHostHeadscale && isRunningServer && this.#members.all.length > 1;
     }
     get mayHostHeadscale() {
-        return [this.host, this.entry.before, this.current].some((each) => each?.hostsHeadscale);
+        return this.current?.hostsHeadscale === true || (this.entry.before ?? this.host).hostsHeadscale;
     }
     get pendingActivation() {
         const role = this.desiredRole;

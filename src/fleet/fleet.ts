@@ -271,8 +271,3 @@ export interface SharedAddress extends SourceLocation {
   /** The value of `api_endpoint` that would declare it. Null if the user has to work that out. */
   readonly endpoint: string | null;
 }
-
-/** The declared server of an in-cluster Headscale, unless it is the only server and so survives a restart. */
-export function findManuallyRestartedServer({ hosts, servers }: Cluster): Host | undefined {
-  return servers.length > 1 ? hosts.find(({ hostsHeadscale }) => hostsHeadscale) : undefined;
-}

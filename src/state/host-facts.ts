@@ -350,16 +350,16 @@ export class HostFacts {
 
   /**
    * The host runs an in-cluster Headscale beside other etcd members, and would not come back from a restart.
-   * `diagnosis/cluster/headscale.ts` has the reason.
+   * `fleet/tools/collection-headscale.ts` has the reason.
    */
   get needsManualRestart(): boolean {
     const isRunningServer = this.desiredRole === 'server' && this.isMember && this.isUp('server');
     return this.mayHostHeadscale && isRunningServer && this.#members.all.length > 1;
   }
 
-  /** The inventory, before or after the edit, or the container says that an in-cluster Headscale runs here. */
+  /** The container, or the inventory before the edit, says that an in-cluster Headscale runs here. */
   get mayHostHeadscale(): boolean {
-    return [this.host, this.entry.before, this.current].some((each) => each?.hostsHeadscale);
+    return this.current?.hostsHeadscale === true || (this.entry.before ?? this.host).hostsHeadscale;
   }
 
   /** What a restart in this run's rollout would activate here, such as `guards`; null if no restart is due. */

@@ -494,7 +494,7 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
   },
   {
     name: 'init: a secret in an unpushed commit is published',
-    file: 'src/cli/init/common-steps.ts',
+    file: 'src/cli/init/commit.ts',
     from: 'workflow === null ? [] : listUnpushed(checkout)',
     to: '[]',
     test: { file: 'test/cli/inventory-editor/unpublished.long.test.ts', name: 'a later commit has deleted' },

@@ -21,6 +21,7 @@ import { generateKey, isBarePublicKey } from './workflow-key.js';
 export interface Grant {
   /** A `stored` key is one that the hosts have already. A `foreign` key is any other, and init never authorises it. */
   readonly key: 'unused' | 'new' | 'stored' | 'foreign';
+  readonly hasEarlierKey: boolean;
   readonly storesHostKeys: boolean;
   /** Those that the workflow reads and GitHub lacks. */
   readonly credentials: readonly Credential[];
@@ -37,7 +38,8 @@ export async function planGrant(
     ({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)),
   );
   const key = await planKey(session, workflow, store);
-  return { key, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
+  const hasEarlierKey = store?.variable(keyNames(names).publicKey) !== undefined;
+  return { key, hasEarlierKey, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
 }
 
 async function planKey(
@@ -75,8 +77,8 @@ async function planStoredKey(
     store,
   );
   if (hostsWithOtherKey.length > 0) {
-    const cause = `The workflow's key on ${formatList(hostsWithOtherKey)} is not the one in ${publicKey}.`;
-    if (await session.questions?.confirm(`${cause} Replace both with a new key?`, false)) return 'new';
+    say(`The workflow's key on ${formatList(hostsWithOtherKey)} is not the one in ${publicKey}.`);
+    if (await session.questions?.confirm('Replace both with a new key?', false)) return 'new';
     throw new UserError(
       `Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`,
     );
@@ -84,8 +86,8 @@ async function planStoredKey(
   if (hostsWithStoredKey.length > 0) return 'stored';
   requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
   // The user may have authorised the key in a file that init cannot edit. The access test then decides.
-  const question = `No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it. Replace it with a new key?`;
-  return (await session.questions?.confirm(question, true)) ? 'new' : 'foreign';
+  say(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
+  return (await session.questions?.confirm('Replace it with a new key?', true)) ? 'new' : 'foreign';
 }
 
 function requireAllHosts(outcomes: readonly KeyOutcome[], consequence: string): void {
@@ -100,7 +102,10 @@ export function describeGrant(grant: Grant, { access }: DraftedWorkflow, place: 
   const hosts = count(access.logins.length, 'host');
   const lines: string[] = [];
   if (secrets.length > 0) lines.push(`store ${formatList(secrets, secrets.length)} in ${place}`);
-  if (grant.key === 'new') lines.push(`add the key to authorized_keys of ${users} on ${hosts}`);
+  if (grant.key === 'new')
+    lines.push(
+      `add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`,
+    );
   if (grant.key === 'stored') lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
   if (grant.storesHostKeys) lines.push('give the workflow the host keys that you already trust');
   return lines;
@@ -114,36 +119,45 @@ export async function grantAccess(
   grant: Grant,
 ): Promise<readonly KeyOutcome[]> {
   const { names, access } = workflow;
-  const { privateKey, publicKey } = keyNames(names);
   const tag = keyTag(names, github.name);
-  const editFor = (key: string, formerTags: readonly string[] = []): KeyEdit => ({
-    tag,
-    formerTags,
-    publicKey: key,
-    line: keyLine(key, tag, access.logins),
-  });
-  let outcomes: readonly KeyOutcome[];
-  if (grant.key === 'new') {
-    const installed = await findInstalledKeys(session, access.logins, names, store);
-    // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
-    if (store.pathsOf(privateKey).length > 0) requireAllHosts(installed.outcomes, 'The key was not replaced.');
-    // The secret is deleted first and written last. After an interruption, the next init therefore makes another key.
-    const key = generateKey();
-    await session.progress.during('Deleting the earlier key', () => store.delete(privateKey));
-    outcomes = await connectHosts(session, workflow, store, editFor(key.publicKey, installed.formerTags), grant);
-    const storeKey = async (): Promise<void> => {
-      await store.setVariable(publicKey, key.publicKey);
-      await store.setSecret(privateKey, key.privateKey);
-    };
-    await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
-    const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
-    if (missed.length > 0 && store.variable(publicKey) !== undefined)
-      say(`${formatList(missed)} may still accept the earlier key.`);
-  } else {
-    const edit = grant.key === 'stored' ? editFor(store.variable(publicKey) ?? '') : null;
-    outcomes = await connectHosts(session, workflow, store, edit, grant);
-  }
+  const authorise: Authorise = (publicKey, formerTags = []) => {
+    const edit =
+      publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, access.logins) };
+    return connectHosts(session, workflow, store, edit, grant);
+  };
+  const storedKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+  const outcomes = await (grant.key === 'new'
+    ? installNewKey(session, workflow, store, authorise)
+    : authorise(storedKey));
   await storeCredentials(session, workflow, store, grant);
+  return outcomes;
+}
+
+type Authorise = (publicKey?: string, formerTags?: readonly string[]) => Promise<readonly KeyOutcome[]>;
+
+/** The secret is deleted first and written last. After an interruption, the next init therefore makes another key. */
+async function installNewKey(
+  session: InitSession,
+  { names, access }: DraftedWorkflow,
+  store: SecretStore,
+  authorise: Authorise,
+): Promise<readonly KeyOutcome[]> {
+  const { privateKey, publicKey } = keyNames(names);
+  const installed = await findInstalledKeys(session, access.logins, names, store);
+  // Replacing a key that works would lock the workflow out of every host that cannot get the new one.
+  const isInUse = store.pathsOf(privateKey).length > 0;
+  if (isInUse || installed.dependsOnStoredKey) requireAllHosts(installed.outcomes, 'The key was not replaced.');
+  await store.delete(privateKey);
+  const key = generateKey();
+  const outcomes = await authorise(key.publicKey, installed.formerTags);
+  const storeKey = async (): Promise<void> => {
+    await store.setVariable(publicKey, key.publicKey);
+    await store.setSecret(privateKey, key.privateKey);
+  };
+  await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
+  const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
+  if (missed.length > 0 && store.variable(publicKey) !== undefined)
+    say(`${formatList(missed)} may still accept the earlier key.`);
   return outcomes;
 }
 

@@ -26,7 +26,8 @@ import { readWorkspaceProject, withWorkspace } from '../inventory-editor/workspa
 import { phaseView } from '../live-progress.js';
 import { say, show } from '../print.js';
 import { readChoices } from './choices.js';
-import { planCommit, stepBlocks } from './common-steps.js';
+import { planCommit } from './commit.js';
+import { stepBlocks } from './common-steps.js';
 import { offerComparison } from './compare-with-cluster.js';
 import { discoveryBlocks } from './discovery-report.js';
 import { hostsToLeaveOut } from './doubted-hosts.js';

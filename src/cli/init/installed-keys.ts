@@ -14,6 +14,8 @@ export interface InstalledKeys {
   readonly hostsWithOtherKey: readonly string[];
   /** The tags other than the current one whose lines go when the key is replaced or removed. */
   readonly formerTags: readonly string[];
+  /** Only the stored key identifies one of those tags, so nothing would once the variable has been overwritten. */
+  readonly dependsOnStoredKey: boolean;
 }
 
 export async function findInstalledKeys(
@@ -40,7 +42,9 @@ export async function findInstalledKeys(
   const hostsWithOtherKey = [...new Set(own.flatMap(({ host, key }) => (key === stored ? [] : host)))];
   // GitHub stops redirecting a name once a new repository has taken it. The stored key then identifies the former tag,
   // unless the hosts show that the variable is wrong. That is enough to revoke a key, but not to authorise one.
-  if (hostsWithOtherKey.length === 0) for (const { key, tag } of lines) if (key === stored) ownTags.add(tag);
-  ownTags.delete(currentTag);
-  return { outcomes, hostsWithStoredKey, hostsWithOtherKey, formerTags: [...ownTags] };
+  const unconfirmed = lines.filter(
+    ({ key, tag }) => key === stored && !ownTags.has(tag) && hostsWithOtherKey.length === 0,
+  );
+  const formerTags = [...new Set([...own, ...unconfirmed].map(({ tag }) => tag))].filter((tag) => tag !== currentTag);
+  return { outcomes, hostsWithStoredKey, hostsWithOtherKey, formerTags, dependsOnStoredKey: unconfirmed.length > 0 };
 }

@@ -7,13 +7,12 @@ import { withGivenOptions } from '../../messages/option-names.js';
 import { formatList, namesOf } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
 import type { Project } from '../inventory-editor/project.js';
+import { type Commit, refusalSteps } from './commit.js';
 import {
   adoptionRestarts,
-  type Commit,
   composeFileSteps,
   describeSwitches,
   directorySteps,
-  refusalSteps,
   rolloutSteps,
   type Step,
 } from './common-steps.js';

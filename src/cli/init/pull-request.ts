@@ -6,7 +6,7 @@ import { oneLine } from '../../hosts/ssh/failures.js';
 import { UserError } from '../../messages/errors.js';
 import type { Checkout, FileEdit } from '../inventory-editor/checkout.js';
 import { linesOf, listUnpushed } from '../inventory-editor/unpublished.js';
-import { COMMIT_SUBJECT, type Commit } from './common-steps.js';
+import { COMMIT_SUBJECT, type Commit } from './commit.js';
 import type { GitHubRepository } from './github-cli.js';
 import { CANCELLED } from './interrupt.js';
 import type { Names } from './workflow-names.js';

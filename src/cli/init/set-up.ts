@@ -10,7 +10,8 @@ import { count } from '../../text/sentences.js';
 import type { FileEdit } from '../inventory-editor/checkout.js';
 import { say, show } from '../print.js';
 import type { KeyOutcome } from './authorized-keys.js';
-import { type Commit, composeFileSteps, intentBlocks, planCommit, type Step, stepBlocks } from './common-steps.js';
+import { type Commit, planCommit } from './commit.js';
+import { composeFileSteps, intentBlocks, type Step, stepBlocks } from './common-steps.js';
 import type { DraftedWorkflow } from './draft-workflow.js';
 import type { GitHubRepository } from './github-cli.js';
 import { describeGrant, grantAccess, planGrant } from './grant-access.js';
@@ -126,6 +127,8 @@ function describeProposal(proposal: Proposal | null, { files }: Commit, reposito
   const { base, head, existing, unpushed } = proposal;
   const lines = files.length === 0 ? [] : [`commit ${formatList(files, files.length)} to the branch ${head}`];
   if (unpushed > 0) lines.push(`push ${count(unpushed, 'earlier commit')} that only this clone has`);
+  if (existing && existing.base.ref !== base)
+    lines.push(`change the pull request's base from ${existing.base.ref} to ${base}`);
   const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
   return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }

@@ -5,13 +5,12 @@ import { formatList } from '../../text/lists.js';
 import type { Options } from '../arguments.js';
 import { isRepeatable, listPasswordPrompts, PATH_OPTIONS } from '../given-options.js';
 import type { Project } from '../inventory-editor/project.js';
+import { type Commit, refusalSteps } from './commit.js';
 import {
   adoptionRestarts,
-  type Commit,
   composeFileSteps,
   describeSwitches,
   directorySteps,
-  refusalSteps,
   rolloutSteps,
   type Step,
 } from './common-steps.js';

@@ -12,7 +12,7 @@ const PUBLISHABLE = anyOf(
   /(?:!vault[ |>-]*\s+)?\$ANSIBLE_VAULT;.*(?:\r?\n[ \t]*[\da-f]+$)*/,
   /ENC\[.*?\]|\bage1\w+/, // A value of SOPS, and its recipient.
   /-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE|CERTIFICATE)-----[\w\s+/=]*/,
-  /(?:ssh|ecdsa)-\S+ AAAA\S+/,
+  /(?:ssh|ecdsa)-\S+ AAAA[\w+/=]+(?: [\w@.-]+(?=["']|$))?/, // A public key, and its comment.
   /(?:@|\bcommit |\bsha\d+[:-])[\da-f]{40,}/,
 );
 
@@ -27,9 +27,21 @@ const SECRET_FORMAT = anyOf(
 /** A variable or a flag, up to its value. */
 const NAME = /(?<![\w-])(?:([\w-]+)["']?[ \t]*[:=]|(--[\w-]+) (?!-))[ \t]*/g;
 
+/** Names that the reports do not mask, and names that describe a secret without holding it. */
+const FURTHER_NAME = /(?:passwords|tokens|_pat|psk)$/i;
+const DESCRIBING_NAME = /(?:_ttl|length|_name|timeout|lifetime|pull_?secret|existing_?secret|pub(?:lic)?_?key)$/i;
+
 /** The start of a value that is empty, a template, a path, a switch, or a permission of a workflow. */
-const HARMLESS_VALUE =
-  /^["']?(?:["']?(?:\s+#|[\s,}]*$)|# |\$?\{[{%]|~?\/\w*[./]|(?:true|false|yes|no|null|write)\s*$)/i;
+const HARMLESS_VALUE = anyOf(
+  'i',
+  /^(?:["']{2})?(?:\s*# |[\s,}]*$)/,
+  /^["']?\$?\{[{%](?!.*\bdefault\(["']\w)/,
+  /^["']?~?\/\w*[./]/,
+  /^(?:true|false|yes|no|null|write)\s*$/,
+);
+
+/** A comment that goes on after the colon, as in `# The token: see the vault`. */
+const PROSE = /^\s*[#;] *\w+ .*: \w+ \w+/;
 
 /** For each line, null if it looks harmless. Otherwise the name of its secret, which is empty if it has none. */
 export function findPlainSecrets(text: string): readonly (string | null)[] {
@@ -39,11 +51,11 @@ export function findPlainSecrets(text: string): readonly (string | null)[] {
   return lines.map((line) => {
     const indent = line.search(/\S/);
     if (indent < 0) return null;
-    if (open !== null && indent > open.indent && !HARMLESS_VALUE.test(line.trim())) return open.name;
-    open = null;
-    for (const match of line.matchAll(NAME)) {
+    if (open !== null && indent <= open.indent) open = null;
+    if (open !== null && !HARMLESS_VALUE.test(line.replace(/^\s*(?:- |[\w-]+:\s)?\s*/, ''))) return open.name;
+    for (const match of PROSE.test(line) ? [] : line.matchAll(NAME)) {
       const name = match[1] ?? match[2] ?? '';
-      if (!isSecretName(name)) continue;
+      if (!(isSecretName(name) || FURTHER_NAME.test(name)) || DESCRIBING_NAME.test(name)) continue;
       const value = line.slice(match.index + match[0].length);
       if (/^(?:[|>][+-]?)?\s*$/.test(value)) open = { name, indent: match.index };
       else if (!HARMLESS_VALUE.test(value)) return name;

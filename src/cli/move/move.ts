@@ -26,7 +26,7 @@ import { show } from '../print.js';
 import { adviseAdoption, diffBlocks, manualEdit, nothingToEdit, text, warningBlocks } from './display.js';
 import { draftMove } from './draft-move.js';
 import { readHistory } from './history.js';
-import { adoptionCommands, nextCommands } from './next-commands.js';
+import { adoptionCommands, nextCommands, planCommit } from './next-commands.js';
 import { referenceBlocks } from './references.js';
 import type { Request } from './request.js';
 import { resolveMove } from './request.js';
@@ -107,7 +107,8 @@ async function editInventory(session: MoveSession, request: Request): Promise<nu
   ];
   if (/^true$/i.test(frontEnd.readInput('dry-run'))) {
     const prerequisite = move.cluster.isEnabled ? [] : [adviseAdoption(move)];
-    showMasked(preview, text('This was a dry run. Nothing was written.', ...prerequisite));
+    const { review } = await planCommit(draft, move);
+    showMasked(preview, review, text('This was a dry run. Nothing was written.', ...prerequisite));
     return 0;
   }
 

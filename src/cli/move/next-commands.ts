@@ -2,6 +2,7 @@ import { relative, resolve } from 'node:path';
 import { join } from 'shlex';
 import { findMergeEffect } from '../../github/merge-effect.js';
 import type { Block } from '../../report/block.js';
+import type { MergeEffect } from '../../report/run-report.js';
 import { formatList } from '../../text/lists.js';
 import type { Checkout } from '../inventory-editor/checkout.js';
 import type { Draft } from '../inventory-editor/draft.js';
@@ -9,6 +10,33 @@ import type { Project } from '../inventory-editor/project.js';
 import { listUncommitted, listUnpushed, reviewChanges } from '../inventory-editor/unpublished.js';
 import { adviseAdoption, text } from './display.js';
 import type { Move } from './request.js';
+
+interface Commit {
+  readonly files: readonly string[];
+  readonly editedEarlier: readonly string[];
+  readonly mergeEffect: MergeEffect | null;
+  readonly pushes: boolean;
+  /** The commit or its push would publish a secret. */
+  readonly isRefused: boolean;
+  /** That refusal, or the operator's own lines that the push publishes. */
+  readonly review: readonly Block[];
+}
+
+/** It must be called before the edit is written. */
+export async function planCommit({ before, edits }: Draft, move: Move): Promise<Commit> {
+  const { checkout } = before;
+  const written = edits.map(({ path }) => path);
+  const editedEarlier = findUncommittedInventoryFiles(before, move, written);
+  const files = [...new Set([...written, ...editedEarlier])];
+  const mergeEffect = await findMergeEffect(before.files, before.inputs.inventory);
+  const pushes = mergeEffect !== null || checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') !== null;
+  const changes = [...(pushes ? listUnpushed(checkout) : []), ...listUncommitted(checkout, files)];
+  const { refusal, diff } = reviewChanges(checkout, changes);
+  const review = refusal === null ? [] : [...text(refusal)];
+  const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
+  if (pushes && diff.length > 0) review.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
+  return { files, editedEarlier, mergeEffect, pushes, isRefused: refusal !== null, review };
+}
 
 /**
  * Says what was written, and how to commit and apply it from the current directory. It must be called before the edit
@@ -22,25 +50,15 @@ export async function nextCommands(
   applyCommand: string,
 ): Promise<readonly Block[]> {
   const { checkout } = draft.before;
+  const { files, editedEarlier, mergeEffect, pushes, isRefused, review } = await planCommit(draft, move);
   const written = draft.edits.map(({ path }) => path);
-  const editedEarlier = findUncommittedInventoryFiles(draft.before, move, written);
-  const files = [...new Set([...written, ...editedEarlier])];
-  const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
-  const mergeEffect = await findMergeEffect(draft.before.files, draft.before.inputs.inventory);
-  const pushes = mergeEffect !== null || checkout.git('rev-parse', '--verify', '--quiet', '@{upstream}') !== null;
-
-  const changes = [...(pushes ? listUnpushed(checkout) : []), ...listUncommitted(checkout, files)];
-  const { refusal, diff } = reviewChanges(checkout, changes);
-  const notes = [...text(...describeEdit(move, written, editedEarlier))];
-  if (refusal !== null) {
+  const notes = [...text(...describeEdit(move, written, editedEarlier)), ...review];
+  if (isRefused) {
     const next = mergeEffect === null ? `run "${applyCommand}"` : 'open a pull request';
-    return [...notes, ...text(refusal, `Then commit ${formatList(files, files.length)}, and ${next}.`)];
-  }
-  if (pushes && diff.length > 0) {
-    const title = 'The push also publishes these lines, which this move did not write. Check them for secrets:';
-    notes.push({ kind: 'preformatted', isDiff: true, title, lines: diff });
+    return [...notes, ...text(`Then commit ${formatList(files, files.length)}, and ${next}.`)];
   }
 
+  const commit = commitCommands(checkout, files, commitSubject(move, editedEarlier));
   if (mergeEffect !== null) {
     const lines = pullRequestCommands(draft.before, move, fleetBranch, commit);
     const blocks = [...notes, commandBlock('Open a pull request, and merge it:', lines)];

@@ -1,10 +1,10 @@
+import { RECOVERY_PLAYBOOK } from '../../fleet/tools/collection-headscale.js';
 import { type Advice, hasCommands, inlineCommands } from '../../operations/advice.js';
 import { type HostCommand, quoteCommands, STATUS } from '../../operations/remedy.js';
 import { quorumOf } from '../../state/etcd/members.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { listOf } from '../../text/lists.js';
-import { RECOVERY_PLAYBOOK } from '../cluster/headscale.js';
 import { reconnect } from './manual-actions.js';
 
 // A command that the operator pastes bypasses the drain and the quorum rules of fleet-role's own steps. Every fix

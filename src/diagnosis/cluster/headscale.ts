@@ -1,22 +1,11 @@
-// The collection can run Headscale, the control server of the nodes' mesh network, as a static pod of one server. That
-// server's container starts off the mesh, until the pod answers. If etcd has other members, k3s cannot reach them from
-// there, and may never start the pod. The collection's recovery playbook breaks that circle with a temporary Headscale.
-
-import { manualLink } from '../../messages/manual.js';
+import {
+  adviseManualRestart,
+  explainManualRestart,
+  RECOVERY_PLAYBOOK,
+} from '../../fleet/tools/collection-headscale.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { formatList } from '../../text/lists.js';
 import { type ClusterDetector, finding } from '../finding.js';
-
-export const RECOVERY_PLAYBOOK = 'exadev.github_runner.recover_in_cluster_mesh';
-
-export function explainManualRestart({ name }: { readonly name: string }): string {
-  return `${name} runs the in-cluster Headscale and cannot rejoin by itself after a restart, so fleet-role does not restart it.`;
-}
-
-/** @param purpose what the restart is for, as a verb. */
-export function adviseManualRestart(purpose: 'restart' | 'upgrade'): string {
-  return `To ${purpose} it by hand, with the playbook ${RECOVERY_PLAYBOOK}, follow ${manualLink('docs/collection.md#an-in-cluster-headscale')}.`;
-}
 
 function listPendingSettings(host: HostFacts): readonly string[] {
   const guards = host.service('server')?.guarded === false ? ['the guards'] : [];

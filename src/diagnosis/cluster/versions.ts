@@ -1,5 +1,6 @@
 import { isOlderThan, OLDEST_SUPPORTED, versionsDiffer } from '../../fleet/k3s-version.js';
 import { adviseOnOldVersion } from '../../fleet/tools/advice.js';
+import { adviseManualRestart, explainManualRestart } from '../../fleet/tools/collection-headscale.js';
 import { manualLink } from '../../messages/manual.js';
 import { commandFor } from '../../messages/option-names.js';
 import type { Facts } from '../../state/facts.js';
@@ -10,7 +11,6 @@ import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade/faults
 import { findManualUpgrade, listHaltedHosts, upgradesOnApply } from '../../state/upgrade/progress.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
-import { adviseManualRestart, explainManualRestart } from './headscale.js';
 
 /** The hosts that run another k3s than the declared one. `versions` stands in for Nodes that could not be read. */
 export function findVersionDifferences(

@@ -9,6 +9,7 @@ import type { Warning } from '../../messages/problem.js';
 import { listNames } from '../../text/lists.js';
 import type { Cluster, Host } from '../fleet.js';
 import { canRunOneAtATime } from '../tools/advice.js';
+import { findManuallyRestartedServer, RECOVERY_PLAYBOOK } from '../tools/collection-headscale.js';
 import { isCollectionComposeHost, losesOverride, takesPartInController } from '../tools/collection-override.js';
 import { ONE_AT_A_TIME } from '../tools/tools.js';
 import { PREFIX, ROLLOUT } from '../variables.js';
@@ -21,7 +22,16 @@ const BY_HAND =
   'Take one node at a time. Cordon it and let its jobs finish. Then run the playbook with --limit and uncordon it.';
 
 /** One warning for each reason for which the playbook would recreate containers. */
-export function recreatedContainers({ before, after, kept }: Edit): readonly Warning[] {
+export function recreatedContainers(edit: Edit): readonly Warning[] {
+  return listRecreations(edit).map((warning) => {
+    const name = findManuallyRestartedServer(edit.after)?.name;
+    if (name === undefined || !warning.hosts?.includes(name)) return warning;
+    const recovery = `${name} runs the in-cluster Headscale, and comes back only after the playbook ${RECOVERY_PLAYBOOK}.`;
+    return { ...warning, message: `${warning.message} ${recovery}` };
+  });
+}
+
+function listRecreations({ before, after, kept }: Edit): readonly Warning[] {
   const inSameRole = kept.filter(({ old, host }) => host.runtime === 'compose' && old.role === host.role);
   if (after.isEnabled !== true) {
     if (before.isEnabled !== true) return [];

@@ -3,9 +3,10 @@ import { commandFor } from '../../messages/option-names.js';
 import type { Warning } from '../../messages/problem.js';
 import { namesOf } from '../../text/lists.js';
 import { NO_LOCATION } from '../discovery/discovered-cluster.js';
-import { findManuallyRestartedServer, type Host, type VersionChange } from '../fleet.js';
+import type { Host, VersionChange } from '../fleet.js';
 import { isOlderThan, minorReleaseOf, OLDEST_SUPPORTED, parseK3sVersion, versionsDiffer } from '../k3s-version.js';
 import { adviseOnOldVersion, declareVersion } from '../tools/advice.js';
+import { findManuallyRestartedServer } from '../tools/collection-headscale.js';
 import { describeUncheckedRelease, issuesIn, KNOWN_ISSUES_GUIDE, listExposures } from '../upgrade/known-issues.js';
 import { adviseDowngrade, checkUpgradePath, exposuresByRole, mayGoBackInPlace } from '../upgrade/upgrade-path.js';
 import { UPGRADE } from '../variables.js';
@@ -90,9 +91,8 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   let order = after.settings?.upgradesOnApply
     ? `An apply ends by upgrading the nodes that run an older release.${describeOutage(after)} Do not run your playbook until then.`
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
-  const manual = findManuallyRestartedServer(after);
-  if (manual !== undefined && pairs.some(({ host }) => host === manual))
-    order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
+  const manual = pairs.some(({ host }) => host.hostsHeadscale) ? findManuallyRestartedServer(after) : undefined;
+  if (manual !== undefined) order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);

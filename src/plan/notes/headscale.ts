@@ -1,7 +1,9 @@
-import { adviseManualRestart, explainManualRestart, headscaleServer } from '../../diagnosis/cluster/headscale.js';
+import { headscaleServer } from '../../diagnosis/cluster/headscale.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { isOlderThan } from '../../fleet/k3s-version.js';
+import { adviseManualRestart, explainManualRestart } from '../../fleet/tools/collection-headscale.js';
 import { commandFor } from '../../messages/option-names.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
 import type { Facts } from '../../state/facts.js';
 import { isNodeOperation } from '../../state/run-kind.js';
@@ -14,7 +16,8 @@ export function headscaleNotes(facts: Facts): readonly Note[] {
   const { intent, observed } = facts.state;
   const note = (message: string): readonly Note[] => [{ code: 'hosts-headscale', message, hosts: [host.name] }];
   if (isNodeOperation(intent)) {
-    const isLeftOut = intent.mode === 'restart' && intent.maintenance?.host === null && !intent.maintenance.abandons;
+    const isLeftOut =
+      intent.maintenance?.host === null && !intent.maintenance.abandons && !COMMANDS[intent.mode].upgrades;
     return isLeftOut ? note(`${explainManualRestart(host)} ${adviseManualRestart('restart')}`) : [];
   }
 

@@ -1,7 +1,6 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { startService } from '../../diagnosis/advice/host-commands.js';
 import { adviseSurplusVoter } from '../../diagnosis/advice/surplus-voter.js';
-import { adviseManualRestart, explainManualRestart } from '../../diagnosis/cluster/headscale.js';
 import { adviseLeavingCluster } from '../../diagnosis/cluster/own-pod.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { adviseUnjoinedServer } from '../../diagnosis/host/role.js';
@@ -9,6 +8,7 @@ import { createHostBlockerCheck } from '../../diagnosis/views/blockers.js';
 import { keepsNodeName } from '../../fleet/diff/host-pairs.js';
 import { withArticle } from '../../fleet/fleet.js';
 import { isOlderThan, OLDEST_SUPPORTED } from '../../fleet/k3s-version.js';
+import { adviseManualRestart, explainManualRestart } from '../../fleet/tools/collection-headscale.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Refusal, RefusalCode } from '../../operations/refusal.js';

@@ -1,5 +1,5 @@
-import { RECOVERY_PLAYBOOK } from '../../diagnosis/cluster/headscale.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
+import { RECOVERY_PLAYBOOK } from '../../fleet/tools/collection-headscale.js';
 import { UPGRADE } from '../../fleet/variables.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { HostFacts } from '../../state/host-facts.js';

@@ -118,3 +118,9 @@ test.each([
   const { files, newKey } = await grant(lists, answering(true), [before]);
   expect(files).toEqual([kept + line(newKey)]);
 });
+
+test('a key that only the variable identifies is not replaced while a host that may have it is asleep', async () => {
+  const before = line(KEY, 'octo/reused');
+  const { result, files } = await grant({ 'actions/variables': PUBLIC_KEY }, null, [before, ASLEEP]);
+  expect([result, files[0]]).toEqual([expect.stringMatching(/1 is asleep.*not replaced/s), before]);
+});

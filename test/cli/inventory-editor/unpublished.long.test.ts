@@ -85,6 +85,7 @@ test('move writes its edit, but prints no command that would publish a secret', 
   const { session, run } = await forMove();
   session.shell('echo "# ansible_become_password: only-here" >>inventory.yml');
   const before = readFileSync(session.pathOf('inventory.yml'), 'utf8');
+  expect(await run('move n3 n4 --dry-run')).toContain('Do not commit ansible_become_password');
   const screen = await run('move n3 n4');
   expect(screen).toMatch(/Do not commit ansible_become_password.*Then commit inventory.yml, and open a pull request/);
   expect(screen).not.toMatch(/only-here|git (?:commit|push)/);

@@ -54,6 +54,8 @@ testTask(
 
     await restartByHand(operator, OLD);
     expect(await operator.expectRoles([1, 2, 4], [3, 5])).not.toMatch(PLAYBOOK);
+    operator.replace('group_vars/all.yml', 'fleet_role_enabled: true', 'fleet_role_enabled: false');
+    expect(await operator.run('plan')).toMatch(PLAYBOOK);
   },
   ON_MACS,
 );
@@ -87,7 +89,7 @@ testTask(
     operator.happen(crashLoop, 'mini1', 'server');
     expect(await operator.run('status', { fails: true })).toMatch(/If\sit\shas\srestarted,\s+run\s+the\s+playbook/);
     operator.happen(powerOff, 'mini1');
-    await operator.run('move mini1 mini4 --lost');
+    expect(await operator.run('move mini1 mini4 --lost')).not.toContain('mini2 runs');
 
     expect(await operator.commitAndApply()).toMatch(/mini1\smay\shave\sno\sactive\sguards/);
   },

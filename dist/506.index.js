@@ -1,8 +1,8 @@
-export const id = 53;
-export const ids = [53];
+export const id = 506;
+export const ids = [506];
 export const modules = {
 
-/***/ 94053:
+/***/ 67506:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -518,8 +518,6 @@ function logsInWithVault({ fleet, inventory }) {
 
 // EXTERNAL MODULE: ./node_modules/shlex/shlex.js
 var shlex = __webpack_require__(95637);
-// EXTERNAL MODULE: ./lib/diagnosis/cluster/headscale.js
-var cluster_headscale = __webpack_require__(53320);
 // EXTERNAL MODULE: ./lib/fleet/fleet.js
 var fleet_fleet = __webpack_require__(54248);
 // EXTERNAL MODULE: ./lib/fleet/tools/collection-override.js
@@ -528,6 +526,8 @@ var collection_override = __webpack_require__(83115);
 var variables_files = __webpack_require__(59531);
 // EXTERNAL MODULE: ./lib/messages/option-names.js
 var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/fleet/tools/collection-headscale.js
+var collection_headscale = __webpack_require__(30259);
 // EXTERNAL MODULE: ./lib/messages/problem.js
 var problem = __webpack_require__(14215);
 // EXTERNAL MODULE: ./lib/report/block.js
@@ -827,13 +827,6 @@ async function keepsTopology(project, { files }, withJoinUrls) {
 
 
 
-
-
-
-
-
-
-const COMMIT_SUBJECT = 'ci: set up fleet-role';
 function stepBlocks(steps) {
     return steps.map(([title, ...lines]) => ({ kind: 'preformatted', title, lines }));
 }
@@ -852,6 +845,47 @@ function composeFileSteps(project) {
         line,
     ]);
 }
+function describeSwitches(project) {
+    const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${(0,problem/* locationOf */.hD)(each)})`));
+    return switches.size === 0 ? null : (0,lists/* formatList */.ki)([...switches]);
+}
+function rolloutSteps(project, when, command) {
+    const affected = project.fleet.clusters.filter((cluster) => !willRollOut(project, cluster) &&
+        cluster.hosts.some((host) => host.runtime === 'compose' && !(0,collection_override/* takesPartInController */.hU)(host)));
+    if (affected.length === 0)
+        return [];
+    return [
+        [
+            `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${restartCaveats(affected)}`,
+            command,
+        ],
+    ];
+}
+function adoptionRestarts(project) {
+    const affected = project.fleet.clusters.filter((cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'));
+    return affected.length === 0
+        ? ''
+        : ` It drains and recreates the outdated k3s containers, one at a time.${restartCaveats(affected)}`;
+}
+function restartCaveats(clusters) {
+    const api = clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
+    const headscale = clusters.flatMap((cluster) => (0,collection_headscale/* findManuallyRestartedServer */.Iv)(cluster) ?? []);
+    const exceptions = headscale.map((host) => ` ${(0,collection_headscale/* explainManualRestart */.Hb)(host)} Your next playbook run would. ${(0,collection_headscale/* adviseManualRestart */.Uo)('restart')}`);
+    return api + exceptions.join('');
+}
+
+;// CONCATENATED MODULE: ./lib/cli/init/commit.js
+
+
+
+
+
+
+
+
+
+
+const COMMIT_SUBJECT = 'ci: set up fleet-role';
 function planCommit(project, paths, workflow, edits) {
     const { checkout, source, files, inputs, inventory } = project;
     const changed = checkout.uncommitted();
@@ -884,38 +918,10 @@ function planCommit(project, paths, workflow, edits) {
         (0,shlex/* join */.fj)(['git', 'add', '--', ...toCommit]),
         (0,shlex/* join */.fj)(['git', 'commit', '-m', COMMIT_SUBJECT, '--', ...toCommit]),
     ];
-    return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 || refusal ? [] : commands };
+    return { files: toCommit, refusal, checks, reviewed, commands: toCommit.length === 0 ? [] : commands };
 }
 function refusalSteps(refusal) {
     return [[`${refusal} Then run "${(0,option_names/* withGivenOptions */.Gw)('fleet-role init')}" again.`]];
-}
-function describeSwitches(project) {
-    const switches = new Set(disablingVariables(project).map((each) => `${each.name} (${(0,problem/* locationOf */.hD)(each)})`));
-    return switches.size === 0 ? null : (0,lists/* formatList */.ki)([...switches]);
-}
-function rolloutSteps(project, when, command) {
-    const affected = project.fleet.clusters.filter((cluster) => !willRollOut(project, cluster) &&
-        cluster.hosts.some((host) => host.runtime === 'compose' && !(0,collection_override/* takesPartInController */.hU)(host)));
-    if (affected.length === 0)
-        return [];
-    return [
-        [
-            `${when} your next playbook run, activate the guards. This drains and recreates one k3s container at a time.${restartCaveats(affected)}`,
-            command,
-        ],
-    ];
-}
-function adoptionRestarts(project) {
-    const affected = project.fleet.clusters.filter((cluster) => willRollOut(project, cluster) && cluster.hosts.some(({ runtime }) => runtime === 'compose'));
-    return affected.length === 0
-        ? ''
-        : ` It drains and recreates the outdated k3s containers, one at a time.${restartCaveats(affected)}`;
-}
-function restartCaveats(clusters) {
-    const api = clusters.some(({ servers }) => servers.length < 3) ? ' Restarting a server interrupts the API.' : '';
-    const headscale = clusters.flatMap((cluster) => (0,fleet_fleet/* findManuallyRestartedServer */.Iv)(cluster) ?? []);
-    const exceptions = headscale.map((host) => ` ${(0,cluster_headscale/* explainManualRestart */.Hb)(host)} Your next playbook run would. ${(0,cluster_headscale/* adviseManualRestart */.Uo)('restart')}`);
-    return api + exceptions.join('');
 }
 
 // EXTERNAL MODULE: ./lib/commands/shared/confidential-output.js
@@ -1622,6 +1628,7 @@ var given_options = __webpack_require__(77064);
 
 
 
+
 function terminalSteps(project, { refusal, checks, commands }, options) {
     if (refusal !== null)
         return refusalSteps(refusal);
@@ -1663,6 +1670,7 @@ function applyCommand({ inputs, checkout }, options) {
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/next-steps.js
+
 
 
 
@@ -1968,12 +1976,9 @@ async function findInstalledKeys(session, logins, names, store) {
     const own = lines.filter(({ tag }) => ownTags.has(tag));
     const hostsWithStoredKey = own.flatMap(({ host, key }) => (key === stored ? host : []));
     const hostsWithOtherKey = [...new Set(own.flatMap(({ host, key }) => (key === stored ? [] : host)))];
-    if (hostsWithOtherKey.length === 0)
-        for (const { key, tag } of lines)
-            if (key === stored)
-                ownTags.add(tag);
-    ownTags.delete(currentTag);
-    return { outcomes, hostsWithStoredKey, hostsWithOtherKey, formerTags: [...ownTags] };
+    const unconfirmed = lines.filter(({ key, tag }) => key === stored && !ownTags.has(tag) && hostsWithOtherKey.length === 0);
+    const formerTags = [...new Set([...own, ...unconfirmed].map(({ tag }) => tag))].filter((tag) => tag !== currentTag);
+    return { outcomes, hostsWithStoredKey, hostsWithOtherKey, formerTags, dependsOnStoredKey: unconfirmed.length > 0 };
 }
 
 // EXTERNAL MODULE: ./lib/cli/paths.js
@@ -2078,7 +2083,8 @@ async function planGrant(session, workflow, store) {
     const { project, names, text } = workflow;
     const credentials = listCredentials(project, names, session.settings).filter(({ name, isVariable }) => reads(text, name) && !(isVariable ? store?.variable(name) : store?.hasSecret(name)));
     const key = await planKey(session, workflow, store);
-    return { key, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
+    const hasEarlierKey = store?.variable(keyNames(names).publicKey) !== undefined;
+    return { key, hasEarlierKey, storesHostKeys: reads(text, keyNames(names).knownHosts), credentials };
 }
 async function planKey(session, workflow, store) {
     const { privateKey, publicKey } = keyNames(workflow.names);
@@ -2100,16 +2106,16 @@ async function planStoredKey(session, { names, access }, store) {
     const { publicKey } = keyNames(names);
     const { outcomes, hostsWithStoredKey, hostsWithOtherKey } = await findInstalledKeys(session, access.logins, names, store);
     if (hostsWithOtherKey.length > 0) {
-        const cause = `The workflow's key on ${(0,lists/* formatList */.ki)(hostsWithOtherKey)} is not the one in ${publicKey}.`;
-        if (await session.questions?.confirm(`${cause} Replace both with a new key?`, false))
+        (0,print/* say */.cv)(`The workflow's key on ${(0,lists/* formatList */.ki)(hostsWithOtherKey)} is not the one in ${publicKey}.`);
+        if (await session.questions?.confirm('Replace both with a new key?', false))
             return 'new';
         throw new errors/* UserError */.yo(`Nothing was changed. Find out who has edited ${publicKey}, or whether a host has missed a new key. Then run this again, and agree to replace the key.`);
     }
     if (hostsWithStoredKey.length > 0)
         return 'stored';
     requireAllHosts(outcomes, `No other host has the key in ${publicKey}, so nothing was changed.`);
-    const question = `No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it. Replace it with a new key?`;
-    return (await session.questions?.confirm(question, true)) ? 'new' : 'foreign';
+    (0,print/* say */.cv)(`No host has the key in ${publicKey} in its authorized_keys, so init cannot trust it.`);
+    return (await session.questions?.confirm('Replace it with a new key?', true)) ? 'new' : 'foreign';
 }
 function requireAllHosts(outcomes, consequence) {
     const problems = outcomes.flatMap(({ login, isVerified, problem }) => (isVerified || login.isLost ? [] : problem));
@@ -2124,7 +2130,7 @@ function describeGrant(grant, { access }, place) {
     if (secrets.length > 0)
         lines.push(`store ${(0,lists/* formatList */.ki)(secrets, secrets.length)} in ${place}`);
     if (grant.key === 'new')
-        lines.push(`add the key to authorized_keys of ${users} on ${hosts}`);
+        lines.push(`add the key to authorized_keys of ${users} on ${hosts}${grant.hasEarlierKey ? ', and revoke the earlier one' : ''}`);
     if (grant.key === 'stored')
         lines.push(`add the workflow's key to authorized_keys of ${users}, where it is missing`);
     if (grant.storesHostKeys)
@@ -2133,36 +2139,35 @@ function describeGrant(grant, { access }, place) {
 }
 async function grantAccess(session, github, workflow, store, grant) {
     const { names, access } = workflow;
-    const { privateKey, publicKey } = keyNames(names);
     const tag = keyTag(names, github.name);
-    const editFor = (key, formerTags = []) => ({
-        tag,
-        formerTags,
-        publicKey: key,
-        line: keyLine(key, tag, access.logins),
-    });
-    let outcomes;
-    if (grant.key === 'new') {
-        const installed = await findInstalledKeys(session, access.logins, names, store);
-        if (store.pathsOf(privateKey).length > 0)
-            requireAllHosts(installed.outcomes, 'The key was not replaced.');
-        const key = generateKey();
-        await session.progress.during('Deleting the earlier key', () => store.delete(privateKey));
-        outcomes = await connectHosts(session, workflow, store, editFor(key.publicKey, installed.formerTags), grant);
-        const storeKey = async () => {
-            await store.setVariable(publicKey, key.publicKey);
-            await store.setSecret(privateKey, key.privateKey);
-        };
-        await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
-        const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
-        if (missed.length > 0 && store.variable(publicKey) !== undefined)
-            (0,print/* say */.cv)(`${(0,lists/* formatList */.ki)(missed)} may still accept the earlier key.`);
-    }
-    else {
-        const edit = grant.key === 'stored' ? editFor(store.variable(publicKey) ?? '') : null;
-        outcomes = await connectHosts(session, workflow, store, edit, grant);
-    }
+    const authorise = (publicKey, formerTags = []) => {
+        const edit = publicKey === undefined ? null : { tag, formerTags, publicKey, line: keyLine(publicKey, tag, access.logins) };
+        return connectHosts(session, workflow, store, edit, grant);
+    };
+    const storedKey = grant.key === 'stored' ? store.variable(keyNames(names).publicKey) : undefined;
+    const outcomes = await (grant.key === 'new'
+        ? installNewKey(session, workflow, store, authorise)
+        : authorise(storedKey));
     await storeCredentials(session, workflow, store, grant);
+    return outcomes;
+}
+async function installNewKey(session, { names, access }, store, authorise) {
+    const { privateKey, publicKey } = keyNames(names);
+    const installed = await findInstalledKeys(session, access.logins, names, store);
+    const isInUse = store.pathsOf(privateKey).length > 0;
+    if (isInUse || installed.dependsOnStoredKey)
+        requireAllHosts(installed.outcomes, 'The key was not replaced.');
+    await store.delete(privateKey);
+    const key = generateKey();
+    const outcomes = await authorise(key.publicKey, installed.formerTags);
+    const storeKey = async () => {
+        await store.setVariable(publicKey, key.publicKey);
+        await store.setSecret(privateKey, key.privateKey);
+    };
+    await session.progress.during('Storing the key', storeKey, 'Stored the new SSH key');
+    const missed = outcomes.flatMap(({ login, problem }) => (problem === null ? [] : login.name));
+    if (missed.length > 0 && store.variable(publicKey) !== undefined)
+        (0,print/* say */.cv)(`${(0,lists/* formatList */.ki)(missed)} may still accept the earlier key.`);
     return outcomes;
 }
 async function connectHosts(session, { access: { logins }, names }, store, edit, { storesHostKeys }) {
@@ -2633,6 +2638,7 @@ async function testWorkflow({ checkout, progress }, github, workflow, proposal, 
 
 
 
+
 async function setUp(session, github, workflow, { edits, paths }) {
     const { checkout, settings, options, progress } = session;
     const { project, names, spec, text } = workflow;
@@ -2722,6 +2728,8 @@ function describeProposal(proposal, { files }, repository) {
     const lines = files.length === 0 ? [] : [`commit ${(0,lists/* formatList */.ki)(files, files.length)} to the branch ${head}`];
     if (unpushed > 0)
         lines.push(`push ${(0,sentences/* count */.U9)(unpushed, 'earlier commit')} that only this clone has`);
+    if (existing && existing.base.ref !== base)
+        lines.push(`change the pull request's base from ${existing.base.ref} to ${base}`);
     const pullRequest = existing ? `continue with ${existing.html_url}` : `open a pull request in ${repository}`;
     return [...lines, `${pullRequest}, from ${head} into ${base}`];
 }
@@ -2963,6 +2971,7 @@ function listPlaces(lines) {
 }
 
 ;// CONCATENATED MODULE: ./lib/cli/init/init.js
+
 
 
 

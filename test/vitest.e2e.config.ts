@@ -63,7 +63,8 @@ const shared = {
   root,
   // A test that passes only on its second attempt is marked `retry` in the report: investigate it.
   retry: process.env.CI === 'true' ? 1 : 0,
-  testTimeout: 1_200_000,
+  // The full suite has four fleets on two cores, where a stage can take four times as long as by itself.
+  testTimeout: isFullSuite ? 2_400_000 : 1_200_000,
   hookTimeout: 600_000,
   // This package imports JSON in a way that only bundlers support.
   server: { deps: { inline: ['@actions/workflow-parser'] } },

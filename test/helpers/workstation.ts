@@ -107,7 +107,7 @@ export class Workstation {
   /** Runs the CLI without a terminal. `cwd` is relative to the repository, and `variables` are `NAME=VALUE`. */
   run(args: readonly string[], cwd = '.', variables: readonly string[] = []): Promise<CommandResult> {
     const words = [...this.#environment(), ...variables, ...this.#program, ...args];
-    return tryCommand('env', words, { cwd: resolve(this.repository, cwd), timeout: 600_000 });
+    return tryCommand('env', words, { cwd: resolve(this.repository, cwd), timeout: 1_800_000 });
   }
 
   /** Runs the CLI on a pseudo-terminal of 24 rows. */

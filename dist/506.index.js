@@ -2237,7 +2237,7 @@ function isInitBranch(branch, { name }) {
 async function planProposal(checkout, github, { base, names, paths, edits }) {
     const remote = fetchBase(checkout, github, base);
     const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
-    const textAt = (commit, path) => checkout.git('show', `${commit}:${path}`) ?? '';
+    const textAt = (commit, path) => checkout.readAt(commit, path).trim();
     const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
     if (outdated !== undefined) {
         const update = `${checkout.gitCommand('switch', base)} && ${checkout.gitCommand('pull', 'origin', base)}`;

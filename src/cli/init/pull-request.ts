@@ -53,7 +53,7 @@ export async function planProposal(
 ): Promise<Proposal | null> {
   const remote = fetchBase(checkout, github, base);
   const forkPoint = checkout.git('merge-base', 'HEAD', remote) ?? remote;
-  const textAt = (commit: string, path: string): string => checkout.git('show', `${commit}:${path}`) ?? '';
+  const textAt = (commit: string, path: string): string => checkout.readAt(commit, path).trim();
   const outdated = edits.find(({ path }) => textAt(forkPoint, path) !== textAt(remote, path));
   if (outdated !== undefined) {
     const update = `${checkout.gitCommand('switch', base)} && ${checkout.gitCommand('pull', 'origin', base)}`;

@@ -46860,7 +46860,7 @@ function describeVersionChanges({ cluster: { settings }, notes }, changes, versi
     if (changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
     const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
-    if (manual !== undefined)
+    if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
         return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
     if (settings?.upgradesOnApply)
         return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;

@@ -110,7 +110,8 @@ function describeVersionChanges(
   if (changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
     return `The k3s version (${versions}) is left to your playbook.`;
   const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
-  if (manual !== undefined) return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
+  if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
+    return `The upgrade (${versions}) waits until you have upgraded ${manual} by hand.`;
   if (settings?.upgradesOnApply)
     return `An apply upgrades the nodes that it reaches to the declared k3s version (${versions}).`;
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;

@@ -97,6 +97,20 @@ testTask(
 );
 
 testTask(
+  "an agent's new version does not wait for a Headscale server that only lacks active guards",
+  async (operator) => {
+    await operator.start({ variables: `${IN_CLUSTER}    github_runner_cluster_k3s_version: v1.34.7-k3s1\n` });
+    operator.replace('inventory.yml', 'mini5:', 'mini5: { github_runner_cluster_k3s_version: v1.34.2-k3s1 }');
+    operator.happen(withVersions, NEW);
+    operator.happen(withMachine, 'mini5', { k3s: { installed: OLD, running: OLD, starts: 0 } });
+    await operator.session.adopt();
+    operator.replace('inventory.yml', 'v1.34.2', 'v1.34.7');
+    expect(await operator.commitAndApply()).toMatch(/is\sleft\sto\s+"?fleet-role\s+upgrade/);
+  },
+  ['on Macs'],
+);
+
+testTask(
   'an only server comes back by itself, so the adoption restarts it',
   async (operator) => {
     await operator.start({ servers: 1, hosts: 2, variables: IN_CLUSTER });

@@ -391,6 +391,8 @@ function interruptionBlocks(report, host, retry) {
     ];
     if (!(0,verdict/* executesSteps */.g)(report))
         return (0,block/* textBlocks */.IH)(lines);
+    if (clusters.some(unfinished_run/* findWayBackToSqlite */.f4))
+        return (0,block/* textBlocks */.IH)([...lines, 'Follow the advice on the migration above.']);
     if ((0,unfinished_run/* hasEndedMaintenance */.YJ)(steps))
         return (0,block/* textBlocks */.IH)([...lines, (0,unfinished_run/* describeNothingToResume */.Jt)()]);
     if (clusters.some(unfinished_run/* hasBegunUpgrade */.IJ))

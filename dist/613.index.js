@@ -876,7 +876,7 @@ function plainSecretWarnings(checkout, paths) {
 /* harmony export */ });
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50742);
+/* harmony import */ var _commands_shared_dispatch_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48589);
 /* harmony import */ var _commands_shared_io_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37436);
 /* harmony import */ var _git_location_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(9185);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16067);

@@ -3099,6 +3099,7 @@ const ROLE_FILES = [
     'applied-role',
     'servers',
     'cluster',
+    'sqlite',
     HOLDER_FILE,
     ...RECOVERY_FILES,
 ];
@@ -3945,11 +3946,17 @@ function observeDatastore(host, project, probeOutput) {
     const datastore = () => {
         if (etcd.kind === 'unknown')
             return etcd;
+        if (sqlite.kind === 'unknown')
+            return sqlite;
         if (etcd.value)
             return (0,known/* known */.eO)('etcd');
-        return sqlite.kind === 'unknown' ? sqlite : (0,known/* known */.eO)(sqlite.value ? 'sqlite' : 'none');
+        return (0,known/* known */.eO)(sqlite.value ? 'sqlite' : 'none');
     };
-    return { datastore: datastore(), tombstone: has(paths/* DATASTORE_PATHS */.DZ.tombstone) };
+    return {
+        datastore: datastore(),
+        hasUnmigratedSqlite: (0,paths/* hasUnmigratedSqlite */.db)((path) => (0,known/* valueOr */.dd)(has(path), false)),
+        tombstone: has(paths/* DATASTORE_PATHS */.DZ.tombstone),
+    };
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/probes/crash-loop.js
@@ -4148,7 +4155,7 @@ function buildObservation(host, project, probeOutput, replacesEntrypoint) {
     const current = currentContainer(project);
     const currentProbe = current && probe[current.role];
     const whyUnknown = explainUnknownServices(host, project, probe);
-    const { datastore, tombstone } = whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
+    const { datastore, hasUnmigratedSqlite = false, tombstone, } = whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
     const hasNoDatastore = (0,known/* valueOr */.dd)(datastore, null) === 'none';
     return {
         kind: 'reached',
@@ -4177,9 +4184,11 @@ function buildObservation(host, project, probeOutput, replacesEntrypoint) {
         hostsHeadscale: containers.server?.hostsHeadscale === true,
         ...observeJoinUrl(project, current, probe),
         clusterId: files.get('cluster') || null,
+        wasOnSqlite: files.has('sqlite'),
         recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
         nodeName: current?.nodeName ?? null,
         datastore,
+        hasUnmigratedSqlite,
         tombstone,
         token: all.length === 0 ? (0,known/* unknown */.L5)('the host has no k3s container to inspect') : (0,known/* known */.eO)(all.some((each) => each.token)),
         nodePasswords: listNodePasswords(all, probe),
@@ -5814,7 +5823,8 @@ const compose = {
                 return carryVolumes(own, step.role, observed);
             case 'write-identity': {
                 const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
-                return runInProject(own, writeRoleFilesScript({ cluster: step.identity }) + recordServers);
+                const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
+                return runInProject(own, writeRoleFilesScript(files) + recordServers);
             }
             case 'mark-recovery':
             case 'unmark-recovery':
@@ -6186,6 +6196,7 @@ function parseReceivedBytes(metrics) {
 
 const join_urls_PROBE_SECONDS = 40;
 const RESOLVED = /^\S+(?= +STREAM)|(?<=^Name:[\s\S]*^Address(?: \d+)?:\s+)\S+/gm;
+const NO_READY_API = /Unable to connect to the server|connection to the server|Error from server|logged in to the server/;
 async function reachUrl({ connection, execPrefix }, url) {
     const target = (0,join_urls/* parseJoinUrl */.lg)(url);
     if (target === null)
@@ -6200,6 +6211,17 @@ async function reachUrl({ connection, execPrefix }, url) {
         answers: state.kind === 'known' ? (0,known/* known */.eO)(state.value === 'open') : state,
         addresses: result.stdout.match(RESOLVED) ?? [],
     };
+}
+async function reachesApi(connection, { kubectl, dataDir }, url) {
+    const options = [`--kubeconfig=${dataDir}/agent/kubelet.kubeconfig`, '--request-timeout=5s'];
+    if (url !== null)
+        options.push(`--server=${url}`);
+    const command = [...kubectl, ...options, 'get', '--raw', '/readyz'];
+    const result = await connection.run(command.map(quoting/* quote */.hD).join(' '), '', join_urls_PROBE_SECONDS);
+    if (result.kind === 'done')
+        return (0,known/* known */.eO)(true);
+    const hasAsked = result.kind === 'exited' && NO_READY_API.test(result.stderr);
+    return hasAsked ? (0,known/* known */.eO)(false) : (0,known/* unknown */.L5)(describeFailure(result));
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/probes/metrics.js
@@ -7257,7 +7279,7 @@ const INSPECT_SCRIPT = (0,remote_script/* remoteScript */.m)('hosts/systemd/insp
 const COLLECTION_GUARD = /^ExecCondition=\S*fleet-role-is\S* \w+ (\/\S+)/m;
 const DATA_FOLLOWS = 'data follows';
 function buildDataQuery({ dataDir, containerd, collectionRoleFile }) {
-    const inServer = [paths/* DATASTORE_PATHS */.DZ.etcd, paths/* DATASTORE_PATHS */.DZ.sqlite, paths/* DATASTORE_PATHS */.DZ.tombstone, 'token'];
+    const inServer = [...Object.values(paths/* DATASTORE_PATHS */.DZ), 'token'];
     const markers = [...inServer.map((name) => `server/${name}`), paths/* DEMOTED_DATASTORE */.JO, paths/* AGENT_PODS */.Nx];
     const inspectData = (0,remote_script/* remoteScript */.m)('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
     return {
@@ -7413,6 +7435,7 @@ function readBackup({ files, host }) {
 
 
 const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
+const SQLITE_FILE = `${ROLE_DIRECTORY}/sqlite`;
 const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 const GUARD_SCRIPT = `${ROLE_DIRECTORY}/fleet-role-is.sh`;
 function isGuarded({ properties }) {
@@ -7481,7 +7504,8 @@ function managedPaths(machine) {
         ? []
         : [...buildGuardFiles(machine).map(({ path }) => path), machine.roleFile];
     const recovery = RECOVERY_FILES.map((name) => `${ROLE_DIRECTORY}/${name}`);
-    return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, SECRETS_CHECKED_FILE, IDENTITY_FILE];
+    const records = [APPLIED_ROLE_FILE, SECRETS_CHECKED_FILE, IDENTITY_FILE, SQLITE_FILE];
+    return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, ...records];
 }
 async function guards_removeGuards(machine) {
     const files = managedPaths(machine).map((path) => ({ path, mode: '600', text: null }));
@@ -8149,11 +8173,13 @@ function observation_buildObservation(machine) {
         serverForm: observeServerForm(machine, persistentUnits(machine).find((each) => each === unit)),
         tlsSans: machine.hasCollectionGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
         clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
+        wasOnSqlite: files.has(SQLITE_FILE),
         recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
         nodeName: hasNodeIdSuffix ? null : (0,redact_secrets/* maskTrailingText */.eF)(flag('node-name') ?? hostname).toLowerCase(),
         isNamedByHostname: flag('node-name') === null,
         dataDir,
         datastore: knownIfRoot(findDatastore(exists)),
+        hasUnmigratedSqlite: (0,paths/* hasUnmigratedSqlite */.db)(exists),
         tombstone: knownIfRoot(exists(paths/* DATASTORE_PATHS */.DZ.tombstone)),
         token: knownIfRoot(hasToken),
         nodePasswords: user === 'root' ? observation_listNodePasswords(machine) : undefined,
@@ -8953,7 +8979,7 @@ async function executeAction(machine, step, observed, templateFor) {
         case 'write-role':
             return runtime_writeRole(machine, step.role);
         case 'write-identity':
-            return writeIdentity(machine, step.identity);
+            return writeIdentity(machine, step);
         case 'write-join-url':
             return write_url_writeJoinUrl(machine, step.url, await templateFor('server'), step.position);
         case 'write-tls-sans': {
@@ -8998,10 +9024,16 @@ async function runtime_writeRole(machine, role) {
         { path: machine.roleFile, mode: '644', text: role },
     ]);
 }
-function writeIdentity(machine, identity) {
+function writeIdentity(machine, { identity, onSqlite }) {
     const joinFile = buildJoinFile(parseJoinFile(machine).url, null);
     const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
-    return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${identity}\n` }, joinFile, ...backup]);
+    const sqliteFile = { path: SQLITE_FILE, mode: '644', text: onSqlite ? '' : null };
+    return ensureFiles(machine, [
+        sqliteFile,
+        { path: IDENTITY_FILE, mode: '644', text: `${identity}\n` },
+        joinFile,
+        ...backup,
+    ]);
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/hosts.js
@@ -9028,6 +9060,13 @@ function createHosts(connector, { replaceEntrypoint = false, isStatus = false, r
     const asUnknownSentence = onHostError(({ message }) => (0,known/* unknown */.L5)(message));
     const connect = (template) => template && cache.connect(template);
     const execPrefixOf = (host, role) => runtimeOf(host).execPrefix(host, cache.observedService(host, role)?.name ?? '');
+    const commandsOf = (host, role) => {
+        const { runtime, dataDir } = cache.withDetectedSettings(host);
+        const execPrefix = execPrefixOf(host, role);
+        const k3s = [...execPrefix, cache.observedService(host, role)?.program ?? 'k3s'];
+        const kubectl = runtime === 'compose' ? [...execPrefix, 'kubectl'] : [...k3s, 'kubectl'];
+        return { execPrefix, kubectl, k3s, dataDir };
+    };
     return {
         connection: (host) => cache.connection(host),
         observe: (host) => observeHost(host, { cache, runtimes, findsOwnMachine }),
@@ -9054,13 +9093,8 @@ function createHosts(connector, { replaceEntrypoint = false, isStatus = false, r
         reach(host, url, role) {
             return reachUrl({ connection: cache.connection(host), execPrefix: execPrefixOf(host, role) }, url);
         },
-        commands(host) {
-            const { runtime, dataDir } = cache.withDetectedSettings(host);
-            const execPrefix = execPrefixOf(host, 'server');
-            const k3s = [...execPrefix, cache.observedService(host, 'server')?.program ?? 'k3s'];
-            const kubectl = runtime === 'compose' ? [...execPrefix, 'kubectl'] : [...k3s, 'kubectl'];
-            return { execPrefix, kubectl, k3s, dataDir };
-        },
+        reachesApi: (host, role, url) => reachesApi(cache.connection(host), commandsOf(host, role), url),
+        commands: (host) => commandsOf(host, 'server'),
         metrics(host, role, runDiskTest) {
             const { connection, host: detected } = cache.connect(host);
             return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);
@@ -10300,7 +10334,7 @@ function findCommonBase(clusters) {
 
 /***/ }),
 
-/***/ 50742:
+/***/ 48589:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -11955,7 +11989,46 @@ async function saveSnapshot(server, { facts, clients, notes, snapshots }) {
 var plan_next_apply = __webpack_require__(33355);
 // EXTERNAL MODULE: ./lib/plan/notes/playbooks.js
 var playbooks = __webpack_require__(60353);
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/unfinished-migration.js
+var unfinished_migration = __webpack_require__(89910);
+// EXTERNAL MODULE: ./lib/diagnosis/views/blockers.js
+var blockers = __webpack_require__(1473);
+;// CONCATENATED MODULE: ./lib/plan/notes/sqlite-migration.js
+
+
+
+
+
+function staleWatchNotes(start, steps) {
+    const isCompleted = steps.some((step) => {
+        if (step.action !== 'write-identity' || step.onSqlite || step.state !== 'done')
+            return false;
+        const host = start.host(step.host);
+        return host?.isOnSqlite || host?.current?.wasOnSqlite;
+    });
+    if (!isCompleted)
+        return [];
+    const daemonSets = start.hosts.some((host) => host.runsUnderSystemd)
+        ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/recovery.md#restart-the-pods')}.`
+        : '';
+    const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
+    return [
+        { code: 'stale-watches', hosts: [], ...(0,advice/* inlineCommands */.i5)((0,advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart' })) },
+    ];
+}
+function failedMigrationNotes(end, steps) {
+    const host = steps.find((step) => 'toEtcd' in step)?.host;
+    if (host === undefined || end.members.isApiUp)
+        return [];
+    const [found] = (0,blockers/* findClusterBlockers */.X)(end, 'migration');
+    if (found !== undefined)
+        return [{ ...found, code: 'unfinished-migration' }];
+    const message = `If k3s does not come up on ${host}, go back to SQLite: see ${(0,manual/* manualLink */.RV)(unfinished_migration/* MIGRATION_GUIDE */.sl)}.`;
+    return [{ code: 'unfinished-migration', message, hosts: [host], remedy: operations_remedy/* MANUAL */.vE }];
+}
+
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-progress.js
+
 
 
 
@@ -11977,7 +12050,12 @@ function assemblePlan(run, outline, steps, refusals) {
 }
 function collectNotes({ steps, view, notes }) {
     const planned = steps.remaining.notes.filter((note) => note.code !== 'leftover-keys' && !(0,playbooks/* isProvisioningNote */.G)(note));
-    return [...planned, ...(0,playbooks/* provisioningNotes */.T)(view.start.facts), ...notes];
+    return [
+        ...planned,
+        ...(0,playbooks/* provisioningNotes */.T)(view.start.facts),
+        ...notes,
+        ...staleWatchNotes(view.start.facts, steps.started),
+    ];
 }
 
 // EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
@@ -12467,6 +12545,7 @@ function describeUnschedulablePods(workloads) {
 
 
 
+
 async function noteFailureLogs({ view, steps, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
@@ -12510,6 +12589,7 @@ function noteNodeStates({ view, steps, outcome, lock, notes }) {
     const hasBackup = notes.some(({ code }) => code === 'snapshot-saved') || Boolean((0,maintenance_progress/* currentMaintenance */.hy)(view.start.facts)?.snapshot);
     if (before !== undefined && !facts.members.isApiUp)
         notes.push((0,go_back/* manualWayBackNote */.hQ)(before, hasBackup));
+    notes.push(...failedMigrationNotes(facts, steps.started));
     const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);
     const kept = steps.remaining.notes.filter((note) => note === progress || !isMaintenanceProgress(note));
     steps.replaceRemainingNotes(kept.flatMap((note) => (note === progress ? (0,unfinished/* maintenanceNotes */.PL)(facts) : note)));
@@ -13430,8 +13510,6 @@ async function planObserved(assessment, clients) {
     return (0,join_plans/* joinPlans */.x)(apply, await (0,run_checks/* planUpgradeWithPreflight */.Dl)(assessment, apply, clients));
 }
 
-// EXTERNAL MODULE: ./lib/diagnosis/views/blockers.js
-var blockers = __webpack_require__(1473);
 // EXTERNAL MODULE: ./lib/status/purge-keys/leftover-keys.js
 var leftover_keys = __webpack_require__(11631);
 ;// CONCATENATED MODULE: ./lib/status/purge-keys/plan.js
@@ -13709,9 +13787,12 @@ var regaining_quorum = __webpack_require__(95234);
 var absence = __webpack_require__(3401);
 // EXTERNAL MODULE: ./lib/state/recovery/request.js
 var recovery_request = __webpack_require__(99180);
+// EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-api.js
+var unlisted_api = __webpack_require__(97475);
 // EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-majority.js
 var unlisted_majority = __webpack_require__(14228);
 ;// CONCATENATED MODULE: ./lib/reconcile/recovery/gather-evidence.js
+
 
 
 
@@ -13746,7 +13827,8 @@ async function inspectOutage(facts, options, clients) {
     const { datastores, authorities } = await inspectHosts(facts, options, clients);
     const etcd = await probeRunningServers(facts, datastores, clients);
     const inspected = [...datastores.values()].flatMap((each) => (0,known/* valueOr */.dd)(each, []));
-    return { datastores, etcd, authorities, unlistedMajority: await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, inspected, clients) };
+    const unlistedMajority = await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, inspected, clients);
+    return { datastores, etcd, authorities, unlistedMajority, routeToApi: await (0,unlisted_api/* findRouteToUnlistedApi */.y)(facts, clients) };
 }
 async function inspectWorkingCluster(facts, options, clients) {
     const inspected = await inspectHosts(facts, options, clients);
@@ -14366,8 +14448,8 @@ var command_properties = __webpack_require__(18297);
 var deprecated_inputs = __webpack_require__(72488);
 // EXTERNAL MODULE: ./lib/settings/settings.js + 1 modules
 var settings_settings = __webpack_require__(96955);
-// EXTERNAL MODULE: ./lib/commands/shared/dispatch.js + 62 modules
-var dispatch = __webpack_require__(50742);
+// EXTERNAL MODULE: ./lib/commands/shared/dispatch.js + 63 modules
+var dispatch = __webpack_require__(48589);
 // EXTERNAL MODULE: ./lib/git/refs.js
 var refs = __webpack_require__(78816);
 // EXTERNAL MODULE: ./lib/report/verdict.js
@@ -15161,6 +15243,7 @@ function isNeededForQuorum(facts, host) {
 /* harmony export */   iL: () => (/* binding */ startService),
 /* harmony export */   jC: () => (/* binding */ recreateContainer),
 /* harmony export */   jF: () => (/* binding */ removeRecoveryFiles),
+/* harmony export */   qn: () => (/* binding */ returnToSqlite),
 /* harmony export */   x6: () => (/* binding */ readLog)
 /* harmony export */ });
 /* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(54248);
@@ -15270,11 +15353,11 @@ function releaseGuards(host) {
     const { current, runsUnderSystemd } = host;
     const roleFiles = current?.keepsRoleFile ? [] : ['role'];
     const joinFiles = runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url'];
-    const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'recovering', 'recovered'];
+    const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'sqlite', 'recovering', 'recovered'];
     return removeFiles('remove-guards', host, files);
 }
 function removeIdentity(host) {
-    return removeFiles('remove-files', host, ['cluster', 'recovered']);
+    return removeFiles('remove-files', host, ['cluster', 'sqlite', 'recovered']);
 }
 function removeRecoveryFiles(host) {
     const { marker, record } = host.recovery;
@@ -15285,10 +15368,30 @@ function removeRecoveryFiles(host) {
         files.push('recovered');
     return removeFiles('remove-files', host, files);
 }
-function removeFiles(kind, { host, runsUnderSystemd }, files) {
-    const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
-    const command = `cd ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([directory]).replace(/^\\~/, '~')} && rm -f ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}`;
-    return { kind, host: host.name, role: host.role, command };
+function removeFiles(kind, host, files) {
+    const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
+    return { kind, host: host.name, role: host.host.role, command: `${enter(directory)} && rm -f ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)(files)}` };
+}
+function enter(directory) {
+    return `cd ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([directory]).replace(/^\\~/, '~')}`;
+}
+function returnToSqlite(host) {
+    const { name, current } = host;
+    const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+    const afterStop = (...commands) => {
+        const stop = stopServer(host);
+        return { ...stop, kind: 'undo-migration', command: [stop.command, ...commands].join(' && ') };
+    };
+    const start = startService(host, 'server');
+    if (host.runsUnderSystemd)
+        return [afterStop(move, 'rm -f /etc/github-runner/join.env'), start];
+    const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host.host));
+    const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([host.service('server')?.name ?? '']);
+    const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
+    const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
+    const setting = `${enter(host.host.directory)} && printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
+    const command = current?.recreateCommands?.server;
+    return [afterStop(moveInVolume, setting), command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 function startServers(hosts) {
     const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));
@@ -15341,7 +15444,8 @@ function addStaleIdentityAdvice({ hosts, state }, advice, mismatched) {
         const served = state.observed.servers.get(name)?.identity;
         return served?.kind === 'known' ? served.value : current?.clusterId;
     };
-    const withDatastore = hosts.filter((host) => host.hasEtcdDatastore && host !== mismatched);
+    const hasDatastore = (host) => host.hasEtcdDatastore || (host.isOnSqlite && host.current?.wasOnSqlite === true);
+    const withDatastore = hosts.filter((host) => hasDatastore(host) && host !== mismatched);
     const existing = new Set(withDatastore.map(identityOf));
     const withOrphanedRecord = hosts.filter(({ current }) => current?.clusterId != null && !existing.has(current.clusterId));
     if (withOrphanedRecord.length === 0)
@@ -15798,6 +15902,43 @@ function adviseCatchingUp({ place }, id) {
 
 /***/ }),
 
+/***/ 89910:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   _s: () => (/* binding */ unfinishedMigration),
+/* harmony export */   sl: () => (/* binding */ MIGRATION_GUIDE),
+/* harmony export */   xq: () => (/* binding */ mayStillMigrate)
+/* harmony export */ });
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16812);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45950);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74189);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(988);
+
+
+
+
+
+const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails';
+const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) => {
+    const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. To return to it, run:`;
+    return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
+});
+function mayStillMigrate(facts) {
+    return listMigratingServers(facts).some((host) => {
+        const responds = facts.state.observed.servers.get(host.name)?.identity.kind === 'known';
+        return host.isUp('server') && host.service('server')?.restarts === 0 && !responds;
+    });
+}
+function listMigratingServers({ hosts, state }) {
+    return hosts.filter(({ name }) => (0,_state_etcd_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedMigration */ .Q)(state.observed, name));
+}
+
+
+/***/ }),
+
 /***/ 52834:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -16191,7 +16332,10 @@ var run_kind = __webpack_require__(35855);
 var manual_actions = __webpack_require__(38044);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/stale-identity.js
 var stale_identity = __webpack_require__(66194);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/sqlite-backup.js
+var sqlite_backup = __webpack_require__(59056);
 ;// CONCATENATED MODULE: ./lib/diagnosis/cluster/second-cluster.js
+
 
 
 
@@ -16272,10 +16416,13 @@ function adviseChoice({ members, hosts }, responding) {
 }
 function explainDisagreeingServers(facts, responding) {
     const { name } = facts.state.desired.cluster;
+    const ruledOut = listRuledOutServers(facts, responding);
+    const sqliteServer = (0,sqlite_backup/* findRecordedSqliteServer */.l8)(facts);
+    if (sqliteServer !== undefined && ruledOut.includes(sqliteServer))
+        return explainReplacedSqlite(sqliteServer, name);
     const groups = formatForeignClusters(facts);
     const cause = `fleet-role cannot determine which cluster is ${name}, ` +
         `because its servers disagree on the cluster identity or members (${groups}).`;
-    const ruledOut = listRuledOutServers(facts, responding);
     if (ruledOut.length > 0)
         return { cause, fix: (0,stale_identity/* addStaleIdentityAdvice */.d)(facts, adviseStopping(ruledOut)) };
     if (responding.every((host) => host.name === (0,run_kind/* rejoinTarget */.zt)(facts.state.intent))) {
@@ -16283,6 +16430,12 @@ function explainDisagreeingServers(facts, responding) {
         return (0,finding/* finding */.gk)(noPeer, 'Leave it running, and run:', remedy/* STATUS */.XQ);
     }
     return { cause, fix: (0,stale_identity/* addStaleIdentityAdvice */.d)(facts, (0,advice/* advise */.TH)(CHOOSE)) };
+}
+function explainReplacedSqlite(host, cluster) {
+    const removal = (0,host_commands/* removeIdentity */.h7)(host);
+    const text = `To get it back, ${(0,sqlite_backup/* describeSqliteRestore */.mv)()}. Only if you have replaced the cluster on purpose, run ${(0,remedy/* quoteCommands */.PH)(removal)}.`;
+    const cause = `${host.name} serves another cluster than ${cluster}, which it had on SQLite.`;
+    return { cause, fix: (0,advice/* withFallback */.hv)((0,advice/* advise */.TH)(text), removal, remedy/* STATUS */.XQ) };
 }
 function listRuledOutServers({ members, hosts }, responding) {
     const recorded = new Set(hosts.flatMap(({ current }) => current?.clusterId ?? []));
@@ -16302,6 +16455,8 @@ function adviseStopping(servers) {
 
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/stale-commit.js
 var stale_commit = __webpack_require__(31711);
+// EXTERNAL MODULE: ./lib/diagnosis/cluster/unfinished-migration.js
+var unfinished_migration = __webpack_require__(89910);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/unknown-state.js
 var unknown_state = __webpack_require__(52834);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/unlisted.js
@@ -16521,6 +16676,7 @@ const lossUnconfirmed = (facts, host) => {
         case 'silent':
             return explainStillPoweredOn(host, fault);
         case 'active':
+        case 'elsewhere':
             return explainActiveMember(host, fault);
         case 'unknown':
             return explainUnknownActivity(host);
@@ -16654,6 +16810,7 @@ function awaitsDownServer({ members, joinUrls }, { host, current, runningRole })
 
 
 
+
 const HOST_DETECTORS = {
     'offline-for-maintenance': drain/* offlineForMaintenance */.Wx,
     unreachable: (0,beyond_repair/* withReplacementAdvice */.v)(access/* unreachable */.HB),
@@ -16697,6 +16854,7 @@ const HOST_DETECTORS = {
 };
 const CLUSTER_DETECTORS = {
     'no-login': no_login/* noLogin */.V,
+    'unfinished-migration': unfinished_migration/* unfinishedMigration */._s,
     'split-server': unknown_state/* splitServers */.P7,
     'server-certificates-expired': serverCertificatesExpired,
     'certificates-expiring': certificatesExpiring,
@@ -16860,17 +17018,19 @@ function findingToNotice(code, found) {
 /* harmony export */   Zg: () => (/* binding */ connectionFixOf),
 /* harmony export */   aN: () => (/* binding */ describeUnreachable)
 /* harmony export */ });
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62801);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
-/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73165);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(69549);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38044);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(988);
-/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(86968);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_adoption_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62801);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55988);
+/* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(73165);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69549);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38044);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(988);
+/* harmony import */ var _lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(86968);
+
 
 
 
@@ -16887,30 +17047,35 @@ function describeUnreachable(name, { answersSsh, sshOutput, message, fix }) {
         return `${name} does not answer SSH (${sshOutput}).`;
     if (fix !== undefined)
         return message.replace(` ${fix}`, '');
-    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(message)}`;
+    return answersSsh ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(message) : `${name} does not answer SSH. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(message)}`;
 }
-function connectionFixOf({ observation }) {
-    if (observation?.kind !== 'unreachable')
+function connectionFixOf({ name, observation }) {
+    if (observation?.kind !== 'unreachable' || observation.fix === undefined)
         return null;
-    const isSilent = !observation.answersSsh && observation.sshOutput !== undefined;
-    return isSilent ? null : (observation.fix ?? null);
+    const { answersSsh, sshOutput, login, fix } = observation;
+    if (!answersSsh && sshOutput !== undefined)
+        return null;
+    if (login?.kind !== 'key' && login?.kind !== 'host-key')
+        return fix;
+    const init = `If ${name} is new or was reinstalled, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('init')} in a clone that lists it, which gives the workflow access.`;
+    return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .byFrontEnd */ .wh)({ action: `${init} Otherwise: ${fix}`, cli: fix });
 }
 const unreachable = (facts, host) => {
     const { observation, name } = host;
     if (observation?.kind === 'reached')
         return null;
-    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
+    const error = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(observation?.message ?? `${name} was not contacted`);
     const cause = observation === null ? error : describeUnreachable(name, observation);
-    if ((0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_5__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDeferred */ .uF)(facts, host) && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_2__/* .isBeingTurnedOff */ .Fh)(facts))
+    if ((0,_state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_6__/* .wasServer */ .tk)(host) && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeferred */ .uF)(facts, host) && !(0,_state_adoption_js__WEBPACK_IMPORTED_MODULE_3__/* .isBeingTurnedOff */ .Fh)(facts))
         return explainFormerServer(host, cause);
     if (host.entry.addressTakenBy !== undefined)
-        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: `${name} cannot be contacted. ${error}`, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host) };
     if (host.answersSsh)
         return { cause, fix: adviseFixingError(facts, host) };
     if (isLeftOutOfRecovery(facts, host))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .powerOff */ .DI)(host));
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `Keep ${name} powered off until the recovery has finished.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .powerOff */ .DI)(host));
     if (host.host.connectionProblem !== null)
-        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host) };
+        return { cause: error, fix: (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host) };
     return { cause, fix: adviseWaking(facts, host) };
 };
 function explainFormerServer(host, error) {
@@ -16919,13 +17084,13 @@ function explainFormerServer(host, error) {
     const fix = host.answersSsh ? connectionFixOf(host) : null;
     const text = (fix === null ? '' : `${fix} `) +
         'If it never returns, remove it from the inventory. If it returns, make it an agent before your playbook runs:';
-    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ) };
+    return { cause, fix: (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .declareRole */ .te)(host, 'nobody'), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ) };
 }
 function adviseFixingError(facts, host) {
     const isNodeDown = host.node?.ready === false;
     if (isNodeDown && awaitsPromotion(facts, host))
         return advisePromotion(host, 'is beyond repair', 'fix that error');
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(`${connectionFixOf(host) ?? 'Fix that error.'} Then run this again.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${connectionFixOf(host) ?? 'Fix that error.'} Then run this again.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .reconnect */ .M6)(host));
 }
 function isLeftOutOfRecovery({ members }, { name, desiredRole, member }) {
     const [recovery] = members.recoveries.pending;
@@ -16934,7 +17099,7 @@ function isLeftOutOfRecovery({ members }, { name, desiredRole, member }) {
 function adviseWaking(facts, host) {
     if (awaitsPromotion(facts, host))
         return advisePromotion(host, 'stays off', 'wake or reconnect it');
-    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseIfLost */ .sb)(facts, host);
+    const ifLost = (0,_lost_hosts_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .adviseIfLost */ .sb)(facts, host);
     const address = host.node?.ready === false ? '' : ', or correct its ansible_host or ansible_port';
     const fix = connectionFixOf(host);
     const repair = fix === null ? `Wake or reconnect ${host.name}${address}, then` : `${fix} Then`;
@@ -16948,8 +17113,8 @@ function advisePromotion(host, loss, repair) {
     const fix = connectionFixOf(host);
     const ifLost = `The inventory makes ${host.name} a server. If it ${loss}, revert that edit.`;
     const text = fix === null ? `${ifLost} Otherwise, ${repair}, and run:` : `${fix} ${ifLost} Once you can log in, run:`;
-    const revert = (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .declareRole */ .te)(host, host.entry.before?.role ?? 'nobody');
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_10__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ), revert, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ);
+    const revert = (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .declareRole */ .te)(host, host.entry.before?.role ?? 'nobody');
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_11__/* .reconnect */ .M6)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ), revert, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
 }
 const engineDown = (_facts, { name, host, current }) => {
     if (current?.engine === undefined)
@@ -16958,32 +17123,32 @@ const engineDown = (_facts, { name, host, current }) => {
     const productSuffix = product === null || product === 'Docker Engine' ? '' : ` (${product})`;
     const fault = state === 'hung' ? 'is hung: it accepts connections, but does not reply' : 'is stopped';
     const engine = `The Docker engine on ${name}${productSuffix}`;
-    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
+    const ifStarting = `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(`${engine} is starting or hung: ${error}`)} First give it two minutes to start.`;
     const cause = error === undefined ? `${engine} ${fault}.` : ifStarting;
     const restart = error === undefined ? 'Restart' : 'If the error lasts, restart';
     const fix = state === 'hung' ? `${restart} Docker there, which also restarts k3s` : 'Start Docker there';
     if (command === null)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `${fix}, then run this again.`);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, `${fix}:`, { kind: 'start-engine', host: name, role: host.role, command });
 };
 const takenDown = (_facts, host) => {
-    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .chooseActionForMissingContainer */ .Yy)(host);
+    const start = (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_7__/* .chooseActionForMissingContainer */ .Yy)(host);
     if (start === null)
         return null;
     const cause = `${host.name} has no k3s container, as after "docker compose down".`;
     if (start.kind === 'declare')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, "It has a server's datastore. Declare it as a server again, and run:", start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
     if (start.kind === 'start')
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'To start it, run:', start);
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'To start it, run:', start);
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'Starting k3s there is not safe. To create a stopped container and get the next step, run:', start, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
 };
 function explainFailedInspection({ name, current }, why) {
-    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_9__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
+    const cause = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_10__/* .sentence */ .em)(`${name} could not be inspected: ${why}`);
     if (current?.obstacle != null && current.obstacle !== why)
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, current.obstacle);
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, current.obstacle);
     if (/permission denied|not permitted/i.test(why))
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
-    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'Give the SSH user the missing permission, or set ansible_become: true.');
+    return (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(cause, 'When that is fixed, run this again.');
 }
 const servicesUnknown = (_facts, host) => host.current?.services.kind === 'unknown' ? explainFailedInspection(host, host.current.services.why) : null;
 const datastoreUnknown = (_facts, host) => {
@@ -16992,8 +17157,8 @@ const datastoreUnknown = (_facts, host) => {
         return null;
     return explainFailedInspection(host, unknownState);
 };
-const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_7__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
-const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isDeadVoter */ .nu)(facts, host)) || (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isDownWithoutMember */ .p_)(facts, host) ? obstacle(facts, host) : null;
+const obstacle = (_facts, { name, current }) => current?.obstacle == null ? null : (0,_finding_js__WEBPACK_IMPORTED_MODULE_8__/* .finding */ .gk)(`${name} cannot be changed.`, current.obstacle);
+const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .isDeadVoter */ .nu)(facts, host)) || (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_4__/* .isDownWithoutMember */ .p_)(facts, host) ? obstacle(facts, host) : null;
 
 
 /***/ }),
@@ -17002,18 +17167,24 @@ const downWithObstacle = (facts, host) => (facts.isAdopted && (0,_state_lost_hos
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   TM: () => (/* binding */ canGuardAgent),
 /* harmony export */   YT: () => (/* binding */ notInstalled),
+/* harmony export */   pO: () => (/* binding */ PULL_BEFORE_BOOTSTRAP),
 /* harmony export */   qq: () => (/* binding */ isUninstalled),
 /* harmony export */   rR: () => (/* binding */ canFenceBeforeInstallation)
 /* harmony export */ });
-/* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88721);
+/* harmony import */ var _fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(88721);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(38044);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18297);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3401);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35855);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38044);
+
+
 
 
 
@@ -17027,21 +17198,40 @@ const notInstalled = (facts, host) => {
         return null;
     return { cause: `k3s is not installed on ${host.name}.`, fix: adviseInstallation(facts, host) };
 };
+const PULL_BEFORE_BOOTSTRAP = 'If the cluster may run on other hosts, pull the fleet branch and run this again.';
 function isUninstalled({ hosts }) {
     return hosts.every((host) => host.current !== null && !host.isProvisioned);
 }
 function adviseInstallation(facts, host) {
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(facts.state.intent))
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_7__/* .isDriftCheck */ .Ub)(facts.state.intent))
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:', _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
     if (isUninstalled(facts))
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)('Bootstrap the cluster with your provisioning tool.', (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host));
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
     return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
 function adviseInstallingAgent(facts, host) {
     const instructions = describeAgentInstallation(facts, host);
     if (instructions === null)
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(host.host)} Repair the servers, then run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ);
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`Install k3s, or remove the host from the inventory. ${instructions}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host));
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .adviseAgainstPlaybook */ .Br)(host.host)} Repair the servers, then run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .STATUS */ .XQ);
+    if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !(0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host)) {
+        const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To guard the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
+    }
+    const text = `Install k3s, or remove the host from the inventory. ${instructions} ${nameCommit(facts)}`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
+}
+function nameCommit({ state: { intent } }) {
+    const isProposal = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[intent.mode].report === 'proposal';
+    const source = isProposal ? 'the inventory of this plan' : `commit ${intent.head.slice(0, 12)}`;
+    return `Do that only from ${source}, because an older inventory could start a second cluster.`;
+}
+function canGuardAgent(facts, host) {
+    if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host))
+        return false;
+    return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
+}
+function isGuardedAgent({ current }) {
+    return current?.hasGuards === true && current.roleFile === 'agent';
 }
 function describeAgentInstallation(facts, host) {
     const { members, joinUrls } = facts;
@@ -17059,7 +17249,7 @@ function describeAgentInstallation(facts, host) {
     if (canRepairFirstServer || members.recoveries.pending.length > 0)
         return null;
     const url = joinUrls.desiredFor(host);
-    const address = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_7__/* .parseJoinUrl */ .lg)(url)?.host;
+    const address = (0,_fleet_join_urls_js__WEBPACK_IMPORTED_MODULE_9__/* .parseJoinUrl */ .lg)(url)?.host;
     if (address === undefined || joinUrls.isDead(url))
         return null;
     const hasDeclaredBootstrap = cluster.hosts.some(({ declaredBootstrap }) => declaredBootstrap === true);
@@ -17075,7 +17265,7 @@ function adviseInstallingServer(facts, host) {
     if (isFenced(host))
         return adviseInstallingBehindFence(host);
     if (canFenceBeforeInstallation(facts, host))
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To fence the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To fence the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
     return adviseInstallingAsAgent(host, warning);
 }
 function isFenced(host) {
@@ -17093,15 +17283,16 @@ function adviseInstallingBehindFence(host) {
         : 'It is fenced, so';
     const text = `${lead} install k3s. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .reinstallServer */ .Aj)(host.host)} k3s will not start, so the tool may fail while waiting ` +
         'for k3s. Then run:';
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host), host.isMember ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), host.isMember ? (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .rejoin */ .AH)(host.name) : _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
 }
 function adviseInstallingAsAgent(host, warning) {
     const { name, current } = host;
     const reason = current?.obstacle ?? `The ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('install-guards')} is never.`;
     const text = `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
         `the servers to an odd number without it. List a surviving server first. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgentBeforeApply */ .uP)(host.host)} ` +
+        'Do that only from the commit with that edit, not from a clone that lacks it. ' +
         `You can promote ${name} again after you run:`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_6__/* .installK3s */ .nW)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .APPLY */ .pJ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
 }
 
 
@@ -17936,7 +18127,10 @@ function describePowerOff(hosts) {
 var former_servers = __webpack_require__(85705);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/orphaned-guards.js
 var orphaned_guards = __webpack_require__(66801);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/sqlite-backup.js
+var sqlite_backup = __webpack_require__(59056);
 ;// CONCATENATED MODULE: ./lib/diagnosis/outage/advice.js
+
 
 
 
@@ -18011,7 +18205,8 @@ function adviseFixingSqliteServer(facts) {
     const servers = listSqliteServers(facts);
     if (servers.length === 0)
         return null;
-    return (0,operations_advice/* advise */.TH)(`${(0,lost_quorum/* suggestFailedUpgrade */.oV)(servers)}Fix the error in the k3s log:`, ...servers.map(host_commands/* readLog */.x6));
+    const text = `${(0,lost_quorum/* suggestFailedUpgrade */.oV)(servers)}${(0,sqlite_backup/* suggestDamagedSqlite */.Ut)(servers)}Fix the error in the k3s log:`;
+    return (0,operations_advice/* advise */.TH)(text, ...servers.map(host_commands/* readLog */.x6));
 }
 function listSqliteServers(facts) {
     return (0,voters/* estimateMembership */.B7)(facts).datastore === 'sqlite' ? (0,voters/* findSqliteServers */.cs)(facts) : [];
@@ -18028,16 +18223,21 @@ function listSqliteServers(facts) {
 /* harmony export */   Gz: () => (/* binding */ listsNoServer),
 /* harmony export */   Vk: () => (/* binding */ adviseListingServers),
 /* harmony export */   aQ: () => (/* binding */ adviseUnlistedMajority),
-/* harmony export */   mM: () => (/* binding */ adviseFormerServers)
+/* harmony export */   mM: () => (/* binding */ adviseFormerServers),
+/* harmony export */   z$: () => (/* binding */ adviseUnlistedApi)
 /* harmony export */ });
 /* harmony import */ var _fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89441);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(31477);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41165);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80314);
-/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38044);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(31477);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(41165);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(88313);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80314);
+/* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74189);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38044);
+
+
 
 
 
@@ -18048,10 +18248,10 @@ function listSqliteServers(facts) {
 
 function listFormerServers(facts) {
     const { members, hosts } = facts;
-    const knownServers = members.isSqlite ? (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .findSqliteServers */ .cs)(facts) : (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).certain;
+    const knownServers = members.isSqlite ? (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .findSqliteServers */ .cs)(facts) : (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .estimateMembership */ .B7)(facts).certain;
     if (members.isApiUp || knownServers.length > 0)
         return [];
-    const displaced = hosts.filter(({ current }) => current !== null && (0,_state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_3__/* .isDisplacedServer */ .jh)(current));
+    const displaced = hosts.filter(({ current }) => current !== null && (0,_state_etcd_conflicting_datastores_js__WEBPACK_IMPORTED_MODULE_4__/* .isDisplacedServer */ .jh)(current));
     const onEtcd = displaced.filter((host) => host.hasEtcdDatastore);
     if (onEtcd.length > 0 || members.datastore === 'etcd')
         return onEtcd;
@@ -18061,45 +18261,56 @@ function adviseFormerServers(facts) {
     const former = listFormerServers(facts);
     if (former.length === 0)
         return null;
-    const lead = `No server is known to have a datastore, but one is on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(former)}. If that datastore is this cluster's,`;
+    const lead = `No server is known to have a datastore, but one is on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(former)}. If that datastore is this cluster's,`;
     const newServers = facts.hosts.filter((host) => host.desiredRole === 'server' && !former.includes(host));
     const runningAsAgent = former.filter((host) => host.isUp('agent'));
     const runningAsServer = former.filter((host) => host.isUp('server'));
     const isInventoryRestored = newServers.length === 0 && former.every((host) => host.desiredRole === 'server');
     if (isInventoryRestored && runningAsAgent.length === 0 && runningAsServer.length > 0)
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${lead} fix the error in the k3s log:`, ...runningAsServer.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .readLog */ .x6));
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${lead} fix the error in the k3s log:`, ...runningAsServer.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .readLog */ .x6));
     const actions = [
         { kind: 'manual' },
-        ...former.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)(host, 'server')),
-        ...newServers.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)(host, 'agent')),
-        ...runningAsAgent.map((host) => (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .stopService */ .Sy)(host, 'agent')),
+        ...former.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'server')),
+        ...newServers.map((host) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent')),
+        ...runningAsAgent.map((host) => (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .stopService */ .Sy)(host, 'agent')),
     ];
     if (newServers.length === 0)
-        actions.push(...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_5__/* .startServers */ .B_)(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null)));
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${lead} declare the servers as they were when it last ran, and run:`, ...actions, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+        actions.push(...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_6__/* .startServers */ .B_)(former.filter((host) => host.desiredRole === 'server' && host.runningRole === null)));
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${lead} declare the servers as they were when it last ran, and run:`, ...actions, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
 }
 function listsNoServer(facts) {
     const hasSupersededDatastore = facts.hosts.some((host) => host.isSuperseded && host.hasEtcdDatastore);
     if (facts.members.isApiUp || hasSupersededDatastore)
         return false;
-    return !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).possible.some(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .hasSignOfServer */ .AZ) && listFormerServers(facts).length === 0;
+    return !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .estimateMembership */ .B7)(facts).possible.some(_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .hasSignOfServer */ .AZ) && listFormerServers(facts).length === 0;
 }
 function adviseListingServers(facts) {
     if (!listsNoServer(facts))
         return null;
-    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)("Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:", { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ);
-    const unseen = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts).possible;
+    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)("Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:", { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
+    const unseen = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .estimateMembership */ .B7)(facts).possible;
     if (unseen.length === 0)
-        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)('No host in the inventory runs a server, so the cluster cannot be read.', fix);
-    const cause = `No host that could be inspected runs a server, so the cluster cannot be read. If a server still runs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .listOf */ .c3)(unseen)}, reconnect it instead.`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withCause */ .wD)(cause, fix);
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)('No host in the inventory runs a server, so the cluster cannot be read.', fix);
+    const cause = `No host that could be inspected runs a server, so the cluster cannot be read. If a server still runs on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(unseen)}, reconnect it instead.`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, fix);
 }
 function adviseUnlistedMajority(names = []) {
     if (names.length === 0)
         return null;
-    const text = `The etcd members ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .formatList */ .ki)(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .LOST_HOSTS */ .jA}. Otherwise, declare them as servers again, and run:`;
-    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(text, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .declareRole */ .te)({ name }, 'server')), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)(advice, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_7__/* .powerOff */ .DI)({ name })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
+    const text = `The etcd members ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .formatList */ .ki)(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${_fleet_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .LOST_HOSTS */ .jA}. Otherwise, declare them as servers again, and run:`;
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(text, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)({ name }, 'server')), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withFallback */ .hv)(advice, ...names.map((name) => (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .powerOff */ .DI)({ name })), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+}
+function adviseUnlistedApi({ hosts }, { routeToApi, unlistedMajority }) {
+    const route = routeToApi && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_9__/* .valueOr */ .dd)(routeToApi, null);
+    if (!route)
+        return null;
+    const cause = `The cluster still works: ${route} reaches its API at a server that fleet-role cannot see. A recovery would start a second cluster.`;
+    const unseen = hosts.filter((host) => (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .hasSignOfServer */ .AZ)(host) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .isObserved */ .XJ)(host));
+    const orUnseen = unseen.length === 0 ? '' : `, or restore the access to ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(unseen)}`;
+    const ifBehind = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
+    const text = `${ifBehind}. If that does not help, add the cluster's servers to the inventory${orUnseen}. Then run:`;
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, adviseUnlistedMajority(unlistedMajority) ?? (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(text, { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ));
 }
 
 
@@ -18282,9 +18493,13 @@ function hasManagedHost({ hosts }) {
 /* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62719);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41165);
-/* harmony import */ var _state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35386);
+/* harmony import */ var _state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35386);
 /* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74189);
-/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(594);
+/* harmony import */ var _host_installation_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32014);
+/* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(594);
+/* harmony import */ var _sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(59056);
+
+
 
 
 
@@ -18313,18 +18528,21 @@ function adviseOrphanedGuards(facts, evidence) {
         return null;
     const removals = guarded.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_4__/* .releaseGuards */ .eq);
     const cause = 'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
-        'If a disk is not mounted, mount it.';
+        `If a disk is not mounted, mount it. ${_host_installation_js__WEBPACK_IMPORTED_MODULE_5__/* .PULL_BEFORE_BOOTSTRAP */ .pO}`;
     const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
-    if (evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
-        const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseRebuild */ .s)(facts, evidence);
+    const wasOnSqlite = (0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .findRecordedSqliteServer */ .l8)(facts) !== undefined;
+    if (!wasOnSqlite && evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
+        const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseRebuild */ .s)(facts, evidence);
         const text = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
             `Otherwise, rebuild the control plane ${rebuild.text}`;
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)({ ...rebuild, text }, ...removals);
     }
     const firstServer = facts.state.desired.cluster.servers[0] ?? 'HOST';
     const restore = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ kind: 'recover', host: firstServer, snapshot: 'FILE' });
-    const text = `${cause} To get the cluster back from a snapshot, run ${restore} once k3s is installed. ` +
-        `${ifUninstalled} before you run your playbook`;
+    const wayBack = wasOnSqlite
+        ? `To get the cluster back, ${(0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSqliteRestore */ .mv)()}.`
+        : `To get the cluster back from a snapshot, run ${restore} once k3s is installed.`;
+    const text = `${cause} ${wayBack} ${ifUninstalled} before you run your playbook`;
     if (evidence === undefined)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${text}. For the commands, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${text}:`, ...removals);
@@ -18423,6 +18641,34 @@ function findBestDatastore(hosts, evidence) {
 
 /***/ }),
 
+/***/ 59056:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ut: () => (/* binding */ suggestDamagedSqlite),
+/* harmony export */   l8: () => (/* binding */ findRecordedSqliteServer),
+/* harmony export */   mv: () => (/* binding */ describeSqliteRestore)
+/* harmony export */ });
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
+
+
+function findRecordedSqliteServer({ hosts }) {
+    const server = hosts.find(({ current }) => current?.wasOnSqlite && current.roleFile === 'server');
+    return hosts.some((host) => host !== server && host.hasEtcdDatastore) ? undefined : server;
+}
+function describeSqliteRestore() {
+    return `restore a SQLite backup: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .BACKUPS */ .Gk.sqlite.guide)}`;
+}
+function suggestDamagedSqlite(servers) {
+    if (!servers.some((host) => host.isOnSqlite && host.keepsExiting))
+        return '';
+    return `If the log shows a damaged database, ${describeSqliteRestore()}. `;
+}
+
+
+/***/ }),
+
 /***/ 19561:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -18465,8 +18711,10 @@ function dependsOnCommit({ remedy, shown }) {
 /* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3401);
 /* harmony import */ var _state_lost_hosts_deferred_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73165);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
-/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2930);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(988);
+/* harmony import */ var _cluster_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(89910);
+/* harmony import */ var _conditions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2930);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(988);
+
 
 
 
@@ -18482,7 +18730,7 @@ const HOST_BLOCKERS = {
     'not-installed': {
         code: 'not-provisioned',
         concern: 'installation',
-        applies: ({ state }, { desiredRole }) => state.observed.isLive && desiredRole === 'server',
+        applies: ({ state }, { desiredRole, current }) => state.observed.isLive && (desiredRole === 'server' || (desiredRole === 'agent' && current?.obstacle != null)),
     },
     'engine-down': { code: 'obstacle', concern: 'access' },
     'taken-down': { code: 'obstacle', concern: 'access' },
@@ -18525,14 +18773,15 @@ const HOST_BLOCKERS = {
     'readable-secret': null,
 };
 function createHostBlockerCheck(...concerns) {
-    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_3__/* .listRows */ .qs)(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
+    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .listRows */ .qs)(HOST_BLOCKERS).filter(([, { concern }]) => concerns.includes(concern));
     return (facts, host) => {
-        const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_3__/* .detectFirstOnHost */ .pZ)(rows, facts, host);
+        const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .detectFirstOnHost */ .pZ)(rows, facts, host);
         if (found === null)
             return null;
-        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
+        return (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)(found.row.code, { ...found, hosts: [host.name, ...(found.others ?? [])] });
     };
 }
+const hasTakenStep = ({ state }) => state.observed.done.length > 0;
 function rejoinsForeignServer(facts) {
     const target = facts.host((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .rejoinTarget */ .zt)(facts.state.intent) ?? '');
     if (target === undefined || !facts.members.isApiUp)
@@ -18541,14 +18790,15 @@ function rejoinsForeignServer(facts) {
 }
 const CLUSTER_BLOCKERS = {
     'no-login': { code: 'unreachable', concern: 'login' },
+    'unfinished-migration': { code: 'unfinished-migration', concern: 'migration', mayClear: _cluster_unfinished_migration_js__WEBPACK_IMPORTED_MODULE_3__/* .mayStillMigrate */ .xq },
     'split-server': { code: 'unsupported-server', concern: 'layout' },
     'server-certificates-expired': { code: 'certificate-expired', concern: 'kubectl' },
-    'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: 'after-steps' },
+    'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: hasTakenStep },
     'second-cluster': { code: 'two-identities', concern: 'identity', applies: (facts) => !rejoinsForeignServer(facts) },
-    'slow-api': { code: 'unknown-state', concern: 'readiness', mayClear: 'always', situation: 'slow-api' },
+    'slow-api': { code: 'unknown-state', concern: 'readiness', mayClear: () => true, situation: 'slow-api' },
     'stale-commit': { code: 'rollback', concern: 'commit', situation: 'stale-commit' },
-    'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: 'after-steps' },
-    'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: 'after-steps' },
+    'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: hasTakenStep },
+    'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: hasTakenStep },
     'taken-out': null,
     'node-pressure': null,
     'wrong-clock': null,
@@ -18561,18 +18811,16 @@ const CLUSTER_BLOCKERS = {
     'headscale-server': null,
 };
 function findClusterBlockers(facts, concern) {
-    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_3__/* .listRows */ .qs)(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
-    const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_3__/* .detectAllInCluster */ .M1)(rows, facts);
-    const hasStarted = facts.state.observed.done.length > 0;
+    const rows = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .listRows */ .qs)(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
+    const found = (0,_conditions_js__WEBPACK_IMPORTED_MODULE_4__/* .detectAllInCluster */ .M1)(rows, facts);
     const firstRow = found[0]?.row;
     return found
         .filter(({ row }) => row === firstRow)
         .map(({ row, ...each }) => {
-        let refusal = (0,_finding_js__WEBPACK_IMPORTED_MODULE_4__/* .findingToNotice */ .jO)(row.code, each);
+        let refusal = (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingToNotice */ .jO)(row.code, each);
         if (row.situation !== undefined)
             refusal = { ...refusal, situation: row.situation };
-        const mayClear = row.mayClear === 'always' || (row.mayClear === 'after-steps' && hasStarted);
-        return mayClear ? { ...refusal, retryable: true } : refusal;
+        return row.mayClear?.(facts) ? { ...refusal, retryable: true } : refusal;
     });
 }
 
@@ -18706,6 +18954,8 @@ function rateWithoutApi(facts, { steps, refusals }) {
     const { expected, datastore } = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .estimateMembership */ .B7)(facts);
     const servers = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .namesOf */ .eZ)(expected.filter((host) => !host.isSteady));
     const has = (wanted) => refusals.some(({ code }) => code === wanted);
+    if (has('unfinished-migration'))
+        return rating('outage', 'The migration to etcd did not finish.', servers);
     if (has('no-majority') || has('certificate-expired') || steps.some((step) => 'restoresApi' in step)) {
         const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
         return rating('outage', `The Kubernetes API is down${cause}.`, servers);
@@ -18809,6 +19059,7 @@ const HOST_END_STATE = {
 };
 const CLUSTER_END_STATE = {
     'ghost-member': { code: 'ghost-member', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__/* .listsWholeCluster */ .$Z },
+    'unfinished-migration': null,
     'split-server': null,
     'server-certificates-expired': null,
     'kubectl-failed': null,
@@ -18950,6 +19201,7 @@ function adviseHostRepair(facts, host) {
     return findRootCause(facts, host)?.advice ?? (0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseLog */ .JE)(host);
 }
 const CLUSTER_PROBLEMS = {
+    'unfinished-migration': { stage: 'outage', code: 'unfinished-migration', severity: 'error' },
     'server-certificates-expired': { stage: 'outage', code: 'certificate-expired', severity: 'error' },
     'ghost-member': { stage: 'always', code: 'ghost-member', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__/* .knowsAllNodeNames */ .SH },
     'unstarted-member': { stage: 'always', code: 'pending-change', severity: 'error', applies: _cluster_unlisted_js__WEBPACK_IMPORTED_MODULE_3__/* .knowsAllNodeNames */ .SH },
@@ -19890,7 +20142,9 @@ function findConnectionEdit(before, host) {
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
 /* harmony import */ var _topology_clusters_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69742);
 /* harmony import */ var _topology_connection_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16010);
-/* harmony import */ var _possible_renames_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(253);
+/* harmony import */ var _host_pairs_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(89998);
+/* harmony import */ var _possible_renames_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(253);
+
 
 
 
@@ -19903,10 +20157,11 @@ function findBaseCluster(cluster, head, base) {
     const unmatched = all.filter(({ name }) => !head.clusters.some((other) => other.name === name));
     return unmatched.find((each) => shareHost(each, cluster)) ?? null;
 }
-function shareHost(one, other) {
+function shareHost(before, after) {
     const keysOf = (host) => [host.name, (0,_topology_connection_js__WEBPACK_IMPORTED_MODULE_2__/* .machineOf */ .VT)(host.connection)];
-    const keys = new Set(one.hosts.flatMap(keysOf));
-    return other.hosts.some((host) => keysOf(host).some((key) => keys.has(key)));
+    const keys = new Set(before.hosts.flatMap(keysOf));
+    const isRenamed = (host) => keys.has((0,_host_pairs_js__WEBPACK_IMPORTED_MODULE_3__/* .effectivePreviousName */ .wj)(before, host) ?? '');
+    return after.hosts.some((host) => keysOf(host).some((key) => keys.has(key)) || isRenamed(host));
 }
 function withContinuityProblems(head, base, isListed) {
     const managed = base?.clusters.filter(({ isEnabled }) => isEnabled === true) ?? [];
@@ -19934,7 +20189,7 @@ function invalidate(cluster, problem) {
 function missingCluster({ inventory, clusters }, gone, base) {
     const added = clusters.find((each) => !base?.clusters.some((old) => shareHost(old, each)))?.hosts ?? [];
     const hosts = gone.hosts.map(({ name }) => name).join(', ');
-    const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false and apply, then delete it in a separate commit.${(0,_possible_renames_js__WEBPACK_IMPORTED_MODULE_3__/* .renameHint */ .cE)(gone.hosts, added)}`;
+    const message = `Cluster ${gone.name} (${hosts}) is managed by fleet-role but is missing from the inventory. Restore it. To stop managing a cluster, set fleet_role_enabled: false and apply, then delete it in a separate commit.${(0,_possible_renames_js__WEBPACK_IMPORTED_MODULE_4__/* .renameHint */ .cE)(gone.hosts, added)}`;
     return (0,_topology_clusters_js__WEBPACK_IMPORTED_MODULE_1__/* .unreadableCluster */ .CM)(gone.name, [{ code: 'no-such-group', message, file: inventory, line: null, hosts: [] }]);
 }
 function regroupingProblem(before, now, isListed) {
@@ -20325,7 +20580,7 @@ function renameHint(removed, added) {
     if (host === undefined || old === undefined)
         return '';
     const others = Math.min(removed.length, added.length) > 1 ? ', and likewise for each renamed host' : '';
-    return ` If ${host.name} is the machine ${old.name} under a new name, set ansible_host: ${old.connection.host} for it${others}. That makes the edit a rename.`;
+    return ` If ${host.name} is the machine ${old.name} under a new name, set ${_variables_js__WEBPACK_IMPORTED_MODULE_0__/* .PREVIOUS_NAME */ .WZ}: ${old.name} for it${others}. That makes the edit a rename.`;
 }
 function possibleRenames({ after, kept, removed, inventory }) {
     if (removed.length === 0)
@@ -24901,6 +25156,7 @@ function issuesIn(version, exposures) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Au: () => (/* binding */ checkUpgradePath),
 /* harmony export */   Gk: () => (/* binding */ BACKUPS),
+/* harmony export */   Yn: () => (/* binding */ haveDifferentEtcdMinors),
 /* harmony export */   gV: () => (/* binding */ adviseDowngrade),
 /* harmony export */   gZ: () => (/* binding */ exposuresByRole),
 /* harmony export */   hO: () => (/* binding */ adviseManualUpgrade),
@@ -24975,8 +25231,11 @@ function checkUpgradePath(from, to, hasEtcd, context = { server: [], agent: [] }
     return faults;
 }
 function mayGoBackInPlace(from, to, hasEtcd) {
-    const crossesEtcd = ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, since) && !(0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(from, since));
+    const crossesEtcd = (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(to, from) && haveDifferentEtcdMinors(from, to);
     return (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(from) === (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(to) && !(hasEtcd && crossesEtcd);
+}
+function haveDifferentEtcdMinors(one, other) {
+    return ETCD_BOUNDARIES.some(({ since }) => (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(one, since) !== (0,_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(other, since));
 }
 function adviseDowngrade(from, to, datastore) {
     if (datastore === null || mayGoBackInPlace(from, to, datastore === 'etcd'))
@@ -26629,9 +26888,18 @@ function unreviewed(reason) {
 /* harmony export */   DZ: () => (/* binding */ DATASTORE_PATHS),
 /* harmony export */   Es: () => (/* binding */ REGRADE_LEVEL),
 /* harmony export */   JO: () => (/* binding */ DEMOTED_DATASTORE),
-/* harmony export */   Nx: () => (/* binding */ AGENT_PODS)
+/* harmony export */   Nx: () => (/* binding */ AGENT_PODS),
+/* harmony export */   db: () => (/* binding */ hasUnmigratedSqlite)
 /* harmony export */ });
-const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
+const DATASTORE_PATHS = {
+    etcd: 'db/etcd/member/wal',
+    sqlite: 'db/state.db',
+    migratedSqlite: 'db/state.db.migrated',
+    tombstone: 'db/etcd/tombstone',
+};
+function hasUnmigratedSqlite(exists) {
+    return exists(DATASTORE_PATHS.etcd) && exists(DATASTORE_PATHS.sqlite) && !exists(DATASTORE_PATHS.migratedSqlite);
+}
 const ETCD_DIRECTORY = 'server/db/etcd';
 const NODE_PASSWORD = '/etc/rancher/node/password';
 const REGRADE_LEVEL = 'regrade-level';
@@ -30300,6 +30568,7 @@ const REFUSAL_CODES = (/* unused pure expression or super */ null && ([
     'recovery-pending',
     'superseded',
     'stray-recovery',
+    'unfinished-migration',
     'has-quorum',
     'quorum-restorable',
     'unusable-survivor',
@@ -30377,6 +30646,8 @@ const NOTE_CODES = (/* unused pure expression or super */ null && ([
     'taken-out',
     'workloads-not-ready',
     'pods-stranded',
+    'unfinished-migration',
+    'stale-watches',
     'leftover-keys',
     'leftover-volumes',
     'secrets-remain',
@@ -30803,6 +31074,7 @@ function assumedSettings(host, before, joinUrl) {
 
 const FILE_UPDATES = [
     installGuards,
+    recordSqliteIdentity,
     replaceForeignIdentity,
     protectSecrets,
     removeServerConfiguration,
@@ -30823,6 +31095,16 @@ function installGuards({ state }, host, current) {
         ? 'The guards are from an earlier release.'
         : 'The guards prevent a removed server from starting again.';
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(host, { action: 'install-guards' }, why);
+}
+function recordSqliteIdentity({ members, state }, host, current) {
+    const { identity } = members;
+    if (identity === null || !host.isOnSqlite || !state.observed.isLive)
+        return null;
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isDriftCheck */ .Ub)(state.intent) || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .isNodeOperation */ .os)(state.intent))
+        return null;
+    if (current.clusterId === identity && current.wasOnSqlite)
+        return null;
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .step */ .PM)(host, { action: 'write-identity', identity, onSqlite: true }, "The host has this cluster's datastore.");
 }
 function replaceForeignIdentity({ members }, host, current) {
     const { identity } = members;
@@ -30871,7 +31153,7 @@ function findPeerForNewPosition(facts, host, current) {
 
 /***/ }),
 
-/***/ 72354:
+/***/ 64276:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -31145,6 +31427,34 @@ function ensureRoleFile(host, role) {
     return host.current?.roleFile === role ? [] : [(0,host_plan/* step */.PM)(host, { action: 'write-role', role })];
 }
 
+// EXTERNAL MODULE: ./lib/diagnosis/views/status.js
+var views_status = __webpack_require__(11192);
+// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
+var operations_advice = __webpack_require__(62719);
+// EXTERNAL MODULE: ./lib/state/lost-hosts/absence.js
+var absence = __webpack_require__(3401);
+// EXTERNAL MODULE: ./lib/state/memoize.js
+var memoize = __webpack_require__(88545);
+;// CONCATENATED MODULE: ./lib/plan/rules/added-agents.js
+
+
+
+
+function checkAddedAgentsJoined(facts, host) {
+    if (host.desiredRole !== 'nobody' || host.runningRole !== 'agent' || !host.isInService)
+        return null;
+    const missing = findMissingAgent(facts);
+    if (missing === undefined)
+        return null;
+    const cause = `${host.name} stays in the cluster until ${missing.name} has joined.`;
+    const advice = (0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,views_status/* adviseHostRepair */.Ic)(facts, missing)));
+    return { code: 'pending-change', hosts: [host.name], causedBy: missing.name, ...advice };
+}
+const findMissingAgent = (0,memoize/* memoize */.B)(({ hosts }) => hosts.find((host) => (0,absence/* isAddedAgent */.aB)(host) && host.entry.movedAcross === null && !hasJoined(host)));
+function hasJoined(host) {
+    return host.service('agent') === null ? host.node?.ready === true : host.isInService;
+}
+
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/state/run-kind.js
@@ -31153,8 +31463,6 @@ var run_kind = __webpack_require__(35855);
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart-finish.js
 var node_restart_finish = __webpack_require__(56093);
-// EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
-var advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/operations/refusal.js
 var refusal = __webpack_require__(35454);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart.js
@@ -31221,7 +31529,7 @@ function checkActivated(host) {
 function postponeRollout(refusals) {
     const refused = refusals.map((each) => ({
         ...each,
-        ...(0,advice/* inlineCommands */.i5)((0,advice/* withCause */.wD)('The rollout has to wait.', (0,refusal/* noticeAsAdvice */.tg)(each))),
+        ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)('The rollout has to wait.', (0,refusal/* noticeAsAdvice */.tg)(each))),
     }));
     return asHostPlan((0,host_plan/* stop */.ds)(refused));
 }
@@ -31232,6 +31540,7 @@ function asHostPlan({ steps, refused }) {
 // EXTERNAL MODULE: ./lib/plan/apply/agent-repairs.js
 var agent_repairs = __webpack_require__(89258);
 ;// CONCATENATED MODULE: ./lib/plan/apply/completion.js
+
 
 
 
@@ -31272,7 +31581,8 @@ function planCompletion(facts, host) {
 function planCorrections(facts, host, current, role) {
     const steps = [];
     const { identity } = facts.members;
-    if (host.member === 'voter' && identity !== null && (current.clusterId !== identity || current.hasAgentBackup)) {
+    const isRecordOutdated = current.clusterId !== identity || current.hasAgentBackup || (0,sqlite_migration/* completesMigration */.ZQ)(facts, host);
+    if (host.member === 'voter' && identity !== null && isRecordOutdated) {
         steps.push((0,host_plan/* step */.PM)(host, { action: 'write-identity', identity }, 'The host is a confirmed member of this cluster.'));
     }
     if (host.node?.removalRequested)
@@ -31326,6 +31636,7 @@ function planTlsSans({ hosts, state }, host) {
 
 
 
+
 function planHost(facts, host) {
     const next = planNextPart(facts, host);
     if (next.refused !== null && facts.members.servesForeignCluster(host.name)) {
@@ -31338,10 +31649,13 @@ function planNextPart(facts, host) {
         return (0,member_removal/* planMemberRemoval */.I$)(facts, host);
     if (host.hasStaleNodePassword)
         return planPasswordReset(host);
-    if ((0,sqlite_migration/* needsEtcdMigration */.O)(facts, host))
-        return (0,sqlite_migration/* planEtcdMigration */.i)(host);
+    if ((0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
+        return (0,sqlite_migration/* planEtcdMigration */.im)(host);
     if (runsOnlyDeclaredRole(host))
         return planCompletion(facts, host);
+    const premature = checkAddedAgentsJoined(facts, host);
+    if (premature !== null)
+        return (0,host_plan/* refuseHost */.p1)(premature);
     return planRoleChange(facts, host);
 }
 function planPasswordReset(host) {
@@ -31761,33 +32075,41 @@ function snapshotFirst({ hosts, state }, why = 'The etcd membership is about to 
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: () => (/* binding */ needsEtcdMigration),
-/* harmony export */   i: () => (/* binding */ planEtcdMigration)
+/* harmony export */   OG: () => (/* binding */ needsEtcdMigration),
+/* harmony export */   ZQ: () => (/* binding */ completesMigration),
+/* harmony export */   im: () => (/* binding */ planEtcdMigration)
 /* harmony export */ });
-/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66305);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35855);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66305);
+
 
 function needsEtcdMigration({ hosts }, host) {
     return (host.isOnSqlite &&
         host.desiredRole === 'server' &&
         hosts.some((other) => other !== host && other.desiredRole === 'server'));
 }
+function completesMigration({ hosts, state }, host) {
+    if (!host.current?.wasOnSqlite || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_0__/* .isDriftCheck */ .Ub)(state.intent))
+        return false;
+    return hosts.every((each) => each.desiredRole !== 'server' || (each.isHealthyVoter && !each.isCordonedByUs));
+}
 function planEtcdMigration(host) {
     const why = 'The datastore must migrate from SQLite to etcd before other servers can join. The API is unavailable meanwhile.';
     const hasAttemptFailed = host.did('prepare-service') && host.did('start-service');
     if (hasAttemptFailed) {
         if (host.isCordonedByUs)
-            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'uncordon' })]);
+            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'uncordon' })]);
         const message = `${host.name} is still on SQLite after a restart to migrate it to etcd. Remove the setting that prevents the migration, such as cluster-init: false or K3S_DATASTORE, then run this again.`;
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .refuseHost */ .p1)({ code: 'obstacle', message, hosts: [host.name] });
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .refuseHost */ .p1)({ code: 'obstacle', message, hosts: [host.name] });
     }
     if (!host.isDrained)
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, host.drainAction, why)]);
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, host.drainAction, why)]);
     const { tlsSans } = host.host;
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .proceed */ .rj)([
-        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'stop-service', role: 'server', backsUp: true }, why),
-        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
-        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'start-service', role: 'server' }, why),
-        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .step */ .PM)(host, { action: 'await-ready', role: 'server' }, why),
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .proceed */ .rj)([
+        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'stop-service', role: 'server', backsUp: true }, why),
+        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'prepare-service', role: 'server', like: null, joinUrl: '', tlsSans, toEtcd: true }, why),
+        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'start-service', role: 'server' }, why),
+        (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(host, { action: 'await-ready', role: 'server' }, why),
     ]);
 }
 
@@ -32620,13 +32942,17 @@ function describeSkippedFormerServer(host, observation) {
     const fix = `${when}, run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} before your playbook. ${ifNever} delete it from the inventory and apply, so that Kubernetes can replace the pods that are still assigned to it.`;
     return `${state} ${fix}`;
 }
+function describeWhenReachable({ answersSsh }) {
+    return answersSsh ? 'once you have fixed that' : 'when it is back';
+}
 function describeSkippedAgent(facts, host, observation) {
+    const when = describeWhenReachable(host);
     let work = 'The inventory asks for no change there.';
     if ((0,deferred_work/* hasDeferredWork */.zd)(facts, host))
-        work = `Its guards or join URL still have to be updated: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} when it is back.`;
+        work = `Its guards or join URL still have to be updated: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`;
     else if ((0,progress/* upgradesOnApply */.$c)(facts) && (0,progress/* runsOlderVersion */.BE)(host))
-        work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} when it is back.`;
-    const rollout = facts.state.intent.rollout ? ' Repeat the rollout when it is back.' : '';
+        work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${when}.`;
+    const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
     return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
 }
 function unreachedRemovalNote({ state }, host) {
@@ -32643,7 +32969,7 @@ function pendingChangeNote({ state }, host) {
     const isPending = host.observation?.kind === 'unreachable' && host.isAffected && !host.isMember;
     if (!(0,command_properties/* changesHosts */.HL)(state.intent.mode) || !isPending)
         return null;
-    const message = `The change to ${host.name} is pending. Run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} when it is back.`;
+    const message = `The change to ${host.name} is pending. Run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)} ${describeWhenReachable(host)}.`;
     return { code: 'pending-change', message, hosts: [host.name], causedBy: host.name };
 }
 function outsideRejoinNote({ state }, { name }, cause) {
@@ -32952,7 +33278,7 @@ function collectNotes(state, atStart, steps, atEnd) {
         ...lostHostNotes(atStart),
         ...(0,assumed_datastore/* assumedDatastoreNotes */.nG)(state),
         ...(0,join_urls/* assumedJoinNotes */.gK)(atStart, steps),
-        ...(0,state_notes/* collectStateNotes */.R)(state),
+        ...(0,state_notes/* collectStateNotes */.R)(state, atEnd),
         ...(0,unfinished/* maintenanceNotes */.PL)(atStart),
         ...skippedServerNotes(atEnd),
         ...pendingNotes(atEnd),
@@ -32967,6 +33293,8 @@ function listChanges(input, intent, scope, isOffline) {
     return isOffline ? declared : (0,observed_changes/* observedChanges */.EE)(declared, scope);
 }
 function isSameCondition(note, refusal) {
+    if (note.code === 'not-provisioned' && note.hosts[0] === refusal.causedBy)
+        return true;
     if (note.code !== refusal.code)
         return false;
     if (note.code === 'runs-on-node')
@@ -33321,22 +33649,25 @@ var host_facts = __webpack_require__(80921);
 function planFencesBeforeInstallation(facts) {
     if (!facts.members.isApiUp)
         return [];
-    const why = 'k3s must not start when the provisioning tool installs it.';
-    const uninstalled = facts.hosts.filter((host) => (0,host_facts/* isUnprovisionedServer */.B)(host) && (0,installation/* canFenceBeforeInstallation */.rR)(facts, host));
     const steps = [];
-    for (const host of uninstalled) {
+    for (const host of facts.hosts) {
+        const isServer = (0,host_facts/* isUnprovisionedServer */.B)(host) && (0,installation/* canFenceBeforeInstallation */.rR)(facts, host);
+        if (!isServer && !(0,installation/* canGuardAgent */.TM)(facts, host))
+            continue;
+        const role = isServer ? 'nobody' : 'agent';
+        const why = `${isServer ? 'k3s' : 'A k3s server'} must not start when the provisioning tool installs it.`;
         if (!host.current?.hasGuards)
             steps.push((0,host_plan/* step */.PM)(host, { action: 'install-guards' }, why));
-        if (!host.hasFenceFile)
-            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role: 'nobody' }, why));
+        if (host.current?.roleFile !== role)
+            steps.push((0,host_plan/* step */.PM)(host, { action: 'write-role', role }, why));
     }
     return steps;
 }
 
 // EXTERNAL MODULE: ./lib/plan/apply/file-updates.js
 var file_updates = __webpack_require__(33319);
-// EXTERNAL MODULE: ./lib/plan/apply/host-steps.js + 5 modules
-var host_steps = __webpack_require__(72354);
+// EXTERNAL MODULE: ./lib/plan/apply/host-steps.js + 6 modules
+var host_steps = __webpack_require__(64276);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/dead-voters.js
@@ -33377,7 +33708,7 @@ function classify(facts, pending) {
 }
 function classifyEtcdWork(facts, host) {
     const isDeclaredServer = host.desiredRole === 'server';
-    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.O)(facts, host))
+    if (host.isStoppedVoter || (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host))
         return 'quorum';
     if (isDeclaredServer && host.isLearner)
         return 'learner';
@@ -33456,7 +33787,7 @@ function schedule(facts, pending) {
 function mustRunSerially(facts, host) {
     return (hasRestartToDoOrFinish(facts, host) ||
         host.needsMemberRemoval ||
-        (0,sqlite_migration/* needsEtcdMigration */.O)(facts, host) ||
+        (0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host) ||
         isServerEnteringService(host) ||
         isFormerServerStillChanging(host));
 }
@@ -33643,7 +33974,7 @@ function planHosts(facts, contacted, isTargeted = (_) => true) {
         return { steps: files, refused: [...blockers.values()] };
     const canPromote = unblocked.some((host) => host.desiredRole === 'server' && !host.isOnSqlite);
     const pending = unblocked
-        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.O)(facts, host)))
+        .filter((host) => isTargeted(host) && (canPromote || !(0,sqlite_migration/* needsEtcdMigration */.OG)(facts, host)))
         .map((host) => ({ host, next: (0,host_steps/* planHost */.A)(facts, host) }))
         .filter(({ next }) => next.steps.length > 0 || next.refused !== null);
     const { steps, refused } = schedule(facts, pending);
@@ -34310,6 +34641,9 @@ function nextSteps(state, rules) {
     const noLogin = (0,blockers/* findClusterBlockers */.X)(facts, 'login');
     if (noLogin.length > 0)
         return (0,host_plan/* stop */.ds)(noLogin);
+    const unfinishedMigration = (0,blockers/* findClusterBlockers */.X)(facts, 'migration');
+    if (unfinishedMigration.length > 0)
+        return (0,host_plan/* stop */.ds)(unfinishedMigration);
     const run = (0,run_kind/* runOf */.ng)(state);
     if (run.kind === 'recovery')
         return (0,steps/* planRecovery */.l)(facts, run.request);
@@ -34624,6 +34958,8 @@ __webpack_require__.d(__webpack_exports__, {
 var own_pod = __webpack_require__(72538);
 // EXTERNAL MODULE: ./lib/diagnosis/finding.js
 var finding = __webpack_require__(988);
+// EXTERNAL MODULE: ./lib/diagnosis/host/installation.js
+var installation = __webpack_require__(32014);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/orphaned-guards.js
 var orphaned_guards = __webpack_require__(66801);
 // EXTERNAL MODULE: ./lib/state/restart/rollout.js
@@ -34642,12 +34978,9 @@ const HOST_NOTES = {
     'not-installed': { code: 'not-provisioned', applies: (_, { desiredRole }) => desiredRole === 'agent' },
     'missing-services': { code: 'missing-services' },
 };
-function buildHostConditionNotes(facts, hosts) {
-    const rows = (0,conditions/* listRows */.qs)(HOST_NOTES);
-    return hosts.flatMap((host) => {
-        const found = (0,conditions/* detectFirstOnHost */.pZ)(rows, facts, host);
-        return found === null ? [] : (0,finding/* findingToNotice */.jO)(found.row.code, { ...found, hosts: [host.name] });
-    });
+function buildHostConditionNotes(facts, host) {
+    const found = (0,conditions/* detectFirstOnHost */.pZ)((0,conditions/* listRows */.qs)(HOST_NOTES), facts, host);
+    return found === null ? [] : [(0,finding/* findingToNotice */.jO)(found.row.code, { ...found, hosts: [host.name] })];
 }
 const isEnabled = ({ state }) => state.desired.cluster.isEnabled === true;
 const CLUSTER_NOTES = {
@@ -34702,12 +35035,13 @@ var join_urls = __webpack_require__(74848);
 
 
 
+
 const MARCH_2025_PATCH = { 30: 11, 31: 7, 32: 3 };
 function comparesKeysOnDisk(version) {
     const parsed = (0,k3s_version/* parseK3sVersion */.$t)(version);
     return parsed !== null && (parsed.minor < 30 || parsed.patch < (MARCH_2025_PATCH[parsed.minor] ?? 0));
 }
-function collectStateNotes(state) {
+function collectStateNotes(state, atEnd) {
     if (!state.desired.cluster.valid)
         return [];
     const facts = new state_facts/* Facts */.A(state);
@@ -34721,7 +35055,7 @@ function collectStateNotes(state) {
         ...(0,recovery_notes/* supersededNotes */.G)(facts),
         ...(0,join_urls/* joinUrlNotes */.ll)(facts),
         ...unreachedRemovalNotes(state, hosts),
-        ...hostOrMissingClusterNotes(state, facts, hosts),
+        ...hostOrMissingClusterNotes(facts, hosts, atEnd),
         ...buildClusterConditionNotes(facts),
         ...(0,stop_managing/* keptFileNotes */.U)(facts, hosts),
         ...keptJoinUrlFileNotes(state, hosts),
@@ -34752,15 +35086,19 @@ function unreachedRemovalNotes({ intent }, hosts) {
     const adviseWait = (names) => `${cause(names)} Do not start k3s there until fleet-role has connected and fenced it.`;
     return [...noteOn('unreachable', forgotten, adviseWipe), ...noteOn('unreachable', remembered, adviseWait)];
 }
-function hostOrMissingClusterNotes(state, facts, hosts) {
+function hostOrMissingClusterNotes(facts, hosts, atEnd) {
     const needsProvisioning = (host) => host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
     const isClusterMissing = hosts.length > 0 && hosts.every(needsProvisioning);
-    if (!isClusterMissing)
-        return buildHostConditionNotes(facts, hosts);
+    if (!isClusterMissing) {
+        return hosts.flatMap((host) => {
+            const source = needsProvisioning(host) ? atEnd : facts;
+            return buildHostConditionNotes(source, source.host(host.name) ?? host);
+        });
+    }
     if ((0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts).length > 0)
         return [];
-    const { cluster } = state.desired;
-    const message = `Cluster ${cluster.name} does not exist yet. Bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
+    const { cluster } = facts.state.desired;
+    const message = `k3s is not installed on any host of ${cluster.name}. ${installation/* PULL_BEFORE_BOOTSTRAP */.pO} Otherwise, bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
     return [{ code: 'no-cluster', message, hosts: cluster.servers }];
 }
 function keptJoinUrlFileNotes({ desired }, hosts) {
@@ -36011,7 +36349,7 @@ function predictEffect(facts, host, step) {
         case 'write-tls-sans':
             return { onHost: { tlsSans: undefined } };
         case 'write-identity':
-            return { onHost: { clusterId: step.identity, hasAgentBackup: false } };
+            return { onHost: { clusterId: step.identity, wasOnSqlite: step.onSqlite === true, hasAgentBackup: false } };
         case 'clean-agent':
             return { onHost: { serverLeftovers: [] } };
         case 'protect-secrets':
@@ -36462,6 +36800,10 @@ const checkNoUnlistedMajority = (_facts, { name }, { evidence }) => {
     const advice = (0,former_servers/* adviseUnlistedMajority */.aQ)(evidence.unlistedMajority);
     return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
 };
+const checkNoUnlistedApi = (facts, { name }, { evidence }) => {
+    const advice = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
+    return advice === null ? [] : [{ code: 'has-quorum', hosts: [name], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
+};
 const checkFencing = (facts, survivor, request) => {
     const servers = facts.hosts.filter((host) => (0,recovery_evidence/* mayBeOldServer */.Di)(request, host));
     const forcible = servers.filter((host) => host.current === null || (!(0,voters/* isObserved */.XJ)(host) && !(0,voters/* hasSignOfServer */.AZ)(host)));
@@ -36503,6 +36845,12 @@ const checkUnlistedMembers = (facts, survivor, request) => {
     const isMemberListKnown = Boolean((0,recovery_evidence/* inspectionOf */.Ms)(request, survivor)?.members?.length);
     if (!isMemberListKnown && request.snapshot === null && (0,voters/* estimateMembership */.B7)(facts).possible.length === 1) {
         const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
+        return refuse(cause, remedy/* MANUAL */.vE.actions);
+    }
+    const joinUrl = survivor.current?.joinUrl;
+    const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
+    if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
+        const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
         return refuse(cause, remedy/* MANUAL */.vE.actions);
     }
     const names = (0,recovery_evidence/* listUnlistedMembers */._v)(facts, survivor, request);
@@ -36675,6 +37023,7 @@ const checkCommitFitsHosts = ({ hosts, members }, _survivor, { snapshot }) => {
 };
 const FIRST_CHECKS = [
     checkNoQuorum,
+    checkNoUnlistedApi,
     survivor_checks/* checkSurvivorAccess */.rw,
     checkLayout,
     checkNotRestorable,
@@ -37267,8 +37616,8 @@ var operations_refusal = __webpack_require__(35454);
 var foreign_ca = __webpack_require__(55091);
 // EXTERNAL MODULE: ./lib/plan/apply/file-updates.js
 var file_updates = __webpack_require__(33319);
-// EXTERNAL MODULE: ./lib/plan/apply/host-steps.js + 5 modules
-var host_steps = __webpack_require__(72354);
+// EXTERNAL MODULE: ./lib/plan/apply/host-steps.js + 6 modules
+var host_steps = __webpack_require__(64276);
 // EXTERNAL MODULE: ./lib/plan/rules/host-blockers.js
 var host_blockers = __webpack_require__(60217);
 ;// CONCATENATED MODULE: ./lib/plan/recovery/rebuild.js
@@ -39169,7 +39518,7 @@ function checkClusterExists({ state }) {
     if (!state.observed.isLive || command_properties/* COMMANDS */.Lo[state.intent.mode].report === 'proposal')
         return [];
     const { name, servers } = state.desired.cluster;
-    const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. Create it with your provisioning tool, then run this again.`;
+    const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. ${installation/* PULL_BEFORE_BOOTSTRAP */.pO} Otherwise, create it with your provisioning tool, then run this again.`;
     return [{ code: 'not-provisioned', message, hosts: servers }];
 }
 
@@ -39433,6 +39782,15 @@ const requireReplacementFirst = (facts, host) => {
     const cause = `${host.name} cannot leave etcd until ${names} ${missing.length === 1 ? 'has' : 'have'} joined.`;
     return refuseBecauseOf(facts, 'pending-change', host, cause, missing[0]);
 };
+const requireOwnMember = ({ members }, host) => {
+    const { name } = host;
+    const hasReturned = host.current !== null && host.did('confirm-removed') && !host.isUp('server');
+    if (host.memberActivity !== 'elsewhere' && !hasReturned)
+        return null;
+    const { nodeName, addresses = [] } = members.memberOf(host.host) ?? {};
+    const message = `The etcd member of ${name} is not removed, because another machine (${addresses.join(', ')}) runs as node ${nodeName}. If ${name} should be that machine, correct its ansible_host. Otherwise, list that machine in the inventory, and give ${name} another node name.`;
+    return refuse('unknown-node', host, message, remedy/* MANUAL */.vE);
+};
 const requireLostServerGone = (_facts, host) => {
     if (host.current !== null || !host.did('confirm-removed'))
         return null;
@@ -39468,6 +39826,7 @@ function adviseOnJoinUrls(hosts) {
 const SAFETY_RULES = {
     join: [...CANDIDATE_RULES, requireQuorum, requireNoPendingChange, requireHealthyVoters],
     leave: [
+        requireOwnMember,
         requireQuorum,
         requireNoPendingChange,
         requireHealthyVoters,
@@ -39921,14 +40280,16 @@ function concernsOnlyRepairs(scope, { status, hosts }) {
 /* harmony export */   zV: () => (/* binding */ checkClockSkew)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_cluster_clocks_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94093);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88313);
-/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25551);
-/* harmony import */ var _state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(4219);
-/* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82106);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43719);
-/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94080);
-/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(8680);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25551);
+/* harmony import */ var _state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(4219);
+/* harmony import */ var _state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(82106);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43719);
+/* harmony import */ var _scope_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94080);
+/* harmony import */ var _upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(8680);
+
 
 
 
@@ -39946,10 +40307,10 @@ function formatBytes(bytes) {
     return bytes < 1024 * MIB ? `${Math.floor(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
 }
 function notMeasured(code, host, what, why) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)(code);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)(code);
     const lead = `The ${what} of ${host.name} could not be read`;
     const fix = `Check the ${what} on the host.`;
-    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_3__/* .canProbe */ .rt)(host))
+    if ((0,_scope_js__WEBPACK_IMPORTED_MODULE_4__/* .canProbe */ .rt)(host))
         return result('unknown', [host.name], `${lead}: ${why}.`, fix);
     return result('warning', [host.name], `${lead}: no k3s container runs.`, fix);
 }
@@ -39964,8 +40325,8 @@ function checkDiskSpace(scope, probes) {
         .map((host) => checkHostDisk(scope, probes, host, datastoreBytes));
 }
 function checkHostDisk(scope, probes, host, datastoreBytes) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('disk-space');
-    const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('disk-space');
+    const disk = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, host.name, (evidence) => evidence.disk);
     if (disk.kind === 'unknown')
         return notMeasured('disk-space', host, 'free disk space', disk.why);
     const { path, freeBytes } = disk.value;
@@ -39986,7 +40347,7 @@ function estimateSpace(startsEtcd, steps, datastoreBytes) {
     if (steps.some(backsUp)) {
         if (startsEtcd)
             return { bytes: memberBytes + datastoreBytes, purpose: 'the migration to etcd with its backup' };
-        return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the SQLite backup' };
+        return { bytes: MINIMUM_BYTES + 3 * datastoreBytes, purpose: 'the SQLite backup with its restore' };
     }
     if (startsEtcd)
         return { bytes: memberBytes, purpose: 'a new etcd member' };
@@ -40004,7 +40365,7 @@ function checkVersionSkew(scope, probes, hosts) {
         .filter((host) => !scope.isStoppedForChange(host))
         .map((host) => {
         const { name } = host;
-        const installed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, name, ({ version }) => version);
+        const installed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, name, ({ version }) => version);
         if (installed.kind === 'unknown')
             return notMeasured('version-skew', host, 'k3s version', installed.why);
         const fix = `Install the same k3s version on ${name} and the servers.`;
@@ -40013,10 +40374,10 @@ function checkVersionSkew(scope, probes, hosts) {
 }
 function compareWithServers(scope, probes, installation) {
     const { name, label, installed, maxLag, fix } = installation;
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('version-skew');
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('version-skew');
     const versionOf = (server) => {
-        const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, server.name, ({ version }) => version);
-        return server.node?.version ?? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_6__/* .valueOr */ .dd)(probed, null);
+        const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, server.name, ({ version }) => version);
+        return server.node?.version ?? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(probed, null);
     };
     const versions = [...new Set(listReferenceServers(scope).map(versionOf))];
     if (versions.length === 0 || !versions.every((version) => version !== null))
@@ -40024,12 +40385,15 @@ function compareWithServers(scope, probes, installation) {
     const evidence = `${label} has k3s ${installed}, and the servers run ${versions.join(' and ')}.`;
     if (versions.every((version) => version === installed))
         return result('pass', [name], evidence);
-    const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
+    const minorOf = (version) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseK3sVersion */ .$t)(version)?.minor ?? Number.NaN;
     const lags = versions.map((version) => minorOf(version) - minorOf(installed));
     const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
-    if (isAllowed)
+    const joinsEtcd = scope.joining.some((host) => host.name === name);
+    const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .haveDifferentEtcdMinors */ .Yn)(version, installed));
+    if (isAllowed && !mixesEtcd)
         return result('warning', [name], evidence, fix);
-    return { ...result('failure', [name], evidence, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_4__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
+    const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
+    return { ...result('failure', [name], cause, fix), ...(0,_upgrade_skew_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseOnSkew */ .o)(scope.facts, name, installed) };
 }
 const SKEW_SECONDS = { warning: 1, failure: 60 };
 function checkClockSkew(scope, probes) {
@@ -40038,13 +40402,13 @@ function checkClockSkew(scope, probes) {
         .map((host) => checkHostClock(scope, probes, host));
 }
 function checkHostClock(scope, probes, host) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('clock-skew');
-    const own = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('clock-skew');
+    const own = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, host.name, ({ clockOffset }) => clockOffset);
     if (own.kind === 'unknown')
         return notMeasured('clock-skew', host, 'clock', own.why);
     let worst = { seconds: 0, peer: '' };
     for (const peer of listReferenceServers(scope)) {
-        const other = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
+        const other = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .measured */ .j)(probes, peer.name, ({ clockOffset }) => clockOffset);
         if (other.kind === 'unknown')
             return { ...notMeasured('clock-skew', peer, 'clock', other.why), hosts: [host.name] };
         const seconds = Math.max(own.value.min - other.value.max, other.value.min - own.value.max) / 1000;
@@ -40062,8 +40426,8 @@ function checkHostClock(scope, probes, host) {
     return result(status, [host.name], evidence, 'Synchronize both with NTP, for example with "timedatectl set-ntp true".');
 }
 function checkConfiguration(scope, configs) {
-    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_2__/* .createResultBuilder */ .Vt)('configuration');
-    const common = (0,_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .findCommonCommands */ .f)(scope.facts.hosts);
+    const result = (0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('configuration');
+    const common = (0,_state_role_change_agent_commands_js__WEBPACK_IMPORTED_MODULE_9__/* .findCommonCommands */ .f)(scope.facts.hosts);
     return [...configs].flatMap(([name, problems]) => {
         if (problems.kind === 'unknown') {
             const evidence = `The new configuration of ${name} could not be checked: ${problems.why.replace(/\.$/, '')}.`;
@@ -40081,7 +40445,7 @@ function checkComposeFlags(scope, name) {
     if (host === undefined || host.runsUnderSystemd)
         return [];
     const targets = scope.stepsOf(host).find((step) => step.action === 'prepare-service')?.targets ?? [];
-    return (0,_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
+    return (0,_state_role_change_critical_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .checkCriticalFlags */ .v)({ name, flags: host.service('server')?.criticalFlags, runsUnderSystemd: false }, targets);
 }
 
 
@@ -40804,11 +41168,13 @@ function checkCgroups(scope, probes) {
 /* harmony export */   a: () => (/* binding */ checkDemotedVersions),
 /* harmony export */   o: () => (/* binding */ adviseOnSkew)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(26884);
-/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68384);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43719);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68384);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43719);
+
 
 
 
@@ -40817,38 +41183,37 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
-    const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(servers);
-    if (host.runningRole === 'agent' &&
-        (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(running) !== (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(oldest) &&
-        (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(running, oldest))
+    const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()];
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(host, oldest);
-    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)).size < 2)
+    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
         .filter((each) => each.changesMembership)
         .map((each) => ({ kind: 'declare', host: each.name, role: each.isMember ? 'server' : 'agent' }));
-    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
-    return { fix, actions: [...reverts, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .APPLY */ .pJ, upgrade] };
+    const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
+    return { fix, actions: [...reverts, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade] };
 }
 function adviseCatchingUp({ name, host }, version) {
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '');
-    const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    if (declared !== null && declared.minor >= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(version) ?? 0))
+    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
+    const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
+    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
 function checkDemotedVersions(scope, imageResults) {
     const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
     return scope.changing.flatMap((host) => {
         const { name, node, isMember, desiredRole } = host;
         const running = node?.version ?? '';
-        const isAhead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(running) ?? 0) > ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity);
+        const isAhead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)(running) ?? 0) > ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity);
         if (!isAhead || !isMember || desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
             return [];
         const advice = adviseOnSkew(scope.facts, name, running);
@@ -40856,7 +41221,7 @@ function checkDemotedVersions(scope, imageResults) {
         if (advice === null || isReported)
             return [];
         const evidence = `${name} would be an agent with k3s ${running}, while a server runs ${oldest}.`;
-        return { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_3__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...advice };
+        return { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...advice };
     });
 }
 
@@ -41725,14 +42090,15 @@ var declared_lost = __webpack_require__(30001);
 
 const LISTENING_MILLISECONDS = 3000;
 async function observeMemberActivity(desired, observed, clients) {
-    if (!desired.hosts.some((entry) => (0,declared_lost/* isDeclaredLost */.H)(desired, entry)))
-        return undefined;
     const witnesses = desired.hosts.flatMap(({ host }) => {
         const members = observed.servers.get(host.name)?.members;
         return members?.kind === 'known' ? [{ host, members: members.value }] : [];
     });
     const membersByName = new Map(witnesses.flatMap(({ members }) => members.map((member) => [member.name, member])));
-    if (membersByName.size <= countWorkingServers(witnesses, observed))
+    const doubted = [...membersByName.values()].filter((member) => isOnlyNamedLikeHost(member, desired, observed));
+    const mayHaveLostMember = desired.hosts.some((entry) => (0,declared_lost/* isDeclaredLost */.H)(desired, entry)) &&
+        membersByName.size > countWorkingServers(witnesses, observed);
+    if (doubted.length === 0 && !mayHaveLostMember)
         return undefined;
     const takeSample = () => Promise.all(witnesses.map(async ({ host }) => (0,known/* valueOr */.dd)((await clients.hosts.probeDatastore(host)).metrics, null)));
     const before = await takeSample();
@@ -41742,9 +42108,25 @@ async function observeMemberActivity(desired, observed, clients) {
     for (const [name, { id }] of membersByName) {
         const isPeer = witnesses.map(({ members }) => members.some((member) => member.name === name));
         const ofPeers = (sample) => sample.filter((_, index) => isPeer[index]);
-        activity.set(name, id === undefined ? 'unknown' : judgeActivity(id, ofPeers(before), ofPeers(after)));
+        const judged = id === undefined ? 'unknown' : judgeActivity(id, ofPeers(before), ofPeers(after));
+        const isElsewhere = judged === 'active' && doubted.some((member) => member.name === name);
+        activity.set(name, isElsewhere ? 'elsewhere' : judged);
     }
     return activity;
+}
+function isOnlyNamedLikeHost(member, desired, { hosts, servers }) {
+    const namesakes = desired.hosts.flatMap(({ host }) => {
+        const current = hosts.get(host.name);
+        const isNamesake = current?.kind === 'reached' && (host.nodeName ?? current.nodeName) === member.nodeName;
+        return isNamesake ? { current, listed: servers.get(host.name)?.members } : [];
+    });
+    const mayRunMember = ({ current, listed }) => {
+        if (listed?.kind === 'known')
+            return listed.value.some(({ name }) => name === member.name);
+        const server = (0,known/* valueOr */.dd)(current.services, null)?.server.state ?? 'running';
+        return (0,known/* valueOr */.dd)(current.datastore, 'etcd') === 'etcd' && (server === 'running' || server === 'starting');
+    };
+    return member.nodeName !== null && namesakes.length > 0 && !namesakes.some(mayRunMember);
 }
 function countWorkingServers(witnesses, { hosts, servers }) {
     const nodeNames = new Set();
@@ -43239,6 +43621,39 @@ async function checkHosts(scope, clients, builds) {
 
 /***/ }),
 
+/***/ 97475:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   y: () => (/* binding */ findRouteToUnlistedApi)
+/* harmony export */ });
+/* harmony import */ var _preflight_scope_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94080);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(88313);
+
+
+const MAX_AGENTS = 3;
+async function findRouteToUnlistedApi(facts, { hosts }) {
+    const answers = [...facts.state.observed.servers.values()];
+    if (answers.some(({ identity }) => identity.kind === 'known'))
+        return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(null);
+    const agents = facts.hosts.filter((host) => (0,_preflight_scope_js__WEBPACK_IMPORTED_MODULE_0__/* .isRunning */ .W_)(host, 'agent')).slice(0, MAX_AGENTS);
+    const servers = facts.hosts.filter((host) => host.runningRole !== 'agent' && (0,_preflight_scope_js__WEBPACK_IMPORTED_MODULE_0__/* .canProbe */ .rt)(host) && facts.joinUrls.namesNoHost(host));
+    const results = await Promise.all([
+        ...agents.map(async ({ name, host }) => ({ name, isReady: await hosts.reachesApi(host, 'agent', null) })),
+        ...servers.map(async ({ name, host, current }) => ({
+            name,
+            isReady: await hosts.reachesApi(host, 'server', current?.joinUrl ?? null),
+        })),
+    ]);
+    const route = results.find(({ isReady }) => isReady.kind === 'known' && isReady.value);
+    if (route !== undefined)
+        return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(route.name);
+    return results.some(({ isReady }) => isReady.kind === 'known') ? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .known */ .eO)(null) : (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_1__/* .unknown */ .L5)('no node could be asked');
+}
+
+
+/***/ }),
+
 /***/ 14228:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -43383,6 +43798,8 @@ var advice = __webpack_require__(67943);
 var former_servers = __webpack_require__(85705);
 // EXTERNAL MODULE: ./lib/diagnosis/outage/lost-quorum.js
 var lost_quorum = __webpack_require__(57305);
+// EXTERNAL MODULE: ./lib/diagnosis/outage/sqlite-backup.js
+var sqlite_backup = __webpack_require__(59056);
 // EXTERNAL MODULE: ./lib/plan/recovery/blockers.js + 1 modules
 var blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/notes.js
@@ -43403,9 +43820,12 @@ var operations_advice = __webpack_require__(62719);
 var etcd_members = __webpack_require__(82304);
 // EXTERNAL MODULE: ./lib/state/etcd/server-faults.js
 var server_faults = __webpack_require__(11747);
+// EXTERNAL MODULE: ./lib/state/etcd/unfinished-migration.js
+var unfinished_migration = __webpack_require__(45950);
 // EXTERNAL MODULE: ./lib/state/observed/status-evidence.js
 var status_evidence = __webpack_require__(35386);
 ;// CONCATENATED MODULE: ./lib/status/quorum.js
+
 
 
 
@@ -43422,6 +43842,10 @@ function hasQuorum(facts, evidence) {
         return true;
     const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
     if (!members.isApiUp && hasConflict)
+        return null;
+    if (evidence.routeToApi !== undefined && (0,known/* valueOr */.dd)(evidence.routeToApi, null) !== null)
+        return null;
+    if (facts.hosts.some(({ name }) => (0,unfinished_migration/* hasUnfinishedMigration */.Q)(state.observed, name)))
         return null;
     const { expected, possible } = (0,etcd_voters/* estimateMembership */.B7)(facts);
     const possibleVoters = possible.filter((host) => !(0,etcd_voters/* isForeign */.jq)(facts, host));
@@ -43443,6 +43867,7 @@ function explainLostQuorum(facts, evidence) {
 }
 
 ;// CONCATENATED MODULE: ./lib/status/availability.js
+
 
 
 
@@ -43492,6 +43917,9 @@ function blockersExplainOutage(facts, { quorum }, blockers) {
     return blockers.length > 0 && quorum !== false;
 }
 function explainMissingServers(facts, evidence) {
+    const unlistedApi = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
+    if (unlistedApi !== null)
+        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], unlistedApi);
     const guarded = (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts);
     if (guarded.length > 0)
         return (0,fault/* errorFromAdvice */.tE)('no-majority', (0,lists/* namesOf */.eZ)(guarded), (0,advice/* adviseOutage */.w)(facts, evidence));
@@ -43513,7 +43941,8 @@ function explainFailingServers(facts, { quorum, datastore }, evidence, blockers)
     if (running.length === 0)
         return blockers;
     const although = quorum ? ', although etcd has a leader' : '';
-    const message = `The Kubernetes API is not ready${although}. ${quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(running)}Fix the errors in the k3s log:`;
+    const hints = quorum ? '' : (0,lost_quorum/* suggestFailedUpgrade */.oV)(running) + (0,sqlite_backup/* suggestDamagedSqlite */.Ut)(running);
+    const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
     return [(0,fault/* error */.z3)('api-unavailable', (0,lists/* namesOf */.eZ)(running), message, ...running.map(host_commands/* readLog */.x6))];
 }
 
@@ -44261,9 +44690,12 @@ var reconcile_clients = __webpack_require__(43920);
 var leaderless = __webpack_require__(7159);
 // EXTERNAL MODULE: ./lib/reconcile/status/candidates.js
 var reconcile_status_candidates = __webpack_require__(6873);
+// EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-api.js
+var unlisted_api = __webpack_require__(97475);
 // EXTERNAL MODULE: ./lib/reconcile/recovery/unlisted-majority.js
 var unlisted_majority = __webpack_require__(14228);
 ;// CONCATENATED MODULE: ./lib/reconcile/status/inspect-databases.js
+
 
 
 
@@ -44283,7 +44715,8 @@ async function inspectDatabases(facts, datastores, clients) {
             marked.set(name, { ...probe, isDamaged: true });
         return inspected ?? [];
     });
-    return { datastores: marked, unlistedMajority: await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, databases.flat(), clients) };
+    const unlistedMajority = await (0,unlisted_majority/* findUnlistedMajority */.J)(facts, databases.flat(), clients);
+    return { datastores: marked, unlistedMajority, routeToApi: await (0,unlisted_api/* findRouteToUnlistedApi */.y)(facts, clients) };
 }
 
 // EXTERNAL MODULE: ./lib/reconcile/status/shared-queries.js
@@ -44415,150 +44848,29 @@ function once(work, keyOf = () => '') {
 
 /***/ }),
 
-/***/ 99491:
+/***/ 78369:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  Y0: () => (/* binding */ affectsNodes),
-  vT: () => (/* binding */ lacksReview),
-  IM: () => (/* binding */ summarizeApply),
-  YV: () => (/* binding */ summarizePlanned)
-});
-
-// EXTERNAL MODULE: ./lib/operations/command-properties.js
-var command_properties = __webpack_require__(18297);
-// EXTERNAL MODULE: ./lib/plan/outline/goals.js
-var goals = __webpack_require__(76250);
-// EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
-var plan_plan = __webpack_require__(41729);
-// EXTERNAL MODULE: ./lib/preflight/check.js
-var check = __webpack_require__(43719);
-// EXTERNAL MODULE: ./lib/text/lists.js
-var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/text/sentences.js
-var sentences = __webpack_require__(69549);
-// EXTERNAL MODULE: ./lib/report/sections/topology.js
-var topology = __webpack_require__(5690);
-// EXTERNAL MODULE: ./lib/fleet/diff/causes.js
-var causes = __webpack_require__(6424);
-// EXTERNAL MODULE: ./lib/fleet/tools/advice.js
-var advice = __webpack_require__(65098);
-// EXTERNAL MODULE: ./lib/fleet/tools/tools.js
-var tools = __webpack_require__(31747);
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
-// EXTERNAL MODULE: ./lib/messages/workflow-form.js
-var workflow_form = __webpack_require__(40906);
-// EXTERNAL MODULE: ./lib/operations/step-properties.js
-var step_properties = __webpack_require__(33378);
-// EXTERNAL MODULE: ./lib/report/summary/impact.js
-var summary_impact = __webpack_require__(55975);
-// EXTERNAL MODULE: ./lib/report/summary/parts.js
-var parts = __webpack_require__(11951);
-;// CONCATENATED MODULE: ./lib/report/summary/how-to-apply.js
-
-
-
-
-
-
-
-
-
-
-function describeHowToApply(report, plan) {
-    const reportKind = command_properties/* COMMANDS */.Lo[report.plan.mode].report;
-    if (reportKind === 'drift')
-        return `Nothing was written. To correct the drift, run ${(0,option_names/* commandFor */.Fw)('apply')}.`;
-    const duration = describeDuration(plan);
-    if (plan.refusals.length > 0)
-        return `The other changes can be applied. ${duration}`;
-    const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-    if (report.merge?.effect === 'other-branch' || awaitsReview)
-        return duration;
-    const added = plan.changes.filter(({ kind }) => kind === 'added');
-    if (reportKind === 'proposal' && !report.plan.observed && added.length > 0) {
-        if (canInstallFromThisBranch(plan, added))
-            return `${adviseInstallation(report, plan.cluster, added)} ${duration}`;
-        return adviseSeparatePullRequest(plan.cluster, added);
-    }
-    const prerequisite = describeMergePrerequisite(plan.cluster);
-    if (plan.preview || (report.isDraft && prerequisite === null))
-        return duration;
-    if (reportKind !== 'proposal')
-        return `${parts/* NOTHING_CHANGED */.D} ${duration}`;
-    const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
-    return `${merge}${describeAfterMerge(report)} ${duration}`;
-}
-function describeAfterMerge({ merge }) {
-    if (merge?.effect !== 'none')
-        return (0,option_names/* byFrontEnd */.wh)({ action: ' to apply.', cli: ' to apply, or commit and run "fleet-role apply".' });
-    const pull = (0,workflow_form/* isManualRun */.qk)(['fleet-role', 'apply']) ? '' : ' pull,';
-    return `,${pull} and run ${(0,option_names/* commandFor */.Fw)('apply')}. The merge alone changes no host.`;
-}
-function describeDuration({ steps }) {
-    const waits = (0,step_properties/* listHostsOfSelectedSteps */.dv)(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
-    return `The apply takes about ${(0,summary_impact/* formatTypicalDuration */.Eo)(steps)}${waits}.`;
-}
-function canInstallFromThisBranch({ cluster, changes }, added) {
-    if (added.some(({ role }) => role.to === 'server'))
-        return false;
-    if ((cluster.versionChanges ?? []).length > 0)
-        return false;
-    const otherChanges = changes.filter(({ kind }) => kind !== 'added');
-    if ((0,tools/* toolOf */.wS)(cluster.hosts[0]).addsWithFullRun)
-        return otherChanges.length === 0;
-    return otherChanges.every(({ role }) => (role.from === 'server') === (role.to === 'server'));
-}
-function adviseInstallation(report, cluster, added) {
-    const addedNames = new Set(added.map(({ host }) => host));
-    const install = (0,advice/* addAgents */.K3)(cluster.hosts.filter(({ name }) => addedNames.has(name)));
-    const how = `${install} ${(0,advice/* adviseIfServerDown */.BQ)()}`;
-    return (0,option_names/* byFrontEnd */.wh)({
-        action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge(report)}`,
-        cli: `Install k3s with the edited inventory. ${how} Then commit and run "fleet-role apply", or merge if you use the GitHub workflow.`,
-    });
-}
-function adviseSeparatePullRequest(cluster, added) {
-    const agents = added.length > 1 ? 'agents' : 'an agent';
-    const assignsRolesByOrder = cluster.hosts.some((host) => (0,causes/* findRoleVariable */.aF)(host) === null);
-    const role = assignsRolesByOrder ? `${agents} (github_runner_cluster_node_role: agent)` : agents;
-    const hosts = formatHosts(added);
-    const addFirst = (0,option_names/* byFrontEnd */.wh)({
-        action: `First add ${hosts} as ${role} in a separate pull request, and install k3s from that branch.`,
-        cli: `First add ${hosts} as ${role} in a separate commit, install k3s, and apply that commit.`,
-    });
-    const servers = added.filter(({ role }) => role.to === 'server');
-    if (servers.length === 0) {
-        return `${addFirst} A playbook run with this inventory would act on its other changes before they are applied.`;
-    }
-    const edit = (0,option_names/* byFrontEnd */.wh)({ action: 'update this pull request', cli: 'edit the inventory again' });
-    return (`${addFirst} Then ${edit} to promote ${formatHosts(servers)}. A playbook run with this ` +
-        'inventory would change etcd without the lock, preflight checks or a snapshot.');
-}
-function formatHosts(changes) {
-    return (0,lists/* formatList */.ki)(changes.map(({ host }) => host));
-}
-function describeMergePrerequisite({ warnings, hosts }) {
-    if (warnings.some(({ code }) => code === 'cannot-connect'))
-        return 'Fix the connection settings';
-    const hasEncryptedAddress = hosts.some(({ connection }) => connection.isHostLocked);
-    return hasEncryptedAddress ? 'Plan again with the Vault password or SOPS key' : null;
-}
-
-// EXTERNAL MODULE: ./lib/report/summary/no-steps.js
-var no_steps = __webpack_require__(19604);
-// EXTERNAL MODULE: ./lib/report/summary/purpose.js
-var summary_purpose = __webpack_require__(77503);
-// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
-var steps_despite_refusals = __webpack_require__(34173);
-// EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
-var unfinished_run = __webpack_require__(91268);
-// EXTERNAL MODULE: ./lib/report/verdict.js
-var verdict = __webpack_require__(60975);
-;// CONCATENATED MODULE: ./lib/report/commands/apply.js
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   IM: () => (/* binding */ summarizeApply),
+/* harmony export */   Y0: () => (/* binding */ affectsNodes),
+/* harmony export */   YV: () => (/* binding */ summarizePlanned),
+/* harmony export */   vT: () => (/* binding */ lacksReview)
+/* harmony export */ });
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76250);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41729);
+/* harmony import */ var _preflight_check_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43719);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(69549);
+/* harmony import */ var _sections_topology_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5690);
+/* harmony import */ var _summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72596);
+/* harmony import */ var _summary_impact_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55975);
+/* harmony import */ var _summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19604);
+/* harmony import */ var _summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77503);
+/* harmony import */ var _summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34173);
+/* harmony import */ var _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(91268);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(60975);
 
 
 
@@ -44577,13 +44889,13 @@ const PREVIEW_NOTICE = 'This is a preview: nothing is written until fleet_role_e
     'Enable it in a separate merge before this edit.';
 const OFFLINE_NOTICE = 'Offline plan: preflight checks have not run, so the effect on pods is unknown. The apply runs them first.';
 const RULES = [
-    { when: (report, plan) => (0,unfinished_run/* isUnfinished */.ui)(report) && (0,plan_plan/* hasBegunSteps */.XS)(plan), summarize: summarizeUnfinished },
-    { when: (report, plan) => !(0,unfinished_run/* isUnfinished */.ui)(report) && lacksReview(plan), summarize: summarizeUnreviewed },
-    { when: (report, plan) => !(0,unfinished_run/* isUnfinished */.ui)(report) && isWholePlanBlocked(plan), summarize: summarizeBlocked },
+    { when: (report, plan) => (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .hasBegunSteps */ .XS)(plan), summarize: summarizeUnfinished },
+    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && lacksReview(plan), summarize: summarizeUnreviewed },
+    { when: (report, plan) => !(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report) && isWholePlanBlocked(plan), summarize: summarizeBlocked },
     { when: hasOnlyRefusalsToReport, summarize: summarizeRefused },
     { when: (_report, plan) => plan.steps.length === 0, summarize: summarizeNoSteps },
-    { when: unfinished_run/* isUnfinished */.ui, summarize: summarizeUnfinished },
-    { when: verdict/* executesSteps */.g, summarize: summarizeApplied },
+    { when: _summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui, summarize: summarizeUnfinished },
+    { when: _verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g, summarize: summarizeApplied },
 ];
 function summarizeApply(report, plan, findings) {
     const rule = RULES.find(({ when }) => when(report, plan));
@@ -44592,44 +44904,44 @@ function summarizeApply(report, plan, findings) {
     return summarizePlanned(report, plan, findings);
 }
 function lacksReview(plan) {
-    return plan.steps.length > 0 && !(0,plan_plan/* hasBegunSteps */.XS)(plan) && plan.refusals.some(({ code }) => code === 'plan-differs');
+    return plan.steps.length > 0 && !(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .hasBegunSteps */ .XS)(plan) && plan.refusals.some(({ code }) => code === 'plan-differs');
 }
 function isWholePlanBlocked({ preflight, refusals, purpose, drift }) {
     const isApiSlow = refusals.some(({ situation }) => situation === 'slow-api');
     const isDriftCheck = drift !== undefined;
-    return (0,check/* isBlocked */.lT)(preflight) || (isApiSlow && purpose.length > 0 && !isDriftCheck);
+    return (0,_preflight_check_js__WEBPACK_IMPORTED_MODULE_3__/* .isBlocked */ .lT)(preflight) || (isApiSlow && purpose.length > 0 && !isDriftCheck);
 }
 function hasOnlyRefusalsToReport(report, plan) {
     if (plan.refusals.length === 0)
         return false;
-    if (!(0,verdict/* executesSteps */.g)(report) && (0,goals/* hasGoal */.st)(plan, 'restore-quorum'))
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report) && (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum'))
         return true;
     const hasOtherGoals = withoutRefusedGoals(plan).purpose.length > 0;
     const startsK3s = plan.impact.restarted.length > 0 || plan.impact.started.length > 0;
     return !(hasOtherGoals && startsK3s);
 }
 function summarizeUnfinished(report, plan, { firstFinding }) {
-    return { body: [...(0,unfinished_run/* describeUnfinishedRun */.yH)(report, plan), ...firstFinding] };
+    return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedRun */ .yH)(report, plan), ...firstFinding] };
 }
 function summarizeUnreviewed(_report, plan, { firstFinding }) {
-    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,summary_purpose/* describePurpose */.S)(plan)}`;
-    return { body: [headline, (0,summary_impact/* describeDisruption */.TT)(plan), ...(0,summary_impact/* describeAvailability */.ZL)(plan), ...firstFinding] };
+    const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
+    return { body: [headline, (0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeDisruption */ .TT)(plan), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan), ...firstFinding] };
 }
 function summarizeBlocked(report, plan, { firstFinding }) {
     return { body: [...firstFinding, describeBlocked(report, plan)] };
 }
 function describeBlocked(report, plan) {
-    const makesProgress = (0,steps_despite_refusals/* listChangedHosts */.m1)(report, plan).length > 0;
-    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,summary_purpose/* describePurpose */.S)(plan)}`;
-    if (!(0,verdict/* executesSteps */.g)(report))
-        return `${blocked} ${(0,steps_despite_refusals/* describeCourseOfRefusedRun */.RQ)(report, plan)}`.trimEnd();
-    const done = (0,unfinished_run/* countDoneSteps */.dV)(plan.steps);
+    const makesProgress = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .listChangedHosts */ .m1)(report, plan).length > 0;
+    const blocked = `${makesProgress ? 'This plan cannot be finished yet' : 'Blocked'}: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report))
+        return `${blocked} ${(0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .describeCourseOfRefusedRun */ .RQ)(report, plan)}`.trimEnd();
+    const done = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .countDoneSteps */ .dV)(plan.steps);
     if (done === 0)
         return `${blocked} Nothing was changed.`;
-    return `The run stopped after ${(0,sentences/* count */.U9)(done, 'step')}.`;
+    return `The run stopped after ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_12__/* .count */ .U9)(done, 'step')}.`;
 }
 function summarizeRefused(report, plan, { firstFinding }) {
-    const course = (0,steps_despite_refusals/* describeCourseOfRefusedRun */.RQ)(report, plan);
+    const course = (0,_summary_steps_despite_refusals_js__WEBPACK_IMPORTED_MODULE_9__/* .describeCourseOfRefusedRun */ .RQ)(report, plan);
     return { body: course === '' ? firstFinding : [...firstFinding, course] };
 }
 function summarizeNoSteps(report, plan, { firstFinding }) {
@@ -44638,20 +44950,20 @@ function summarizeNoSteps(report, plan, { firstFinding }) {
     const forgotten = describeForgottenHosts(report, plan);
     if (forgotten.length > 0)
         return { body: [...forgotten, ...firstFinding] };
-    const body = [(0,no_steps/* explainNoSteps */.gw)(report, plan), ...firstFinding];
-    const isUnmanaged = command_properties/* COMMANDS */.Lo[report.plan.mode].report === 'proposal' && plan.cluster.isEnabled === false;
+    const body = [(0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .explainNoSteps */ .gw)(report, plan), ...firstFinding];
+    const isUnmanaged = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal' && plan.cluster.isEnabled === false;
     if (isUnmanaged)
-        body.push(...(0,topology/* describeUnmanaged */.O)(plan.cluster));
-    if ((0,no_steps/* comparesNothing */.sQ)(report, plan))
-        body.push((0,no_steps/* suggestDryRun */.lh)());
+        body.push(...(0,_sections_topology_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnmanaged */ .O)(plan.cluster));
+    if ((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .comparesNothing */ .sQ)(report, plan))
+        body.push((0,_summary_no_steps_js__WEBPACK_IMPORTED_MODULE_7__/* .suggestDryRun */ .lh)());
     return { body };
 }
 function describeForgottenHosts(report, { forgottenHosts: hosts }) {
-    if (hosts === undefined || (0,unfinished_run/* isUnfinished */.ui)(report))
+    if (hosts === undefined || (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .isUnfinished */ .ui)(report))
         return [];
-    const verb = (0,verdict/* executesSteps */.g)(report) ? 'Forgot' : 'Forget';
+    const verb = (0,_verdict_js__WEBPACK_IMPORTED_MODULE_11__/* .executesSteps */ .g)(report) ? 'Forgot' : 'Forget';
     return [
-        `${verb} ${(0,lists/* formatList */.ki)(hosts, hosts.length)}, which the inventory no longer lists and fleet-role cannot reach.`,
+        `${verb} ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_13__/* .formatList */ .ki)(hosts, hosts.length)}, which the inventory no longer lists and fleet-role cannot reach.`,
         `No later run will stop k3s there, so wipe ${hosts.length === 1 ? 'the' : 'each'} machine before it returns to the network.`,
     ];
 }
@@ -44662,26 +44974,26 @@ function summarizeApplied(report, plan, { firstFinding }) {
     return { body: [applied, ...describeForgottenHosts(report, plan), ...firstFinding] };
 }
 function describeApplied(plan) {
-    const unfinished = (0,summary_purpose/* describeUnfinishedAdoption */.n)(plan);
+    const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinishedAdoption */ .n)(plan);
     if (unfinished === null)
-        return `Applied: ${(0,summary_purpose/* describePurpose */.S)(plan)}`;
+        return `Applied: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
     const purpose = plan.purpose.filter(({ kind }) => kind !== 'adopt');
-    return purpose.length === 0 ? unfinished : `${unfinished} Applied: ${(0,summary_purpose/* describePurpose */.S)({ ...plan, purpose })}`;
+    return purpose.length === 0 ? unfinished : `${unfinished} Applied: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)({ ...plan, purpose })}`;
 }
-function summarizePlanned(report, plan, { firstFinding, preflight }, impact = [(0,summary_impact/* describeDisruption */.TT)(plan), ...(0,summary_impact/* describeAvailability */.ZL)(plan)]) {
+function summarizePlanned(report, plan, { firstFinding, preflight }, impact = [(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeDisruption */ .TT)(plan, report.plan.observed), ...(0,_summary_impact_js__WEBPACK_IMPORTED_MODULE_6__/* .describeAvailability */ .ZL)(plan)]) {
     const body = [];
     if (plan.refusals.length > 0) {
-        body.push(...firstFinding, (0,summary_purpose/* describePurpose */.S)(withoutRefusedGoals(plan)), ...impact);
+        body.push(...firstFinding, (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(withoutRefusedGoals(plan)), ...impact);
     }
     else {
-        body.push((0,summary_purpose/* describePurpose */.S)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
+        body.push((0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan), ...impact, ...describeForgottenHosts(report, plan), ...firstFinding, ...preflight);
         if (!report.plan.observed && affectsNodes(plan))
             body.push(OFFLINE_NOTICE);
-        const unfinished = (0,summary_purpose/* describeUnfinishedAdoption */.n)(plan);
+        const unfinished = (0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describeUnfinishedAdoption */ .n)(plan);
         if (unfinished !== null)
             body.push(`${unfinished} This plan does not activate them.`);
     }
-    const closing = [describeHowToApply(report, plan)];
+    const closing = (0,_summary_how_to_apply_js__WEBPACK_IMPORTED_MODULE_5__/* .describeHowToApply */ .v)(report, plan);
     return plan.preview && !report.isDraft ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }
 function affectsNodes({ impact: { drained, restarted, stopped, started } }) {
@@ -45215,8 +45527,8 @@ var lists = __webpack_require__(80314);
 var text_sentences = __webpack_require__(69549);
 // EXTERNAL MODULE: ./lib/report/block.js
 var block = __webpack_require__(67015);
-// EXTERNAL MODULE: ./lib/report/commands/apply.js + 1 modules
-var apply = __webpack_require__(99491);
+// EXTERNAL MODULE: ./lib/report/commands/apply.js
+var apply = __webpack_require__(78369);
 // EXTERNAL MODULE: ./lib/report/commands/drift.js
 var drift = __webpack_require__(68694);
 // EXTERNAL MODULE: ./lib/messages/problem.js
@@ -46369,6 +46681,8 @@ function isHostNote({ code }) {
     return HOST_NOTES.includes(code);
 }
 function repeatsRefusal({ code, hosts }, { refusals }) {
+    if (code === 'unfinished-migration')
+        return refusals.some((refusal) => refusal.code === code);
     if (code !== 'maintenance-pending' || hosts.length === 0)
         return false;
     const deferredHosts = refusals.filter(({ defers }) => defers).flatMap((refusal) => refusal.hosts);
@@ -46530,6 +46844,139 @@ function formatReplaced(removed) {
 
 /***/ }),
 
+/***/ 72596:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: () => (/* binding */ requestAgentFirst),
+/* harmony export */   v: () => (/* binding */ describeHowToApply)
+/* harmony export */ });
+/* harmony import */ var _fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(6424);
+/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65098);
+/* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(31747);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
+/* harmony import */ var _messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(40906);
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(18297);
+/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33378);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80314);
+/* harmony import */ var _impact_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55975);
+/* harmony import */ var _parts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11951);
+
+
+
+
+
+
+
+
+
+
+
+function describeHowToApply(report, plan) {
+    const reportKind = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_6__/* .COMMANDS */ .Lo[report.plan.mode].report;
+    if (reportKind === 'drift')
+        return [`Nothing was written. To correct the drift, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('apply')}.`];
+    const duration = describeDuration(plan);
+    if (plan.refusals.length > 0)
+        return [`The other changes can be applied. ${duration}`];
+    const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
+    if (report.merge?.effect === 'other-branch' || awaitsReview)
+        return [duration];
+    const added = listHostsToInstall(report, plan);
+    if (added.length > 0) {
+        if (canInstallFromThisBranch(plan, added))
+            return listInstallationSteps(report, plan, added);
+        return [adviseSeparatePullRequest(plan.cluster, added)];
+    }
+    const prerequisite = describeMergePrerequisite(plan.cluster);
+    if (plan.preview || (report.isDraft && prerequisite === null))
+        return [duration];
+    if (reportKind !== 'proposal')
+        return [`${_parts_js__WEBPACK_IMPORTED_MODULE_9__/* .NOTHING_CHANGED */ .D} ${duration}`];
+    const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
+    return [`${merge}${describeAfterMerge(report)} ${duration}`];
+}
+function listHostsToInstall(report, { changes }) {
+    const isOfflineProposal = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_6__/* .COMMANDS */ .Lo[report.plan.mode].report === 'proposal' && !report.plan.observed;
+    return isOfflineProposal ? changes.filter(({ kind }) => kind === 'added') : [];
+}
+function requestAgentFirst(report, plan) {
+    const servers = listHostsToInstall(report, plan).filter(({ role }) => role.to === 'server');
+    if (servers.length === 0 || plan.steps.length === 0 || plan.refusals.length > 0)
+        return null;
+    const edit = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'pull request', cli: 'commit' });
+    return `First add ${formatHosts(servers)} as ${servers.length > 1 ? 'agents' : 'an agent'} in a separate ${edit}.`;
+}
+function describeAfterMerge({ merge }) {
+    if (merge?.effect !== 'none')
+        return (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: ' to apply.', cli: ' to apply, or commit and run "fleet-role apply".' });
+    const pull = (0,_messages_workflow_form_js__WEBPACK_IMPORTED_MODULE_5__/* .isManualRun */ .qk)(['fleet-role', 'apply']) ? '' : ' pull,';
+    return `,${pull} and run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('apply')}. The merge alone changes no host.`;
+}
+function describeDuration({ steps }) {
+    const waits = (0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_7__/* .listHostsOfSelectedSteps */ .dv)(steps, ['drain']).length > 0 ? ', plus any wait for running jobs' : '';
+    return `The apply takes about ${(0,_impact_js__WEBPACK_IMPORTED_MODULE_8__/* .formatTypicalDuration */ .Eo)(steps)}${waits}.`;
+}
+function canInstallFromThisBranch({ cluster, changes }, added) {
+    if (added.some(({ role }) => role.to === 'server'))
+        return false;
+    if ((cluster.versionChanges ?? []).length > 0)
+        return false;
+    const otherChanges = changes.filter(({ kind }) => kind !== 'added');
+    if ((0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_2__/* .toolOf */ .wS)(cluster.hosts[0]).addsWithFullRun)
+        return otherChanges.length === 0;
+    return otherChanges.every(({ role }) => (role.from === 'server') === (role.to === 'server'));
+}
+function listInstallationSteps(report, plan, added) {
+    const addedNames = new Set(added.map(({ host }) => host));
+    const install = (0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .addAgents */ .K3)(plan.cluster.hosts.filter(({ name }) => addedNames.has(name)));
+    const init = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('init');
+    const source = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'from this branch', cli: 'with the edited inventory' });
+    const apply = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({
+        action: `merge${describeAfterMerge(report)}`,
+        cli: 'commit and run "fleet-role apply", or merge if you use the GitHub workflow.',
+    });
+    return [
+        `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/nodes.md#set-up-ssh-access')}.`,
+        (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({
+            action: `On this branch, run ${init}, which gives the workflow access.`,
+            cli: `If you use the GitHub workflow, run ${init}, which gives it access.`,
+        }),
+        `Install k3s ${source}. ${install} ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseIfServerDown */ .BQ)()}`,
+        `Then ${apply} ${describeDuration(plan)}`,
+    ];
+}
+function adviseSeparatePullRequest(cluster, added) {
+    const agents = added.length > 1 ? 'agents' : 'an agent';
+    const assignsRolesByOrder = cluster.hosts.some((host) => (0,_fleet_diff_causes_js__WEBPACK_IMPORTED_MODULE_0__/* .findRoleVariable */ .aF)(host) === null);
+    const role = assignsRolesByOrder ? `${agents} (github_runner_cluster_node_role: agent)` : agents;
+    const hosts = formatHosts(added);
+    const addFirst = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({
+        action: `First add ${hosts} as ${role} in a separate pull request, and install k3s from that branch.`,
+        cli: `First add ${hosts} as ${role} in a separate commit, install k3s, and apply that commit.`,
+    });
+    const servers = added.filter(({ role }) => role.to === 'server');
+    if (servers.length === 0) {
+        return `${addFirst} A playbook run with this inventory would act on its other changes before they are applied.`;
+    }
+    const edit = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'update this pull request', cli: 'edit the inventory again' });
+    return (`${addFirst} Then ${edit} to promote ${formatHosts(servers)}. A playbook run with this ` +
+        'inventory would change etcd without the lock, preflight checks or a snapshot.');
+}
+function formatHosts(changes) {
+    return (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_10__/* .formatList */ .ki)(changes.map(({ host }) => host));
+}
+function describeMergePrerequisite({ warnings, hosts }) {
+    if (warnings.some(({ code }) => code === 'cannot-connect'))
+        return 'Fix the connection settings';
+    const hasEncryptedAddress = hosts.some(({ connection }) => connection.isHostLocked);
+    return hasEncryptedAddress ? 'Plan again with the Vault password or SOPS key' : null;
+}
+
+
+/***/ }),
+
 /***/ 55975:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -46538,49 +46985,59 @@ function formatReplaced(removed) {
 /* harmony export */   TT: () => (/* binding */ describeDisruption),
 /* harmony export */   ZL: () => (/* binding */ describeAvailability)
 /* harmony export */ });
-/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(33378);
-/* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76250);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59688);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
+/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33378);
+/* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76250);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69549);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59688);
 
 
 
 
 
-function describeDisruption(plan) {
+
+function describeDisruption(plan, isObserved = true) {
+    const added = isObserved ? [] : listHostsWithGoal(plan, 'add-agent');
+    const containers = plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose');
+    if (containers.length === 0)
+        return describeKnownDisruption(plan, 'Nothing');
+    const restart = `${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .namesOf */ .eZ)(containers))} may be drained and restarted once, to activate the guards.`;
+    return `${restart} ${describeKnownDisruption(plan, 'Nothing else')}`;
+}
+function describeKnownDisruption(plan, nothing) {
     const { drained, restarted, stopped, interrupted } = plan.impact;
     const affected = new Set([...drained, ...restarted, ...stopped]);
     if (affected.size === 0)
-        return describeNoDisruption(plan);
+        return describeNoDisruption(plan, nothing);
     const sentences = [];
     if (drained.length > 0)
         sentences.push(describeDrains(plan));
     sentences.push(...describeRepetitions(plan));
     const undrained = restarted.filter((host) => !drained.includes(host));
     if (undrained.length > 0)
-        sentences.push(`k3s restarts on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(undrained)} without a drain.`);
+        sentences.push(`k3s restarts on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(undrained)} without a drain.`);
     sentences.push(describeJobs(interrupted, affected.size));
     if (stopped.length > 0)
-        sentences.push(`k3s stops on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(stopped)}.`);
+        sentences.push(`k3s stops on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(stopped)}.`);
     const starts = describeStarts(plan);
     if (starts !== null)
         sentences.push(starts);
     return sentences.join(' ');
 }
-function describeNoDisruption(plan) {
-    if ((0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
+function describeNoDisruption(plan, nothing) {
+    if ((0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_2__/* .hasGoal */ .st)(plan, 'restore-quorum')) {
         return 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
     }
     const starts = describeStarts(plan);
     if (starts === null)
-        return 'Nothing restarts, and no jobs are interrupted.';
+        return `${nothing} restarts, and no jobs are interrupted.`;
     return `${starts} Nothing else restarts, and no jobs are interrupted.`;
 }
 function describeStarts(plan) {
     const added = listHostsWithGoal(plan, 'add-agent', 'add-server');
     const hosts = plan.impact.started.filter((host) => !added.includes(host));
-    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(hosts)}, and starts again.`;
+    return hosts.length === 0 ? null : `k3s is already stopped on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}, and starts again.`;
 }
 function describeRepetitions(plan) {
     const promoted = plan.purpose
@@ -46592,9 +47049,9 @@ function describeRepetitions(plan) {
     const drainedTwice = plan.impact.drained.filter((host) => drainsByHost.get(host)?.length === 2 && !restartedTwice.includes(host));
     const sentences = [];
     if (restartedTwice.length > 0)
-        sentences.push(`k3s restarts twice on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(restartedTwice)}.`);
+        sentences.push(`k3s restarts twice on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(restartedTwice)}.`);
     if (drainedTwice.length > 0)
-        sentences.push(`A second drain follows on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(drainedTwice)}.`);
+        sentences.push(`A second drain follows on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drainedTwice)}.`);
     return sentences;
 }
 function describeJobs(interrupted, affectedCount) {
@@ -46602,16 +47059,16 @@ function describeJobs(interrupted, affectedCount) {
         return 'Running GitHub Actions jobs may be interrupted.';
     if (interrupted.length === 0)
         return 'Running GitHub Actions jobs finish first.';
-    return `Running GitHub Actions jobs finish first, except on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(interrupted)}.`;
+    return `Running GitHub Actions jobs finish first, except on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(interrupted)}.`;
 }
 function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     if (purpose.some((goal) => goal.kind === 'restart' && goal.request.allowsUnchanged)) {
         return 'Each node is drained in its turn, whether or not the command restarts k3s.';
     }
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(drained);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(drained);
     if (drained.length === 1)
         return `${names} is drained.`;
-    const sequential = new Set([...restarted, ...(0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
+    const sequential = new Set([...restarted, ...(0,_operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .listHostsOfSelectedSteps */ .dv)(steps, ['confirm-removed'])]);
     const order = drained.every((host) => sequential.has(host)) ? ', one at a time' : '';
     const inPurpose = new Set(purpose.flatMap(({ hosts }) => hosts));
     if (drained.length === 2 && inPurpose.size === 2 && drained.every((host) => inPurpose.has(host))) {
@@ -46619,7 +47076,7 @@ function describeDrains({ purpose, steps, impact: { drained, restarted } }) {
     }
     const restartsSameNodes = drained.join() === restarted.join();
     if (restartsSameNodes)
-        return `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
+        return `${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(drained.length, 'node')} are drained and restarted${order}: ${names}.`;
     const restarts = restarted.length > 1 ? `, and ${restarted.length} nodes restart` : '';
     return `${names} are drained${order}${restarts}.`;
 }
@@ -46644,11 +47101,13 @@ function describeAvailability({ steps, impact: { availability } }) {
 }
 function describeOutage(servers, steps) {
     const restart = servers.length === 1 ? 'restarts' : 'restart';
-    const outage = `The API is unavailable for about a minute while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_3__/* .formatList */ .ki)(servers)} ${restart}.`;
+    const outage = `The API is unavailable for about a minute while ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(servers)} ${restart}.`;
     if (!steps.some((step) => 'backsUp' in step))
         return outage;
-    const reason = steps.some((step) => 'toEtcd' in step) ? ', because k3s cannot migrate back from etcd' : '';
-    return `${outage} Its SQLite datastore and token are first copied to a backup on that host${reason}.`;
+    const backup = `${outage} Its SQLite datastore and token are first copied to a backup on that host`;
+    if (!steps.some((step) => 'toEtcd' in step))
+        return `${backup}.`;
+    return `${backup}, because k3s cannot migrate back from etcd. Afterwards, pods that kept running can miss changes until you run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('restart')}.`;
 }
 function describeFaultTolerance(availability, steps) {
     const { lowestTolerance, finalTolerance, stepsWithoutTolerance } = availability;
@@ -46662,7 +47121,7 @@ function describeFaultTolerance(availability, steps) {
     return `For about ${formatTypicalDuration(exposedSteps)}, any server failure makes the API unavailable.`;
 }
 function formatTypicalDuration(steps) {
-    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_2__/* .typicalSecondsOf */ .V)(step), 0) / 60);
+    const minutes = Math.ceil(steps.reduce((seconds, step) => seconds + (0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_3__/* .typicalSecondsOf */ .V)(step), 0) / 60);
     return minutes <= 1 ? 'a minute' : `${minutes} minutes`;
 }
 
@@ -47291,8 +47750,8 @@ __webpack_require__.d(__webpack_exports__, {
 var sentences = __webpack_require__(69549);
 // EXTERNAL MODULE: ./lib/report/block.js
 var block = __webpack_require__(67015);
-// EXTERNAL MODULE: ./lib/report/commands/apply.js + 1 modules
-var commands_apply = __webpack_require__(99491);
+// EXTERNAL MODULE: ./lib/report/commands/apply.js
+var commands_apply = __webpack_require__(78369);
 // EXTERNAL MODULE: ./lib/fleet/k3s-version.js
 var k3s_version = __webpack_require__(50278);
 // EXTERNAL MODULE: ./lib/text/lists.js
@@ -47385,6 +47844,8 @@ var recover = __webpack_require__(75589);
 var restart_and_upgrade = __webpack_require__(24715);
 // EXTERNAL MODULE: ./lib/report/sections/preflight.js
 var preflight = __webpack_require__(35608);
+// EXTERNAL MODULE: ./lib/report/summary/how-to-apply.js
+var how_to_apply = __webpack_require__(72596);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
 var no_steps = __webpack_require__(19604);
 // EXTERNAL MODULE: ./lib/report/summary/node-states.js
@@ -47394,6 +47855,7 @@ var parts = __webpack_require__(11951);
 // EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
 var steps_despite_refusals = __webpack_require__(34173);
 ;// CONCATENATED MODULE: ./lib/report/summary/summary.js
+
 
 
 
@@ -47430,7 +47892,8 @@ function describeResult(report, plan) {
     if (plan.situation !== undefined && !isStaleWithoutDrift(plan))
         return plan.situation.summary;
     const { previewNotice, body } = summarizeWithFindings(report, plan);
-    const firstLine = asTitle(body[0] ?? '');
+    const request = (0,how_to_apply/* requestAgentFirst */.R)(report, plan);
+    const firstLine = [...(request === null ? [] : [request]), asTitle(body[0] ?? '')].join(' ');
     return previewNotice === undefined ? firstLine : `Preview: ${firstLine}`;
 }
 function asTitle(line) {
@@ -47491,11 +47954,12 @@ function isStaleWithoutDrift({ situation, steps, refusals }) {
     return situation?.kind === 'stale-commit' && steps.length === 0 && refusals.length === 0;
 }
 function describeFirstFinding(plan) {
-    const { refusals, refusalLabel, warnings } = (0,select_findings/* selectFindings */.RN)(plan);
+    const { refusals, refusalLabel, warnings, remedies } = (0,select_findings/* selectFindings */.RN)(plan);
     const noun = plan.drift === undefined ? 'more refusal' : 'more problem';
     if (refusals.length > 0)
         return showFirstAndCountOthers(refusals, refusalLabel, noun);
-    return showFirstAndCountOthers(warnings, 'Warning', 'more warning');
+    const next = remedies.filter(({ code }) => code === 'stale-watches').map((item) => ({ ...item, label: 'Next' }));
+    return [...showFirstAndCountOthers(warnings, 'Warning', 'more warning'), ...next];
 }
 function showFirstAndCountOthers(items, label, noun) {
     const [first, ...others] = items;
@@ -47520,6 +47984,7 @@ function showFirstAndCountOthers(items, label, noun) {
 /* harmony export */   Jt: () => (/* binding */ describeNothingToResume),
 /* harmony export */   YJ: () => (/* binding */ hasEndedMaintenance),
 /* harmony export */   dV: () => (/* binding */ countDoneSteps),
+/* harmony export */   f4: () => (/* binding */ findWayBackToSqlite),
 /* harmony export */   fT: () => (/* binding */ isInterrupted),
 /* harmony export */   ss: () => (/* binding */ hasStoppedShort),
 /* harmony export */   ui: () => (/* binding */ isUnfinished),
@@ -47585,7 +48050,7 @@ function describeUnfinishedRun(report, plan, advice) {
         ...lines,
         ...describeRollback(plan),
         ...describeRemainingWork(plan),
-        advice ?? describeHowToResume(report, plan),
+        ...(advice === undefined ? describeWayOn(report, plan) : [advice]),
     ];
 }
 function describeProgress({ waitsFor }, { steps }) {
@@ -47610,6 +48075,16 @@ function describeRemainingWork(plan) {
         return [];
     const purpose = plan.purpose.filter(({ kind }) => kind !== 'roll-back');
     return purpose.length === 0 ? [] : [`Unfinished: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .S)({ ...plan, purpose })}`];
+}
+function findWayBackToSqlite(plan) {
+    const { refusals, remedies } = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .selectFindings */ .RN)(plan);
+    return [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
+}
+function describeWayOn(report, plan) {
+    const wayBack = findWayBackToSqlite(plan);
+    if (wayBack === undefined)
+        return [describeHowToResume(report, plan)];
+    return plan.refusals.length > 0 ? [] : [wayBack];
 }
 function describeHowToResume(report, { steps, purpose }) {
     if (hasEndedMaintenance(steps))
@@ -48216,7 +48691,10 @@ function findConflictsWithStoppedCopy(state, isDiscarded) {
     return others.length === 0 ? [] : (0,lists/* namesOf */.eZ)([copy, ...others]);
 }
 
+// EXTERNAL MODULE: ./lib/state/etcd/unfinished-migration.js
+var unfinished_migration = __webpack_require__(45950);
 ;// CONCATENATED MODULE: ./lib/state/etcd/managed-cluster.js
+
 
 
 
@@ -48226,7 +48704,8 @@ function findConflictsWithStoppedCopy(state, isDiscarded) {
 function chooseManagedCluster(state, recoveries) {
     const { desired, observed, intent } = state;
     const rejoined = (0,run_kind/* rejoinTarget */.zt)(intent);
-    const servers = new Map([...observed.servers].filter(([name]) => !recoveries.oldServers.has(name)));
+    const takesPart = (name) => !recoveries.oldServers.has(name) && !(0,unfinished_migration/* hasUnfinishedMigration */.Q)(observed, name);
+    const servers = new Map([...observed.servers].filter(([name]) => takesPart(name)));
     const groups = groupServers(state, servers);
     const votes = countRecordedIdentities(desired.hosts, observed, rejoined);
     const isIdentityRecorded = votes.size > 0 || [...servers.values()].some(hasApplyRecord);
@@ -48343,7 +48822,11 @@ function inferDatastore({ desired, observed }, managed) {
         return 'etcd';
     const hasUninspectedHost = [...observed.hosts.values()].some((host) => host.kind !== 'reached' || (host.datastore.kind !== 'known' && !(0,observed_host/* isSetUpAsAgent */.lh)(host)));
     const mayHavePeers = (0,state_desired/* declaredServers */.Fs)(desired.hosts).length > 1 || hasUninspectedHost;
-    if (mayHavePeers && countRecordedIdentities(desired.hosts, observed, null).size > 0)
+    const possibleVoters = desired.hosts.filter(({ host }) => {
+        const current = observed.hosts.get(host.name);
+        return current?.kind !== 'reached' || !current.wasOnSqlite;
+    });
+    if (mayHavePeers && countRecordedIdentities(possibleVoters, observed, null).size > 0)
         return 'etcd';
     return anyHas(possibleServers, 'sqlite') ? 'sqlite' : null;
 }
@@ -48542,6 +49025,29 @@ function isCrashingInRecovery(host, { etcd }) {
 }
 function isCrashing(host, etcdAnswers = false) {
     return host.service('server')?.isCrashLooping === true && !etcdAnswers;
+}
+
+
+/***/ }),
+
+/***/ 45950:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: () => (/* binding */ hasUnfinishedMigration)
+/* harmony export */ });
+/* harmony import */ var _observed_known_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(88313);
+
+function hasUnfinishedMigration({ hosts, servers }, name) {
+    const host = hosts.get(name);
+    if (host?.kind !== 'reached' || !host.hasUnmigratedSqlite)
+        return false;
+    const wasManagedEarlier = host.clusterId === null && host.roleFile === 'server' && host.managedFiles === 'own';
+    if (!host.wasOnSqlite && !wasManagedEarlier)
+        return false;
+    const server = servers.get(name);
+    const members = server && (0,_observed_known_js__WEBPACK_IMPORTED_MODULE_0__/* .valueOr */ .dd)(server.members, null);
+    return members ? members.length === 1 : host.joinUrl === '';
 }
 
 
@@ -48986,6 +49492,9 @@ class JoinUrls {
     }
     targetOf(url) {
         return this.#hostAt(url) ?? this.#hostByAlias(url);
+    }
+    namesNoHost({ current }) {
+        return current !== null && current.joinUrl !== '' && this.targetOf(current.joinUrl) === undefined;
     }
     #declaredFor(facts) {
         const { host } = facts;

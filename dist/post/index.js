@@ -37171,7 +37171,7 @@ exports.visitAsync = visitAsync;
 
 __nccwpck_require__.a(__webpack_module__, async (__webpack_handle_async_dependencies__, __webpack_async_result__) => { try {
 /* harmony import */ var _actions_core__WEBPACK_IMPORTED_MODULE_0__ = __nccwpck_require__(3491);
-/* harmony import */ var _github_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(918);
+/* harmony import */ var _github_check_run_js__WEBPACK_IMPORTED_MODULE_1__ = __nccwpck_require__(8648);
 /* harmony import */ var _github_logger_js__WEBPACK_IMPORTED_MODULE_2__ = __nccwpck_require__(7923);
 /* harmony import */ var _github_toolkit_js__WEBPACK_IMPORTED_MODULE_7__ = __nccwpck_require__(7785);
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_6__ = __nccwpck_require__(4853);
@@ -37773,7 +37773,7 @@ function isGlobal(variable) {
 
 /***/ }),
 
-/***/ 918:
+/***/ 8648:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) => {
 
 
@@ -38385,7 +38385,22 @@ function findConflictsWithStoppedCopy(state, isDiscarded) {
     return others.length === 0 ? [] : lists_namesOf([copy, ...others]);
 }
 
+;// CONCATENATED MODULE: ./lib/state/etcd/unfinished-migration.js
+
+function hasUnfinishedMigration({ hosts, servers }, name) {
+    const host = hosts.get(name);
+    if (host?.kind !== 'reached' || !host.hasUnmigratedSqlite)
+        return false;
+    const wasManagedEarlier = host.clusterId === null && host.roleFile === 'server' && host.managedFiles === 'own';
+    if (!host.wasOnSqlite && !wasManagedEarlier)
+        return false;
+    const server = servers.get(name);
+    const members = server && known_valueOr(server.members, null);
+    return members ? members.length === 1 : host.joinUrl === '';
+}
+
 ;// CONCATENATED MODULE: ./lib/state/etcd/managed-cluster.js
+
 
 
 
@@ -38395,7 +38410,8 @@ function findConflictsWithStoppedCopy(state, isDiscarded) {
 function chooseManagedCluster(state, recoveries) {
     const { desired, observed, intent } = state;
     const rejoined = run_kind_rejoinTarget(intent);
-    const servers = new Map([...observed.servers].filter(([name]) => !recoveries.oldServers.has(name)));
+    const takesPart = (name) => !recoveries.oldServers.has(name) && !hasUnfinishedMigration(observed, name);
+    const servers = new Map([...observed.servers].filter(([name]) => takesPart(name)));
     const groups = groupServers(state, servers);
     const votes = countRecordedIdentities(desired.hosts, observed, rejoined);
     const isIdentityRecorded = votes.size > 0 || [...servers.values()].some(hasApplyRecord);
@@ -38512,7 +38528,11 @@ function inferDatastore({ desired, observed }, managed) {
         return 'etcd';
     const hasUninspectedHost = [...observed.hosts.values()].some((host) => host.kind !== 'reached' || (host.datastore.kind !== 'known' && !isSetUpAsAgent(host)));
     const mayHavePeers = declaredServers(desired.hosts).length > 1 || hasUninspectedHost;
-    if (mayHavePeers && countRecordedIdentities(desired.hosts, observed, null).size > 0)
+    const possibleVoters = desired.hosts.filter(({ host }) => {
+        const current = observed.hosts.get(host.name);
+        return current?.kind !== 'reached' || !current.wasOnSqlite;
+    });
+    if (mayHavePeers && countRecordedIdentities(possibleVoters, observed, null).size > 0)
         return 'etcd';
     return anyHas(possibleServers, 'sqlite') ? 'sqlite' : null;
 }
@@ -41441,6 +41461,9 @@ class current_urls_JoinUrls {
     targetOf(url) {
         return this.#hostAt(url) ?? this.#hostByAlias(url);
     }
+    namesNoHost({ current }) {
+        return current !== null && current.joinUrl !== '' && this.targetOf(current.joinUrl) === undefined;
+    }
     #declaredFor(facts) {
         const { host } = facts;
         const declared = host.joinUrlFile ?? '';
@@ -43029,11 +43052,11 @@ function releaseGuards(host) {
     const { current, runsUnderSystemd } = host;
     const roleFiles = current?.keepsRoleFile ? [] : ['role'];
     const joinFiles = runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url'];
-    const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'recovering', 'recovered'];
+    const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'sqlite', 'recovering', 'recovered'];
     return removeFiles('remove-guards', host, files);
 }
 function removeIdentity(host) {
-    return removeFiles('remove-files', host, ['cluster', 'recovered']);
+    return removeFiles('remove-files', host, ['cluster', 'sqlite', 'recovered']);
 }
 function removeRecoveryFiles(host) {
     const { marker, record } = host.recovery;
@@ -43044,10 +43067,30 @@ function removeRecoveryFiles(host) {
         files.push('recovered');
     return removeFiles('remove-files', host, files);
 }
-function removeFiles(kind, { host, runsUnderSystemd }, files) {
-    const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
-    const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
-    return { kind, host: host.name, role: host.role, command };
+function removeFiles(kind, host, files) {
+    const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
+    return { kind, host: host.name, role: host.host.role, command: `${enter(directory)} && rm -f ${shellWords(files)}` };
+}
+function enter(directory) {
+    return `cd ${shellWords([directory]).replace(/^\\~/, '~')}`;
+}
+function returnToSqlite(host) {
+    const { name, current } = host;
+    const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+    const afterStop = (...commands) => {
+        const stop = stopServer(host);
+        return { ...stop, kind: 'undo-migration', command: [stop.command, ...commands].join(' && ') };
+    };
+    const start = startService(host, 'server');
+    if (host.runsUnderSystemd)
+        return [afterStop(move, 'rm -f /etc/github-runner/join.env'), start];
+    const docker = shellWords(dockerCommand(host.host));
+    const container = shellWords([host.service('server')?.name ?? '']);
+    const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
+    const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
+    const setting = `${enter(host.host.directory)} && printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
+    const command = current?.recreateCommands?.server;
+    return [afterStop(moveInVolume, setting), command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 function startServers(hosts) {
     const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));

@@ -10,6 +10,7 @@ import { nodePressure } from './cluster/pressure.js';
 import { inactiveGuards, pendingRollout } from './cluster/rollouts.js';
 import { secondCluster } from './cluster/second-cluster.js';
 import { staleCommit } from './cluster/stale-commit.js';
+import { unfinishedMigration } from './cluster/unfinished-migration.js';
 import * as unknownState from './cluster/unknown-state.js';
 import * as unlisted from './cluster/unlisted.js';
 import { offlineForMaintenance, takenOutNodes } from './drain.js';
@@ -90,6 +91,7 @@ const HOST_DETECTORS = {
 const CLUSTER_DETECTORS = {
   // The SSH login has failed on every host.
   'no-login': noLogin,
+  'unfinished-migration': unfinishedMigration,
   // A server lacks its etcd member, its API server or its Node.
   'split-server': unknownState.splitServers,
   'server-certificates-expired': serverCertificatesExpired,

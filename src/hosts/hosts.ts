@@ -21,7 +21,7 @@ import { compose } from './compose/runtime.js';
 import { HostCache } from './host-cache.js';
 import { observeHost, type Runtimes } from './observe-host.js';
 import { readEtcdStatus } from './probes/etcd-status.js';
-import { reachUrl } from './probes/join-urls.js';
+import { reachesApi, reachUrl } from './probes/join-urls.js';
 import { readLog } from './probes/logs.js';
 import { readMetrics } from './probes/metrics.js';
 import { type ProbeRequest, probeHost } from './probes/preflight.js';
@@ -55,6 +55,8 @@ export interface Hosts {
   probeDatastore(host: Host): Promise<DatastoreEvidence>;
   /** Connects to a join URL from a host that runs k3s in `role`. The simulated hosts of tests may lack it. */
   reach?(host: Host, url: string, role: Role): Promise<UrlProbe>;
+  /** Whether a ready API server accepts the node's own credentials, at `url` or else through its load balancer. */
+  reachesApi(host: Host, role: Role, url: string | null): Promise<Known<boolean>>;
   connection(host: Host): Connection;
   /** How to run kubectl and k3s on a server, according to its last observation. */
   commands(host: Host): K3sCommands;
@@ -117,6 +119,14 @@ export function createHosts(
   /** The words that run a command where k3s runs in this role: `docker exec …` under Compose, and none otherwise. */
   const execPrefixOf = (host: Host, role: Role): readonly string[] =>
     runtimeOf(host).execPrefix(host, cache.observedService(host, role)?.name ?? '');
+  const commandsOf = (host: Host, role: Role): K3sCommands => {
+    const { runtime, dataDir } = cache.withDetectedSettings(host);
+    const execPrefix = execPrefixOf(host, role);
+    const k3s = [...execPrefix, cache.observedService(host, role)?.program ?? 'k3s'];
+    // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
+    const kubectl = runtime === 'compose' ? [...execPrefix, 'kubectl'] : [...k3s, 'kubectl'];
+    return { execPrefix, kubectl, k3s, dataDir };
+  };
 
   return {
     connection: (host) => cache.connection(host),
@@ -147,14 +157,8 @@ export function createHosts(
     reach(host, url, role) {
       return reachUrl({ connection: cache.connection(host), execPrefix: execPrefixOf(host, role) }, url);
     },
-    commands(host) {
-      const { runtime, dataDir } = cache.withDetectedSettings(host);
-      const execPrefix = execPrefixOf(host, 'server');
-      const k3s = [...execPrefix, cache.observedService(host, 'server')?.program ?? 'k3s'];
-      // `k3s kubectl` fails in the rancher/k3s image (k3s issue 8696). On a host, a plain `kubectl` may not be k3s's.
-      const kubectl = runtime === 'compose' ? [...execPrefix, 'kubectl'] : [...k3s, 'kubectl'];
-      return { execPrefix, kubectl, k3s, dataDir };
-    },
+    reachesApi: (host, role, url) => reachesApi(cache.connection(host), commandsOf(host, role), url),
+    commands: (host) => commandsOf(host, 'server'),
     metrics(host, role, runDiskTest) {
       const { connection, host: detected } = cache.connect(host);
       return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);

@@ -39,7 +39,8 @@ classify_all() { for entry in "$@"; do ! is_there "$entry" || classify "$entry" 
 
 # The files of a datastore in the directory $1, by the names that k3s, a recovery, a backup and its restore give them.
 datastore_files() {
-  classify_all "$1"/etcd "$1"/etcd-tmp "$1"/etcd-old-[0-9]* "$1"/etcd.partial "$1"/etcd.abandoned.[0-9]* \
+  classify_all "$1"/etcd "$1"/etcd-tmp "$1"/etcd-old-[0-9]* "$1"/etcd-backup-[0-9]* \
+    "$1"/etcd.partial "$1"/etcd.abandoned.[0-9]* \
     "$1"/state.db "$1"/state.db-shm "$1"/state.db-wal "$1"/state.db-journal "$1"/state.db.migrated \
     "$1"/fleet-role-backup-* "$1"/fleet-role-partial-* "$1"/fleet-role-replaced.*
 }

@@ -61,6 +61,7 @@ export const REFUSAL_CODES = [
   'recovery-pending',
   'superseded',
   'stray-recovery',
+  'unfinished-migration',
   // Recovery
   'has-quorum',
   'quorum-restorable',
@@ -148,6 +149,8 @@ export const NOTE_CODES = [
   'taken-out',
   'workloads-not-ready',
   'pods-stranded',
+  'unfinished-migration',
+  'stale-watches',
   'leftover-keys',
   'leftover-volumes',
   'secrets-remain',

@@ -101,6 +101,7 @@ export interface HostCommand {
     | 'delete-pods'
     | 'move-volumes'
     | 'scale-dns'
+    | 'undo-migration'
     | 'remove-files'
     | 'remove-guards';
   readonly host: string;

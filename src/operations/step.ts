@@ -31,8 +31,7 @@ export type HostAction =
   | WriteJoinUrl
   /** Lists the inventory's TLS SANs in the configuration of a systemd server of the collection, without a restart. */
   | { readonly action: 'write-tls-sans' }
-  /** Records on the host which cluster it belongs to. */
-  | { readonly action: 'write-identity'; readonly identity: string }
+  | WriteIdentity
   | PrepareService
   /** Copies the local-path volumes of a fenced and stopped Compose host to the data directory of this role. */
   | { readonly action: 'carry-volumes'; readonly role: Role }
@@ -60,6 +59,14 @@ interface WriteJoinUrl {
   readonly like: string | null;
   /** Set if a running server's position has changed. Its files are then rewritten for the new one. */
   readonly position?: ServerPosition;
+}
+
+/** Records on the host which cluster it belongs to. */
+export interface WriteIdentity {
+  readonly action: 'write-identity';
+  readonly identity: string;
+  /** Also records that the datastore is SQLite. Otherwise, the step deletes any such record. */
+  readonly onSqlite?: true;
 }
 
 /** Configures the service for this role as the host's provisioning tool would. */

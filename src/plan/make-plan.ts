@@ -102,7 +102,7 @@ function collectNotes(state: ClusterState, atStart: Facts, steps: readonly Step[
     ...lostHostNotes(atStart),
     ...assumedDatastoreNotes(state),
     ...assumedJoinNotes(atStart, steps),
-    ...collectStateNotes(state),
+    ...collectStateNotes(state, atEnd),
     ...maintenanceNotes(atStart),
     ...skippedServerNotes(atEnd),
     ...pendingNotes(atEnd),
@@ -119,6 +119,8 @@ function listChanges(input: PlanInput, intent: Intent, scope: Scope, isOffline: 
 }
 
 function isSameCondition(note: Note, refusal: Refusal): boolean {
+  // An agent that waits for a host without k3s has the advice on that host.
+  if (note.code === 'not-provisioned' && note.hosts[0] === refusal.causedBy) return true;
   if (note.code !== refusal.code) return false;
   if (note.code === 'runs-on-node') return true;
   // A refusal that an unfinished upgrade causes has the advice of its note, and may add a reason of its own.

@@ -32,6 +32,9 @@ export function nextSteps(state: ClusterState, rules?: SafetyRules): NextSteps {
   // Without a login, no kind of run can tell whether it has anything to do.
   const noLogin = findClusterBlockers(facts, 'login');
   if (noLogin.length > 0) return stop(noLogin);
+  // Any command would take the etcd of an unfinished migration for the cluster.
+  const unfinishedMigration = findClusterBlockers(facts, 'migration');
+  if (unfinishedMigration.length > 0) return stop(unfinishedMigration);
   const run = runOf(state);
   if (run.kind === 'recovery') return planRecovery(facts, run.request);
   const next = planRun(facts, hosts, run);

@@ -1,5 +1,6 @@
 import { wrongClock } from '../diagnosis/cluster/clocks.js';
 import { parseK3sVersion } from '../fleet/k3s-version.js';
+import { haveDifferentEtcdMinors } from '../fleet/upgrade/upgrade-path.js';
 import type { Step } from '../operations/step.js';
 import type { HostFacts } from '../state/host-facts.js';
 import { type Known, valueOr } from '../state/observed/known.js';
@@ -76,7 +77,8 @@ function estimateSpace(
   const memberBytes = estimateSpaceOfMember(datastoreBytes);
   if (steps.some(backsUp)) {
     if (startsEtcd) return { bytes: memberBytes + datastoreBytes, purpose: 'the migration to etcd with its backup' };
-    return { bytes: MINIMUM_BYTES + datastoreBytes, purpose: 'the SQLite backup' };
+    // sqlite-copy.sh makes the same check, and gives the reason.
+    return { bytes: MINIMUM_BYTES + 3 * datastoreBytes, purpose: 'the SQLite backup with its restore' };
   }
   if (startsEtcd) return { bytes: memberBytes, purpose: 'a new etcd member' };
   const savesSnapshot = steps.some(({ action }) => action === 'snapshot');
@@ -139,8 +141,12 @@ export function compareWithServers(scope: Scope, probes: HostProbes, installatio
   const lags = versions.map((version) => minorOf(version) - minorOf(installed));
   // A playbook that has missed a server can leave it two minor releases behind. Matching the others is then not enough.
   const isAllowed = lags.some((lag) => lag >= 0 && lag <= maxLag) && !lags.some((lag) => lag < -1);
-  if (isAllowed) return result('warning', [name], evidence, fix);
-  return { ...result('failure', [name], evidence, fix), ...adviseOnSkew(scope.facts, name, installed) };
+  // etcd rejects an older member, and a newer one may fail to join (k3s issue 13271).
+  const joinsEtcd = scope.joining.some((host) => host.name === name);
+  const mixesEtcd = isAllowed && joinsEtcd && versions.every((version) => haveDifferentEtcdMinors(version, installed));
+  if (isAllowed && !mixesEtcd) return result('warning', [name], evidence, fix);
+  const cause = mixesEtcd ? `${evidence} These have different minor releases of etcd.` : evidence;
+  return { ...result('failure', [name], cause, fix), ...adviseOnSkew(scope.facts, name, installed) };
 }
 
 /** etcd warns about a peer beyond one second. Service account tokens have one minute of leeway. */

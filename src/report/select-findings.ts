@@ -176,9 +176,11 @@ export function isHostNote({ code }: Note): boolean {
 
 /**
  * An unfinished restart or upgrade has a note that says how to continue it. If each host of that note also has a
- * refusal that leaves it for a later run, those refusals say the same, so the note is omitted.
+ * refusal that leaves it for a later run, those refusals say the same, so the note is omitted. So is the note on an
+ * unfinished migration, if the run was refused for it.
  */
 function repeatsRefusal({ code, hosts }: Note, { refusals }: ClusterPlan): boolean {
+  if (code === 'unfinished-migration') return refusals.some((refusal) => refusal.code === code);
   if (code !== 'maintenance-pending' || hosts.length === 0) return false;
   const deferredHosts = refusals.filter(({ defers }) => defers).flatMap((refusal) => refusal.hosts);
   return hosts.every((name) => deferredHosts.includes(name));

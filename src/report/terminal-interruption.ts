@@ -12,6 +12,7 @@ import { describeNodesOutOfService } from './summary/node-states.js';
 import {
   describeNothingToResume,
   describeStop,
+  findWayBackToSqlite,
   hasBegunUpgrade,
   hasEndedMaintenance,
 } from './summary/unfinished-run.js';
@@ -31,6 +32,7 @@ export function interruptionBlocks(report: RunReport, host: string | null, retry
     ...clusters.flatMap(describeNodesOutOfService),
   ];
   if (!executesSteps(report)) return textBlocks(lines);
+  if (clusters.some(findWayBackToSqlite)) return textBlocks([...lines, 'Follow the advice on the migration above.']);
   // Once a restart or an upgrade has deleted its record of progress, the same command would begin anew.
   if (hasEndedMaintenance(steps)) return textBlocks([...lines, describeNothingToResume()]);
 

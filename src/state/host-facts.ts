@@ -233,7 +233,7 @@ export class HostFacts {
     return this.member === 'voter' && !this.needsMemberRemoval && this.hasEtcdDatastore && !this.isUp('server');
   }
 
-  /** Whether the other members hear from the host's member. It is measured only if the edit declares a host lost. */
+  /** Whether the other members hear from the host's member. `observeMemberActivity` says when it is measured. */
   get memberActivity(): MemberActivity {
     const member = this.#members.memberOf(this.host);
     return (member && this.#state.observed.activity?.get(member.name)) ?? 'unknown';

@@ -4,9 +4,10 @@
 
 import { readLog } from '../diagnosis/advice/host-commands.js';
 import { adviseOutage } from '../diagnosis/outage/advice.js';
-import { adviseListingServers, listFormerServers } from '../diagnosis/outage/former-servers.js';
+import { adviseListingServers, adviseUnlistedApi, listFormerServers } from '../diagnosis/outage/former-servers.js';
 import { suggestFailedUpgrade } from '../diagnosis/outage/lost-quorum.js';
 import { listHostsWithOrphanedGuards } from '../diagnosis/outage/orphaned-guards.js';
+import { suggestDamagedSqlite } from '../diagnosis/outage/sqlite-backup.js';
 import { diagnoseCluster } from '../diagnosis/views/status.js';
 import { adviseUnfinishedRecovery, checkRecoveries } from '../plan/recovery/blockers.js';
 import { supersededNotes } from '../plan/recovery/notes.js';
@@ -64,6 +65,8 @@ function blockersExplainOutage(facts: Facts, { quorum }: ClusterReadings, blocke
 }
 
 function explainMissingServers(facts: Facts, evidence: StatusEvidence): Fault | null {
+  const unlistedApi = adviseUnlistedApi(facts, evidence);
+  if (unlistedApi !== null) return errorFromAdvice('api-unavailable', [], unlistedApi);
   // No datastore is left, as after an uninstall, but the guards of the former cluster remain.
   const guarded = listHostsWithOrphanedGuards(facts);
   if (guarded.length > 0) return errorFromAdvice('no-majority', namesOf(guarded), adviseOutage(facts, evidence));
@@ -93,6 +96,7 @@ function explainFailingServers(
   const running = ownHosts.filter((host) => host.isUp('server'));
   if (running.length === 0) return blockers;
   const although = quorum ? ', although etcd has a leader' : '';
-  const message = `The Kubernetes API is not ready${although}. ${quorum ? '' : suggestFailedUpgrade(running)}Fix the errors in the k3s log:`;
+  const hints = quorum ? '' : suggestFailedUpgrade(running) + suggestDamagedSqlite(running);
+  const message = `The Kubernetes API is not ready${although}. ${hints}Fix the errors in the k3s log:`;
   return [error('api-unavailable', namesOf(running), message, ...running.map(readLog))];
 }

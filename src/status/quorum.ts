@@ -2,6 +2,7 @@ import { adviseOutage } from '../diagnosis/outage/advice.js';
 import { withCause } from '../operations/advice.js';
 import { quorumOf } from '../state/etcd/members.js';
 import { findServerFault } from '../state/etcd/server-faults.js';
+import { hasUnfinishedMigration } from '../state/etcd/unfinished-migration.js';
 import { estimateMembership, isForeign, isObserved } from '../state/etcd/voters.js';
 import type { Facts } from '../state/facts.js';
 import type { HostFacts } from '../state/host-facts.js';
@@ -20,6 +21,9 @@ export function hasQuorum(facts: Facts, evidence: StatusEvidence): boolean | nul
   // If the hosts have conflicting datastores, it is unknown which of them belong to this cluster.
   const hasConflict = members.foreignClusters.length > 0 || members.conflictingDatastores.length > 0;
   if (!members.isApiUp && hasConflict) return null;
+  // The same holds if the only etcd lacks the data, or if the cluster runs on servers that cannot be seen.
+  if (evidence.routeToApi !== undefined && valueOr(evidence.routeToApi, null) !== null) return null;
+  if (facts.hosts.some(({ name }) => hasUnfinishedMigration(state.observed, name))) return null;
 
   // etcd's own metrics say whether a member sees a leader.
   const { expected, possible } = estimateMembership(facts);

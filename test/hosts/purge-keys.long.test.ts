@@ -91,7 +91,7 @@ ln -s token data/server/node-token; echo K3S_TOKEN=the-token >agent.env; put own
     "only k3s's own files are deleted from the disk that server/db links to, after a demotion %s",
     async (_, demote) => {
       const { purge, files, list } = await host(`mkdir -p data/server disk; ln -s "$PWD/disk" data/server/db; ${SERVER}
-put disk/etcd-old-1700000000/db disk/state.db-wal disk/etcd-backups/other disk/snapshots/vm1 disk/state.db.mine
+put disk/etcd-old-1700000000/db disk/etcd-backup-1700000001/member/snap/db disk/state.db-wal disk/etcd-backups/other disk/snapshots/vm1 disk/state.db.mine
 put disk/fleet-role-backup-1Z/token disk/fleet-role-partial-2Z/token disk/fleet-role-replaced.a/token; ${demote}`);
       expect(list().external).toEqual([expect.stringMatching(/disk.*snapshots$/)]);
       purge();

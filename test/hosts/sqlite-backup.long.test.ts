@@ -137,7 +137,7 @@ describe.runIf(isLinux).each([
     program('df', 'echo /dev/a 99999 1 9216 99% /a disk');
     expect(await execute()).toEqual({
       ok: false,
-      reason: expect.stringContaining('9 MiB free, and the copy needs 16'),
+      reason: expect.stringContaining('9 MiB free, and the copy and its restore need 16'),
     });
     expect(sh(`cat ${DB}/state.db`)).toBe('data');
   });

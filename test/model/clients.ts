@@ -225,6 +225,14 @@ export class Simulation implements Backend {
         const endpoint = parseJoinUrl(url);
         return { answers: known(endpoint !== null && portState(this.state, endpoint) === 'open'), addresses: [] };
       },
+      reachesApi: async (host, role, url) => {
+        const { state } = this;
+        const { at, agent, trusts = 0 } = machineOf(state, this.#at(host));
+        if (at !== 'up') return unknown('the host is unreachable');
+        if (url === null) return known(role === 'agent' && agent === 'runs' && hasQuorum(state, trusts));
+        const target = ownerOf(parseJoinUrl(url)?.host ?? '');
+        return known(target in state.machines ? servedBy(state, target) === 0 : hasQuorum(state, 0));
+      },
       checkConfig: async () => known([]),
       probe: async (host, { endpoints }) =>
         known({

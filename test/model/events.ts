@@ -37,6 +37,7 @@ export function uninstall(state: State, name: string): State {
     server: 'absent',
     agent: 'absent',
     data: null,
+    unmigrated: undefined,
     backup: null,
     tombstone: false,
     demoted: false,
@@ -100,7 +101,10 @@ export function reconnect(state: State, name: string): State {
 }
 
 export function loseDatastore(state: State, name: string): State {
-  return reboot(withMachine(state, name, { data: null, backup: null, tombstone: false, demoted: false }), name);
+  return reboot(
+    withMachine(state, name, { data: null, unmigrated: undefined, backup: null, tombstone: false, demoted: false }),
+    name,
+  );
 }
 
 export function stop(state: State, name: string, roles: readonly Role[] = ['server', 'agent']): State {
@@ -141,7 +145,19 @@ export function straySqlite(state: State, name: string): State {
   return withMachine(leftoverSqlite(wipe(state, name), name), name, { server: 'runs', token: true });
 }
 
-/** Makes SQLite the datastore of a cluster's only server. */
+/** Moves the etcd of a failed migration aside, and turns `cluster-init` off. The cause of the failure has passed. */
+export function undoMigration(state: State, name: string): State {
+  const { unmigrated, server } = machineOf(state, name);
+  if (!unmigrated || isActive(server)) return state;
+  return withMachine(state, name, {
+    data: unmigrated,
+    unmigrated: undefined,
+    initsEtcd: false,
+    migrationFault: undefined,
+  });
+}
+
+/** Makes SQLite the datastore of a cluster's only server. As after an earlier release, no identity is recorded. */
 export function onSqlite(state: State, name: string): State {
   const { data } = machineOf(state, name);
   return withMachine(state, name, { data: data && { ...data, sqlite: true }, written: null });

@@ -20,6 +20,15 @@ export interface Machine {
   readonly written: number | null;
   /** The datastore, which belongs to one member of one cluster. A SQLite cluster has a single member. */
   readonly data: { readonly cluster: number; readonly member: number; readonly sqlite?: true } | null;
+  /** The identity was recorded on SQLite. */
+  readonly wasOnSqlite?: boolean | undefined;
+  /** The `state.db` that a failed migration has left beside `data`. k3s ignores it while etcd exists. */
+  readonly unmigrated?: Machine['data'] | undefined;
+  /**
+   * The next migration ends half way. Afterwards, older releases of k3s serve what they have copied, with or without
+   * the namespace that gives the cluster its identity, and newer ones keep exiting.
+   */
+  readonly migrationFault?: MigrationFault | undefined;
   readonly tombstone: boolean;
   readonly token: boolean;
   readonly marker?: RecoveryMarker | null;
@@ -32,6 +41,8 @@ export interface Machine {
   readonly engine?: 'stopped' | 'hung' | undefined;
   /** `docker compose down` has removed the k3s containers. */
   readonly isTakenDown?: boolean;
+  /** A new or wiped Mac has no Compose project yet, so fleet-role can write nothing there. */
+  readonly lacksProject?: boolean;
   /** The other services of the Compose project have no containers. */
   readonly lacksServices?: boolean;
   /** The TLS SANs and the join URL among the container's variables. */
@@ -63,6 +74,9 @@ export interface Machine {
   /** k3s's versions, and how often it has started. Left out where states are enumerated. */
   readonly k3s?: K3s | undefined;
 }
+
+export const MIGRATION_FAULTS = ['serves nothing', 'serves a part', 'keeps exiting'] as const;
+export type MigrationFault = (typeof MIGRATION_FAULTS)[number];
 
 interface K3s {
   readonly installed: string;
@@ -158,6 +172,7 @@ export const UNMANAGED: Partial<Machine> = {
   guarded: false,
   roleFile: null,
   written: null,
+  wasOnSqlite: undefined,
   joinFile: null,
   marker: null,
   record: null,
@@ -341,6 +356,10 @@ function launch(state: State, name: string, role: Role): State {
   if (role === 'agent') return connectAgent(state, name, machine.join);
   if (machine.tombstone) return start(withMachine(state, name, { data: null, tombstone: false }), name, role);
   const running = withMachine(state, name, { server: 'runs' });
+  if (machine.unmigrated && machine.data && machine.migrationFault === 'keeps exiting')
+    return withMachine(state, name, { server: 'loops' });
+  if (machine.data?.sqlite && machine.initsEtcd && machine.migrationFault)
+    return launch(interruptMigration(state, name), name, role);
   if (machine.data?.sqlite && machine.initsEtcd)
     return withMachine(running, name, { data: { cluster: machine.data.cluster, member: machine.data.member } });
   // A restored snapshot may lack the server's Node, or have it from its time as an agent.
@@ -354,6 +373,15 @@ function launch(state: State, name: string, role: Role): State {
   const id = state.nextId;
   const bootstrapped = withMachine(running, name, { data: { cluster, member: id } });
   return { ...bootstrapped, clusters: [...bootstrapped.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
+}
+
+/** k3s has created etcd, and exits before it has copied every key. The restart policy starts it again. */
+function interruptMigration(state: State, name: string): State {
+  const { data, migrationFault } = machineOf(state, name);
+  const [cluster, id] = [state.clusters.length, state.nextId];
+  const next = { ...state, clusters: [...state.clusters, [{ host: name, id, votes: true }]], nextId: id + 1 };
+  const copies = migrationFault === 'serves a part' ? { copies: [...(state.copies ?? []), cluster] } : {};
+  return withMachine({ ...next, ...copies }, name, { server: 'off', data: { cluster, member: id }, unmigrated: data });
 }
 
 /** Removed members detect their removal immediately. */

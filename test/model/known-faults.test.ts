@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import * as events from './events.js';
-import { hasQuorum, quiesce } from './fleet.js';
+import { quiesce } from './fleet.js';
 import { withRoles } from './history.js';
 import { findKnownFault, KNOWN_FAULTS } from './known-faults.js';
 import { followAdvice } from './operator.js';
@@ -50,22 +50,6 @@ test.for(Object.keys(KNOWN_FAULTS))('expected failure: %s', async (name) => {
   const violation = await followAdvice(world).catch((error) => error);
   expect(violation && findKnownFault(violation, world.state), world.story.join('\n')).toBe(name);
   expect(findKnownFault(violation, world.image)).toBeUndefined();
-});
-
-// The recovery should be refused.
-test('expected failure: a restore from a clone that predates two new servers starts a second cluster', async () => {
-  const world = worldOf('SA--');
-  const before = world.history.head;
-  world.saveSnapshot('backup');
-  await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'agent' }));
-  world.state = events.playbook(world.state, world.inventory, ['n3', 'n4']);
-  await world.run(APPLY);
-  await world.commit(withRoles(world.inventory, { n3: 'server', n4: 'server' }));
-  await world.run(APPLY);
-  world.state = quiesce(events.loseDatastore(world.state, 'n1'));
-  world.history.fallBehind(before, false);
-  await expect(world.run({ kind: 'recover', host: 'n1', snapshot: 'backup' })).rejects.toThrow('second cluster');
-  expect(world.state.clusters.filter((_, index) => hasQuorum(world.state, index))).toHaveLength(2);
 });
 
 // It should name the backup that was made under the old release.

@@ -2,7 +2,7 @@ import type { Role } from '../../src/fleet/fleet.js';
 import { APPLY, type HostCommand, MANUAL, type Remedy, type RemedyAction } from '../../src/operations/remedy.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { stepOf } from './clients.js';
-import { playbook, powerOff, reconnect, repair, restart, stop } from './events.js';
+import { playbook, powerOff, reconnect, repair, restart, stop, undoMigration } from './events.js';
 import {
   createContainer,
   hasQuorum,
@@ -254,8 +254,13 @@ class Operator {
       if (machineOf(state, host).at !== 'dead') this.#poweredOff.add(host);
       return this.#change(`power-off ${host}`, powerOff(state, host));
     },
-    install: ({ host }) => {
+    install: ({ host }, { advice }) => {
       const { state, inventory } = this.#world;
+      // Unless the advice names the inventory to use, the clone may be one in which the host is the first server.
+      if (hasData(state) && !/only from (?:the )?commit/.test(advice.message)) {
+        const fromOldClone = playbook(state, { servers: [machineAt(state, host)], agents: [] });
+        checkNoSecondCluster(state, fromOldClone, `the advice install ${host}, followed from an old clone`);
+      }
       // The playbook connects to the same addresses as fleet-role.
       const at = (names: readonly string[]) => names.map((name) => machineAt(state, name));
       const reached = {
@@ -300,10 +305,11 @@ class Operator {
         ? state
         : withMachine(state, host, {
             ...(command.includes('recovered') && { record: null }),
-            ...(command.includes(' cluster') && { written: null }),
+            ...(command.includes(' cluster') && { written: null, wasOnSqlite: undefined }),
             ...(command.includes('recovering') && { marker: null }),
           }),
     ),
+    'undo-migration': this.#onHost((state, host) => undoMigration(stop(state, host, ['server']), host)),
     'delete-node': this.#onHost((state) => state),
     // The model has no pods or volumes.
     'delete-pods': () => true,

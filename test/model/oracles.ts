@@ -46,14 +46,18 @@ export class Violation extends Error {
   }
 }
 
+function holdsMember(state: State, host: string, id: number): boolean {
+  const { data, unmigrated } = machineOf(state, host);
+  return [data?.member, unmigrated?.member].includes(id);
+}
+
 /** A voter's datastore is on a machine that is not permanently lost, and that `inventory` lists if it is given. */
 export function hasData(state: State, inventory?: Inventory): boolean {
   const listed = inventory ? [...inventory.servers, ...inventory.agents] : Object.keys(state.machines);
   return votersOf(state, 0).some(({ host, id }) => {
-    const { at, data } = machineOf(state, host);
     return (
-      at !== 'dead' &&
-      data?.member === id &&
+      machineOf(state, host).at !== 'dead' &&
+      holdsMember(state, host, id) &&
       listed.includes(host) &&
       listed.some((each) => machineAt(state, each) === host)
     );
@@ -104,14 +108,17 @@ export function mayBeSkipped(state: State, name: string): boolean {
 
 /** Throws if another cluster has begun to serve. */
 export function checkNoSecondCluster(before: State, after: State, cause: string): void {
-  if (after.clusters.some((_, index) => index > 0 && hasQuorum(after, index) && !hasQuorum(before, index)))
+  // No command can keep k3s from serving the etcd of a migration that has failed.
+  const isMigrating = (index: number) =>
+    Object.values(after.machines).some(({ data, unmigrated }) => unmigrated && data?.cluster === index);
+  const hasBegun = (index: number) => hasQuorum(after, index) && !hasQuorum(before, index) && !isMigrating(index);
+  if (after.clusters.some((_, index) => index > 0 && hasBegun(index)))
     throw new Violation('second cluster', `started by ${cause}`);
 }
 
 /** Throws if the cluster's data was on some machine, and is now on none. A machine that is turned off keeps its disk. */
 export function checkDataKept(before: State, after: State, cause: string): void {
-  const holdsData = (state: State) =>
-    votersOf(state, 0).some(({ host, id }) => machineOf(state, host).data?.member === id);
+  const holdsData = (state: State) => votersOf(state, 0).some(({ host, id }) => holdsMember(state, host, id));
   if (holdsData(before) && !holdsData(after)) throw new Violation('harm', `${cause} discards the last datastore`);
 }
 

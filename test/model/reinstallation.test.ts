@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import * as events from './events.js';
 import { machineOf, votersOf, withMachine } from './fleet.js';
 import { withRoles } from './history.js';
+import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
 import type { World } from './world.js';
 
@@ -56,6 +57,8 @@ describe('if the playbook would bootstrap a second cluster on a host without k3s
     await world.commit(withRoles(world.inventory, { n4: 'agent' }));
     await world.commit(withRoles(world.inventory, { n1: 'agent', n2: 'server' }));
     await world.run({ kind: 'apply' });
+    // That apply has guarded n4, so only a new disk leaves it open.
+    world.state = events.wipe(world.state, 'n4');
     await world.commit(withRoles(world.inventory, { n2: 'agent', n4: 'server' }));
     await expectNoInstallation(world, 'n4');
   });
@@ -69,4 +72,42 @@ describe('if the playbook would bootstrap a second cluster on a host without k3s
     world.history.fallBehind(before, true);
     await expectNoInstallation(world, 'n1');
   });
+});
+
+describe('a wiped agent that was once the first server', () => {
+  async function wipeFormerServer(options = {}) {
+    const world = worldOf('SSSA', options);
+    const before = world.inventory;
+    await world.commit(withRoles(world.inventory, { n1: 'agent', n4: 'server' }));
+    await world.run({ kind: 'apply' });
+    world.state = events.wipe(world.state, 'n1');
+    const adviceOf = async () => (await world.status()).problems.find(({ code }) => code === 'not-provisioned');
+    return { world, before, adviceOf };
+  }
+
+  test('is guarded before status advises its installation, so an old clone starts no second cluster', async () => {
+    const { world, before, adviceOf } = await wipeFormerServer();
+    expect((await adviceOf()).remedy.actions).toEqual([{ kind: 'apply' }]);
+    const { plan } = await world.run({ kind: 'apply' });
+    expect(plan.refusals[0].remedy.actions).toEqual([{ kind: 'install', host: 'n1' }]);
+    expect(events.playbook(world.state, before, ['n1']).clusters).toHaveLength(1);
+
+    world.state = events.playbook(world.state, before, ['n1']);
+    await followAdvice(world);
+    expect(machineOf(world.state, 'n1').agent).toBe('runs');
+  });
+
+  test('is installed from a named commit', async () => {
+    const { world, adviceOf } = await wipeFormerServer();
+    await world.run({ kind: 'apply' });
+    expect((await adviceOf()).message).toContain(`only from commit ${world.history.head.slice(0, 12)}`);
+  });
+});
+
+test('before the adoption, a wiped agent is not written to, and the advice names the commit', async () => {
+  const world = worldOf('SSSA', { adopted: false });
+  world.state = events.wipe(world.state, 'n4');
+  const { message, remedy } = (await world.status()).problems.find(({ code }) => code === 'not-provisioned');
+  expect(remedy.actions).toEqual([{ kind: 'install', host: 'n4' }]);
+  expect(message).toContain(`only from commit ${world.history.head.slice(0, 12)}`);
 });

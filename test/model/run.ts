@@ -265,8 +265,10 @@ function observeNode(state: State, name: string): ReachedHost {
     nodePasswords: [name],
     ...(machine.systemd && { isNamedByHostname: true }),
     dataDir: '',
-    obstacle: null,
+    obstacle: machine.lacksProject ? 'The host has no Compose project.' : null,
     clusterId: machine.written === null ? null : `cluster ${machine.written}`,
+    ...(machine.wasOnSqlite && { wasOnSqlite: true }),
+    ...(machine.unmigrated && machine.data && { hasUnmigratedSqlite: true }),
     recovery:
       (machine.marker ?? machine.record ?? undefined) &&
       known({ marker: machine.marker ?? null, record: machine.record ?? null }),
@@ -400,7 +402,7 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'write-identity': {
       const written = Number(step.identity.replace('cluster ', ''));
       const joinFile = machine.joinFile && { ...machine.joinFile, token: false };
-      return onHost(() => withMachine(state, name, { written, joinFile }));
+      return onHost(() => withMachine(state, name, { written, joinFile, wasOnSqlite: step.onSqlite }));
     }
     case 'prepare-service':
       return onHost(() => {
@@ -456,7 +458,9 @@ export function applyStep(state: State, step: Step): Outcome {
     case 'set-datastore-aside':
       if (machine.server === 'runs' || (machine.systemd && machine.agent === 'runs'))
         return { failed: 'k3s is still running' };
-      return onHost(() => withMachine(state, name, { data: null, tombstone: false, demoted: true }));
+      return onHost(() =>
+        withMachine(state, name, { data: null, unmigrated: undefined, tombstone: false, demoted: true }),
+      );
     case 'mark-recovery':
       return onHost(() => withMachine(state, name, { marker: step.marker }));
     case 'unmark-recovery':

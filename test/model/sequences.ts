@@ -6,6 +6,7 @@ import {
   hasQuorum,
   isOperable,
   isTiedByPasswordOnly,
+  MIGRATION_FAULTS,
   machineAt,
   machineOf,
   quiesce,
@@ -227,6 +228,15 @@ const sequence = fc.record({
   rewind: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, rewind),
   upgrades: fc.oneof({ withCrossShrink: true }, fc.constant(null), { arbitrary: upgrades, weight: 2 }),
   agentDeath: fc.oneof({ withCrossShrink: true }, { arbitrary: fc.constant(null), weight: 2 }, agentDeath),
+  /** Only on SQLite: its first migration fails, and the operator grows the cluster before one event or at the end. */
+  migration: fc.option(
+    fc.record({
+      fault: fc.constantFrom(...MIGRATION_FAULTS),
+      before: fc.constantFrom(0, 0, 2, null),
+      run: commandEvent,
+    }),
+    { freq: 4 },
+  ),
 });
 
 type ValueOf<A> = A extends fc.Arbitrary<infer T> ? T : never;
@@ -512,6 +522,18 @@ async function playUpgrades(world: World, { events: list }: ValueOf<typeof upgra
   }
 }
 
+async function failMigration(world: World, { fault, run }: NonNullable<Sequence['migration']>): Promise<void> {
+  const { state, history } = world;
+  const inventory = history.inventory(history.tip);
+  const [server = ''] = inventory.servers;
+  // A migration by the playbook alone leaves no evidence before the adoption.
+  if (!world.isAdopted || inventory.servers.length > 1 || !machineOf(state, server).data?.sqlite) return;
+  world.story.push(`! The migration of ${server} will fail: k3s ${fault}`);
+  world.state = withMachine(state, server, { migrationFault: fault });
+  await edit(world, { edit: 'grow', host: 0, other: 0 });
+  await runCommand(world, { ...run, command: 'push' });
+}
+
 async function playEvent(world: World, event: Sequence['events'][number]): Promise<void> {
   // The next event may overtake what a killed run has set in motion.
   if ('command' in event) return runCommand(world, event);
@@ -540,6 +562,7 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
   world.saveSnapshot(SNAPSHOT);
   try {
     for (const [index, event] of list.entries()) {
+      if (index === options.migration?.before) await failMigration(world, options.migration);
       if (index === options.upgrades?.before) await playUpgrades(world, options.upgrades);
       if (index === options.death?.before) killServer(world, options.death);
       if (index === options.agentDeath?.before) await killAgent(world, options.agentDeath);
@@ -552,6 +575,10 @@ async function play({ roles, events: list, ...options }: Sequence): Promise<Fail
     for (const each of options.slips) if (each.before === null) await makeSlip(world, each);
     world.story.push('The operator follows the advice.');
     await followAdvice(world, options);
+    if (options.migration?.before === null) {
+      await failMigration(world, options.migration);
+      await followAdvice(world, options);
+    }
     if (options.rewind?.before === null) {
       await runRewind(world, options.rewind);
       await followAdvice(world, options);

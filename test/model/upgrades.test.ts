@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Hooks } from './clients.js';
 import { countObservations } from './count-observations.js';
 import { crashLoop, onSqlite, powerOff, reconnect } from './events.js';
-import { quiesce, type State, votersOf } from './fleet.js';
+import { machineOf, quiesce, type State, votersOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, playbook } from './maintenance.js';
 import { followAdvice } from './operator.js';
@@ -242,4 +242,35 @@ test("SQLite is backed up before the operator's command upgrades it", async () =
 test.each([0, 120])('each further agent costs the same number of observations, at %i s per step', async (seconds) => {
   const [five, six, seven] = await Promise.all([5, 6, 7].map((hosts) => countObservations('upgrade', hosts, seconds)));
   expect(seven - six).toBe(six - five);
+});
+
+describe('a promotion beside servers with another minor release of etcd', () => {
+  const [ETCD_35, ETCD_36] = ['v1.33.7+k3s3', 'v1.33.13+k3s1'];
+
+  async function promote(servers: string, agent: string) {
+    const world = worldOf('SSSA', { version: servers });
+    world.state = withMachine(world.state, 'n4', { k3s: { installed: agent, running: agent, starts: 1 } });
+    await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
+    const { preflight } = (await world.run({ kind: 'apply' })).plan;
+    return { world, blocking: preflight.results.filter(({ effect }) => effect === 'blocks') };
+  }
+
+  test.for([
+    [ETCD_35, ETCD_36],
+    [ETCD_36, ETCD_35],
+  ])('is refused if the servers run %s and the agent %s', async ([servers, agent]) => {
+    const { world, blocking } = await promote(servers, agent);
+    expect(blocking).toMatchObject([{ code: 'version-skew', evidence: expect.stringContaining('of etcd') }]);
+    expect(machineOf(world.state, 'n4').agent).toBe('runs');
+  });
+
+  test('succeeds once the agent has caught up as advised', async () => {
+    const { world, blocking } = await promote(ETCD_36, ETCD_35);
+    await world.run(blocking[0].actions[0]);
+    expect((await world.run({ kind: 'apply' })).succeeded).toBe(true);
+  });
+
+  test('is only warned of if the patches have the same etcd', async () => {
+    expect((await promote(ETCD_36, 'v1.33.11+k3s1')).blocking).toEqual([]);
+  });
 });

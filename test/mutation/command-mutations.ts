@@ -522,6 +522,37 @@ const SETUP_AND_REVIEW: readonly Mutation[] = [
   },
 ];
 
+const SECOND_CLUSTERS: readonly Mutation[] = [
+  {
+    name: 'migration: a command runs on the etcd of an unfinished migration',
+    file: 'src/plan/next-steps.ts',
+    from: 'if (unfinishedMigration.length > 0) return stop(unfinishedMigration);',
+    to: '',
+    test: { file: 'test/model/sqlite.test.ts', name: 'refuses every command' },
+  },
+  {
+    name: 'recover: a cluster that answers at an unlisted server is restored',
+    file: 'src/plan/recovery/checks.ts',
+    from: '  checkNoQuorum,\n  checkNoUnlistedApi,',
+    to: '  checkNoQuorum,',
+    test: { file: 'test/model/unlisted-servers.test.ts', name: 'is refused without any agent' },
+  },
+  {
+    name: 'rejoin: the member of another machine is removed',
+    file: 'src/plan/rules/etcd-membership.ts',
+    from: '    requireOwnMember,\n',
+    to: '',
+    test: { file: 'test/model/unlisted-servers.test.ts', name: 'is not rejoined in its place' },
+  },
+  {
+    name: 'removal: an agent leaves before its replacement has joined',
+    file: 'src/plan/apply/host-steps.ts',
+    from: 'if (premature !== null) return refuseHost(premature);',
+    to: '',
+    test: { file: 'test/model/added-agents.test.ts', name: 'working agents stay' },
+  },
+];
+
 /** Each breaks a safety rule of a command. */
 export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...RECOVERY,
@@ -534,4 +565,5 @@ export const COMMAND_MUTATIONS: readonly Mutation[] = [
   ...REWINDS_AND_AGE,
   ...BACKUPS_AND_UPGRADES,
   ...SETUP_AND_REVIEW,
+  ...SECOND_CLUSTERS,
 ];

@@ -10,8 +10,9 @@ import { clusterOf, clusterPlanOf, planOf, reportOf, stepOf } from './builders.j
 
 const remedy = remedyOf(APPLY);
 const refusals = REFUSAL_CODES.map((code) => ({ code, message: `Refusal ${code} ends`, hosts: ['node3'], remedy }));
-// The notice of a demotion has no remedy, and is left out where no demotion happens.
-const notes = NOTE_CODES.filter((code) => code !== 'leftover-keys').map((code) => ({
+// The notice of a demotion has no remedy, and is left out where no demotion happens. That of an unfinished
+// migration is left out beside the refusal, which has the same text.
+const notes = NOTE_CODES.filter((code) => code !== 'leftover-keys' && code !== 'unfinished-migration').map((code) => ({
   code,
   message: `Note ${code} ends`,
   hosts: ['node3'],

@@ -19,9 +19,10 @@ case $2 in
   check)
     rm -rf "$db"/fleet-role-partial-*
     for file in "$db/state.db" "$1/token"; do [ -f "$file" ] || fail "$file is missing"; done
-    needed=$(du -sk "$database" "$database"-* 2>/dev/null | awk '{ sum += $1 } END { print int(sum / 1024) + 16 }')
+    # A restore takes a second copy, and kine's VACUUM at the next start writes the data to its log once more.
+    needed=$(du -sk "$database" "$database"-* 2>/dev/null | awk '{ sum += $1 } END { print int(3 * sum / 1024) + 16 }')
     free=$(df -Pk "$db/" | awk 'END { for (i = 2; i < NF; i++) if ($i ~ /%$/) print int($(i - 1) / 1024) }')
-    [ "$free" -ge "$needed" ] || fail "$db has $free MiB free, and the copy needs $needed MiB"
+    [ "$free" -ge "$needed" ] || fail "$db has $free MiB free, and the copy and its restore need $needed MiB"
     ;;
   copy)
     why=$(mkdir -m 700 "$partial" 2>&1 && cp -p "$1/token" "$partial/" 2>&1) || fail "$why"

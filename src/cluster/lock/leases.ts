@@ -9,9 +9,9 @@ import { list, type Row } from '../kubectl/table.js';
 export const OWN_LEASE = 'fleet-role';
 
 /**
- * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, which
- * wait for any other holder. Its playbook stops only for its own controller, so this lock does not keep a playbook run
- * out.
+ * The exadev.github_runner collection holds this Lease for regrading, its role controller and Colima resizes, none of
+ * which begins while it has another holder. Its playbook stops only for its own controller, so this lock does not keep
+ * a playbook run out.
  */
 export const COLLECTION_LEASE = 'fleet-regrade';
 /** The collection's node recovery does not mark the nodes in this comma-separated list as out of service. */

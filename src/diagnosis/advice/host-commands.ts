@@ -148,13 +148,13 @@ export function releaseGuards(host: HostFacts): HostCommand {
   const { current, runsUnderSystemd } = host;
   const roleFiles = current?.keepsRoleFile ? [] : ['role'];
   const joinFiles = runsUnderSystemd ? ['join.env', 'agent-backup.json'] : ['join-url'];
-  const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'recovering', 'recovered'];
+  const files = [...roleFiles, ...joinFiles, 'applied-role', 'cluster', 'sqlite', 'recovering', 'recovered'];
   return removeFiles('remove-guards', host, files);
 }
 
 /** Removes the files that record which cluster the host belongs to. */
 export function removeIdentity(host: HostFacts): HostCommand {
-  return removeFiles('remove-files', host, ['cluster', 'recovered']);
+  return removeFiles('remove-files', host, ['cluster', 'sqlite', 'recovered']);
 }
 
 export function removeRecoveryFiles(host: HostFacts): HostCommand {
@@ -165,15 +165,37 @@ export function removeRecoveryFiles(host: HostFacts): HostCommand {
   return removeFiles('remove-files', host, files);
 }
 
-function removeFiles(
-  kind: HostCommand['kind'],
-  { host, runsUnderSystemd }: HostFacts,
-  files: readonly string[],
-): HostCommand {
-  const directory = runsUnderSystemd ? '/etc/github-runner' : `${host.directory}/fleet-role.d`;
-  // A leading tilde stays unescaped, so that the shell expands it.
-  const command = `cd ${shellWords([directory]).replace(/^\\~/, '~')} && rm -f ${shellWords(files)}`;
-  return { kind, host: host.name, role: host.role, command };
+function removeFiles(kind: HostCommand['kind'], host: HostFacts, files: readonly string[]): HostCommand {
+  const directory = host.runsUnderSystemd ? '/etc/github-runner' : `${host.host.directory}/fleet-role.d`;
+  return { kind, host: host.name, role: host.host.role, command: `${enter(directory)} && rm -f ${shellWords(files)}` };
+}
+
+/** A leading tilde stays unescaped, so that the shell expands it. */
+function enter(directory: string): string {
+  return `cd ${shellWords([directory]).replace(/^\\~/, '~')}`;
+}
+
+/**
+ * Moves the etcd of an unfinished migration aside, takes back the setting that began it, and starts k3s. If k3s has
+ * finished the migration before it stops, `state.db` is gone and nothing is moved.
+ */
+export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
+  const { name, current } = host;
+  const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
+  const afterStop = (...commands: readonly string[]): HostCommand => {
+    const stop = stopServer(host);
+    return { ...stop, kind: 'undo-migration', command: [stop.command, ...commands].join(' && ') };
+  };
+  const start = startService(host, 'server');
+  if (host.runsUnderSystemd) return [afterStop(move, 'rm -f /etc/github-runner/join.env'), start];
+  const docker = shellWords(dockerCommand(host.host));
+  const container = shellWords([host.service('server')?.name ?? '']);
+  const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
+  const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
+  // Compose takes the last assignment of a variable, and only a new container gets it.
+  const setting = `${enter(host.host.directory)} && printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
+  const command = current?.recreateCommands?.server;
+  return [afterStop(moveInVolume, setting), command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 
 /** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */

@@ -6,7 +6,7 @@ import { listOf } from '../../text/lists.js';
 import { removeIdentity } from './host-commands.js';
 
 /**
- * Puts a harmless alternative ahead of `advice`, if a host has recorded a cluster identity that no etcd datastore has.
+ * Puts a harmless alternative ahead of `advice`, if a host has recorded a cluster identity that no datastore has.
  *
  * A host's record of the identity outlives its datastore, and an uninstall of k3s. So either that cluster was lost and
  * `advice` holds, or the host came from another cluster and only its record has to go. Only the operator knows which.
@@ -18,7 +18,9 @@ export function addStaleIdentityAdvice({ hosts, state }: Facts, advice: Advice, 
     const served = state.observed.servers.get(name)?.identity;
     return served?.kind === 'known' ? served.value : current?.clusterId;
   };
-  const withDatastore = hosts.filter((host) => host.hasEtcdDatastore && host !== mismatched);
+  const hasDatastore = (host: HostFacts): boolean =>
+    host.hasEtcdDatastore || (host.isOnSqlite && host.current?.wasOnSqlite === true);
+  const withDatastore = hosts.filter((host) => hasDatastore(host) && host !== mismatched);
   const existing = new Set(withDatastore.map(identityOf));
   const withOrphanedRecord = hosts.filter(
     ({ current }) => current?.clusterId != null && !existing.has(current.clusterId),

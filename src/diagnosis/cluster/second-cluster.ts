@@ -1,14 +1,15 @@
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
-import { APPLY, MANUAL, rejoin, STATUS } from '../../operations/remedy.js';
+import { APPLY, MANUAL, quoteCommands, rejoin, STATUS } from '../../operations/remedy.js';
 import { haveDifferentCas } from '../../state/certificates/ca-rotation.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { rejoinTarget } from '../../state/run-kind.js';
 import { listOf, namesOf } from '../../text/lists.js';
-import { stopServer } from '../advice/host-commands.js';
+import { removeIdentity, stopServer } from '../advice/host-commands.js';
 import { declareRole } from '../advice/manual-actions.js';
 import { addStaleIdentityAdvice } from '../advice/stale-identity.js';
 import { type ClusterDetector, type Finding, finding } from '../finding.js';
+import { describeSqliteRestore, findRecordedSqliteServer } from '../outage/sqlite-backup.js';
 
 // The hosts of one inventory belong to more than one cluster. For example, the server n1 is wiped, and a playbook
 // bootstraps a new cluster there while n2 and n3 keep serving the old one.
@@ -109,17 +110,27 @@ function adviseChoice({ members, hosts }: Facts, responding: readonly HostFacts[
 /** Some servers respond, and none of their clusters is known to be the managed one. */
 function explainDisagreeingServers(facts: Facts, responding: readonly HostFacts[]): Finding {
   const { name } = facts.state.desired.cluster;
+  const ruledOut = listRuledOutServers(facts, responding);
+  const sqliteServer = findRecordedSqliteServer(facts);
+  if (sqliteServer !== undefined && ruledOut.includes(sqliteServer)) return explainReplacedSqlite(sqliteServer, name);
   const groups = formatForeignClusters(facts);
   const cause =
     `fleet-role cannot determine which cluster is ${name}, ` +
     `because its servers disagree on the cluster identity or members (${groups}).`;
-  const ruledOut = listRuledOutServers(facts, responding);
   if (ruledOut.length > 0) return { cause, fix: addStaleIdentityAdvice(facts, adviseStopping(ruledOut)) };
   if (responding.every((host) => host.name === rejoinTarget(facts.state.intent))) {
     const noPeer = `${groups} cannot rejoin, because no other server of ${name} responds.`;
     return finding(noPeer, 'Leave it running, and run:', STATUS);
   }
   return { cause, fix: addStaleIdentityAdvice(facts, advise(CHOOSE)) };
+}
+
+/** The usual advice would move all of server/db aside, and with it the backups, which may be all that is left. */
+function explainReplacedSqlite(host: HostFacts, cluster: string): Finding {
+  const removal = removeIdentity(host);
+  const text = `To get it back, ${describeSqliteRestore()}. Only if you have replaced the cluster on purpose, run ${quoteCommands(removal)}.`;
+  const cause = `${host.name} serves another cluster than ${cluster}, which it had on SQLite.`;
+  return { cause, fix: withFallback(advise(text), removal, STATUS) };
 }
 
 /** The servers whose cluster cannot be the managed one, and whose identity no host has recorded. */

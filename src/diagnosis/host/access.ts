@@ -1,3 +1,4 @@
+import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { type Advice, advise, withFallback } from '../../operations/advice.js';
 import { APPLY, STATUS } from '../../operations/remedy.js';
 import { isBeingTurnedOff } from '../../state/adoption.js';
@@ -23,10 +24,14 @@ export function describeUnreachable(name: string, { answersSsh, sshOutput, messa
 }
 
 /** The fix for a specific error, such as a rejected key. Null for a host that is merely silent, and may be asleep. */
-export function connectionFixOf({ observation }: HostFacts): string | null {
-  if (observation?.kind !== 'unreachable') return null;
-  const isSilent = !observation.answersSsh && observation.sshOutput !== undefined;
-  return isSilent ? null : (observation.fix ?? null);
+export function connectionFixOf({ name, observation }: HostFacts): string | null {
+  if (observation?.kind !== 'unreachable' || observation.fix === undefined) return null;
+  const { answersSsh, sshOutput, login, fix } = observation;
+  if (!answersSsh && sshOutput !== undefined) return null;
+  if (login?.kind !== 'key' && login?.kind !== 'host-key') return fix;
+  // A workflow has its own key and its own list of host keys, and `init` extends both.
+  const init = `If ${name} is new or was reinstalled, run ${commandFor('init')} in a clone that lists it, which gives the workflow access.`;
+  return byFrontEnd({ action: `${init} Otherwise: ${fix}`, cli: fix });
 }
 
 /** fleet-role could not observe the host. The fix depends on what the cluster still needs from it. */

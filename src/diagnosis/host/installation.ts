@@ -9,9 +9,11 @@ import {
 import { toolOf } from '../../fleet/tools/tools.js';
 import { optionNamed } from '../../messages/option-names.js';
 import { type Advice, advise } from '../../operations/advice.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import { APPLY, rejoin, STATUS } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isAddedAgent } from '../../state/lost-hosts/absence.js';
 import { isDriftCheck } from '../../state/run-kind.js';
 import { declareRole, installK3s } from '../advice/manual-actions.js';
 import type { HostDetector } from '../finding.js';
@@ -21,11 +23,17 @@ import type { HostDetector } from '../finding.js';
 // That tool starts k3s as it installs it. For example, the first server n1 gets a new disk, and the playbook would
 // bootstrap a second cluster there. The advice is therefore to fence n1 with an apply, then to install k3s, which
 // cannot start behind the fence, and finally to let fleet-role join n1 to the cluster.
+//
+// The playbook may also run from a clone that has not pulled, and in which an agent is still the first server. So an
+// agent gets its guards beforehand too. Not every host can get them, so the advice also names the commit to run from.
 
 export const notInstalled: HostDetector = (facts, host) => {
   if (host.current === null || host.isProvisioned) return null;
   return { cause: `k3s is not installed on ${host.name}.`, fix: adviseInstallation(facts, host) };
 };
+
+/** A clone that is behind may list only machines that have left the cluster and were wiped. */
+export const PULL_BEFORE_BOOTSTRAP = 'If the cluster may run on other hosts, pull the fleet branch and run this again.';
 
 /** Every host was reached, and none has k3s. */
 export function isUninstalled({ hosts }: Facts): boolean {
@@ -40,7 +48,8 @@ function adviseInstallation(facts: Facts, host: HostFacts): Advice {
       'Do not run your playbook yet. Check out and pull the fleet branch in its clone, and then run:',
       STATUS,
     );
-  if (isUninstalled(facts)) return advise('Bootstrap the cluster with your provisioning tool.', installK3s(host));
+  if (isUninstalled(facts))
+    return advise(`${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool.`, installK3s(host));
   return host.desiredRole === 'server' ? adviseInstallingServer(facts, host) : adviseInstallingAgent(facts, host);
 }
 
@@ -48,7 +57,34 @@ function adviseInstallation(facts: Facts, host: HostFacts): Advice {
 function adviseInstallingAgent(facts: Facts, host: HostFacts): Advice {
   const instructions = describeAgentInstallation(facts, host);
   if (instructions === null) return advise(`${adviseAgainstPlaybook(host.host)} Repair the servers, then run:`, STATUS);
-  return advise(`Install k3s, or remove the host from the inventory. ${instructions}`, installK3s(host));
+  // An added agent is installed before its edit is applied, and earlier commits do not list it.
+  if (canGuardAgent(facts, host) && !isGuardedAgent(host) && !isAddedAgent(host)) {
+    const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
+    return advise(`${warning} To guard the host and get the next step, run:`, APPLY);
+  }
+  const text = `Install k3s, or remove the host from the inventory. ${instructions} ${nameCommit(facts)}`;
+  return advise(text, installK3s(host));
+}
+
+function nameCommit({ state: { intent } }: Facts): string {
+  // A plan is that of a working tree or a test merge, which no commit of the operator's clone has.
+  const isProposal = COMMANDS[intent.mode].report === 'proposal';
+  const source = isProposal ? 'the inventory of this plan' : `commit ${intent.head.slice(0, 12)}`;
+  return `Do that only from ${source}, because an older inventory could start a second cluster.`;
+}
+
+/**
+ * Whether an apply may set up this host without k3s so that only an agent can start there. A host that has a member, a
+ * datastore or a Ready Node may be another machine or half way through a change, and one that is taken out is left
+ * alone.
+ */
+export function canGuardAgent(facts: Facts, host: HostFacts): boolean {
+  if (host.desiredRole !== 'agent' || host.isProvisioned || !canFenceBeforeInstallation(facts, host)) return false;
+  return facts.isAdopted && !host.isMember && !host.hasServerData && !host.node?.ready && !host.isTakenOut;
+}
+
+function isGuardedAgent({ current }: HostFacts): boolean {
+  return current?.hasGuards === true && current.roleFile === 'agent';
 }
 
 /** How to run the provisioning tool for an agent; null if the servers have to be repaired first. */
@@ -124,6 +160,7 @@ function adviseInstallingAsAgent(host: HostFacts, warning: string): Advice {
   const text =
     `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
     `the servers to an odd number without it. List a surviving server first. ${addAgentBeforeApply(host.host)} ` +
+    'Do that only from the commit with that edit, not from a clone that lacks it. ' +
     `You can promote ${name} again after you run:`;
   return advise(text, declareRole(host, 'agent'), installK3s(host), APPLY);
 }

@@ -21,6 +21,7 @@ export const lossUnconfirmed: HostDetector = (facts, host) => {
     case 'silent':
       return explainStillPoweredOn(host, fault);
     case 'active':
+    case 'elsewhere':
       return explainActiveMember(host, fault);
     case 'unknown':
       return explainUnknownActivity(host);

@@ -19,6 +19,7 @@ import {
   suggestFailedUpgrade,
 } from './lost-quorum.js';
 import { adviseOrphanedGuards } from './orphaned-guards.js';
+import { suggestDamagedSqlite } from './sqlite-backup.js';
 
 // What the operator should do when no server of the cluster serves the API.
 //
@@ -122,7 +123,8 @@ function listVotersWorthStarting(facts: Facts, evidence: StatusEvidence | undefi
 function adviseFixingSqliteServer(facts: Facts): Advice | null {
   const servers = listSqliteServers(facts);
   if (servers.length === 0) return null;
-  return advise(`${suggestFailedUpgrade(servers)}Fix the error in the k3s log:`, ...servers.map(readLog));
+  const text = `${suggestFailedUpgrade(servers)}${suggestDamagedSqlite(servers)}Fix the error in the k3s log:`;
+  return advise(text, ...servers.map(readLog));
 }
 
 function listSqliteServers(facts: Facts): readonly HostFacts[] {

@@ -1,10 +1,13 @@
 import { LOST_HOSTS } from '../../fleet/variables.js';
+import { byFrontEnd } from '../../messages/option-names.js';
 import { type Advice, advise, withCause, withFallback } from '../../operations/advice.js';
 import { APPLY, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { isDisplacedServer } from '../../state/etcd/conflicting-datastores.js';
-import { estimateMembership, findSqliteServers, hasSignOfServer } from '../../state/etcd/voters.js';
+import { estimateMembership, findSqliteServers, hasSignOfServer, isObserved } from '../../state/etcd/voters.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observed/known.js';
+import type { StatusEvidence } from '../../state/observed/status-evidence.js';
 import { formatList, listOf } from '../../text/lists.js';
 import { readLog, startServers, stopService } from '../advice/host-commands.js';
 import { declareRole, powerOff } from '../advice/manual-actions.js';
@@ -84,4 +87,19 @@ export function adviseUnlistedMajority(names: readonly string[] = []): Advice | 
   const text = `The etcd members ${formatList(names)} match no host of the inventory, and may still run the cluster, so a recovery could start a second one. If they are permanently lost, power them off and add those names to ${LOST_HOSTS}. Otherwise, declare them as servers again, and run:`;
   const advice = advise(text, ...names.map((name) => declareRole({ name }, 'server')), STATUS);
   return withFallback(advice, ...names.map((name) => powerOff({ name })), STATUS);
+}
+
+/** Null unless a node still reaches the API. The advice is more precise if the unlisted members are known by name. */
+export function adviseUnlistedApi(
+  { hosts }: Facts,
+  { routeToApi, unlistedMajority }: Pick<StatusEvidence, 'routeToApi' | 'unlistedMajority'>,
+): Advice | null {
+  const route = routeToApi && valueOr(routeToApi, null);
+  if (!route) return null;
+  const cause = `The cluster still works: ${route} reaches its API at a server that fleet-role cannot see. A recovery would start a second cluster.`;
+  const unseen = hosts.filter((host) => hasSignOfServer(host) && !isObserved(host));
+  const orUnseen = unseen.length === 0 ? '' : `, or restore the access to ${listOf(unseen)}`;
+  const ifBehind = byFrontEnd({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
+  const text = `${ifBehind}. If that does not help, add the cluster's servers to the inventory${orUnseen}. Then run:`;
+  return withCause(cause, adviseUnlistedMajority(unlistedMajority) ?? advise(text, { kind: 'manual' }, STATUS));
 }

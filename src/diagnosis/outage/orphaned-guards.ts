@@ -6,7 +6,9 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { newestSnapshot, type StatusEvidence } from '../../state/observed/status-evidence.js';
 import { releaseGuards } from '../advice/host-commands.js';
+import { PULL_BEFORE_BOOTSTRAP } from '../host/installation.js';
 import { adviseRebuild } from './recovery-source.js';
+import { describeSqliteRestore, findRecordedSqliteServer } from './sqlite-backup.js';
 
 // An outage in which no datastore is left, as after an uninstall of k3s. The guards are still on the hosts, and keep a
 // playbook from bootstrapping a new cluster there.
@@ -38,10 +40,12 @@ export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | un
   const removals = guarded.map(releaseGuards);
   const cause =
     'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
-    'If a disk is not mounted, mount it.';
+    `If a disk is not mounted, mount it. ${PULL_BEFORE_BOOTSTRAP}`;
   const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
 
-  if (evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
+  // Any etcd snapshot of a SQLite cluster is that of a migration which has failed or was undone.
+  const wasOnSqlite = findRecordedSqliteServer(facts) !== undefined;
+  if (!wasOnSqlite && evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
     const rebuild = adviseRebuild(facts, evidence);
     const text =
       `${cause} ${ifUninstalled}: see ${manualLink('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
@@ -50,9 +54,10 @@ export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | un
   }
   const firstServer = facts.state.desired.cluster.servers[0] ?? 'HOST';
   const restore = quoteCommands({ kind: 'recover', host: firstServer, snapshot: 'FILE' });
-  const text =
-    `${cause} To get the cluster back from a snapshot, run ${restore} once k3s is installed. ` +
-    `${ifUninstalled} before you run your playbook`;
+  const wayBack = wasOnSqlite
+    ? `To get the cluster back, ${describeSqliteRestore()}.`
+    : `To get the cluster back from a snapshot, run ${restore} once k3s is installed.`;
+  const text = `${cause} ${wayBack} ${ifUninstalled} before you run your playbook`;
   if (evidence === undefined) return advise(`${text}. For the commands, run:`, STATUS);
   return advise(`${text}:`, ...removals);
 }

@@ -4,6 +4,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { findAbsence } from '../../state/lost-hosts/absence.js';
 import { hasLostNode } from '../../state/lost-hosts/deferred-work.js';
 import { rejoinTarget } from '../../state/run-kind.js';
+import { mayStillMigrate } from '../cluster/unfinished-migration.js';
 import {
   type ClusterRow,
   type ClusterView,
@@ -47,7 +48,9 @@ const HOST_BLOCKERS: HostView<HostBlocker> = {
   'not-installed': {
     code: 'not-provisioned',
     concern: 'installation',
-    applies: ({ state }, { desiredRole }) => state.observed.isLive && desiredRole === 'server',
+    // A new Mac has no Compose project. That is an obstacle too, but the installation is its fix.
+    applies: ({ state }, { desiredRole, current }) =>
+      state.observed.isLive && (desiredRole === 'server' || (desiredRole === 'agent' && current?.obstacle != null)),
   },
   'engine-down': { code: 'obstacle', concern: 'access' },
   'taken-down': { code: 'obstacle', concern: 'access' },
@@ -108,6 +111,7 @@ export function createHostBlockerCheck(
  * What a blocker of the cluster puts in doubt.
  *
  * - `login`: whether anything could be observed at all.
+ * - `migration`: whether the only server runs on the datastore that has the cluster's data.
  * - `layout`: whether every server runs etcd, an API server and a kubelet.
  * - `kubectl`: whether kubectl works on the servers.
  * - `identity`: which cluster is the managed one.
@@ -115,19 +119,27 @@ export function createHostBlockerCheck(
  * - `commit`: whether this run's commit may be applied.
  * - `lists`: the lists of etcd members and of Nodes.
  */
-export type ClusterConcern = 'login' | 'layout' | 'kubectl' | 'identity' | 'readiness' | 'commit' | 'lists';
+export type ClusterConcern =
+  | 'login'
+  | 'migration'
+  | 'layout'
+  | 'kubectl'
+  | 'identity'
+  | 'readiness'
+  | 'commit'
+  | 'lists';
 
 interface ClusterBlocker extends ClusterRow {
   readonly code: RefusalCode;
   readonly concern: ClusterConcern;
   /** Set if the blocker also puts the findings on single hosts in doubt. The refusal passes it on to the report. */
   readonly situation?: Refusal['situation'];
-  /**
-   * Set if a run waits for the blocker to clear instead of giving up. With `after-steps`, it waits only once it has
-   * taken a step, because the API may be briefly unavailable after any step.
-   */
-  readonly mayClear?: 'always' | 'after-steps';
+  /** Whether a run waits for the blocker to clear instead of giving up. */
+  readonly mayClear?: (facts: Facts) => boolean;
 }
+
+/** The API may be briefly unavailable after any step. */
+const hasTakenStep = ({ state }: Facts): boolean => state.observed.done.length > 0;
 
 /** A rejoin of one of a second cluster's servers is the way to end that cluster. */
 function rejoinsForeignServer(facts: Facts): boolean {
@@ -138,14 +150,15 @@ function rejoinsForeignServer(facts: Facts): boolean {
 
 const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
   'no-login': { code: 'unreachable', concern: 'login' },
+  'unfinished-migration': { code: 'unfinished-migration', concern: 'migration', mayClear: mayStillMigrate },
   'split-server': { code: 'unsupported-server', concern: 'layout' },
   'server-certificates-expired': { code: 'certificate-expired', concern: 'kubectl' },
-  'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: 'after-steps' },
+  'kubectl-failed': { code: 'kubectl-failed', concern: 'kubectl', mayClear: hasTakenStep },
   'second-cluster': { code: 'two-identities', concern: 'identity', applies: (facts) => !rejoinsForeignServer(facts) },
-  'slow-api': { code: 'unknown-state', concern: 'readiness', mayClear: 'always', situation: 'slow-api' },
+  'slow-api': { code: 'unknown-state', concern: 'readiness', mayClear: () => true, situation: 'slow-api' },
   'stale-commit': { code: 'rollback', concern: 'commit', situation: 'stale-commit' },
-  'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: 'after-steps' },
-  'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: 'after-steps' },
+  'members-untrusted': { code: 'untrusted-members', concern: 'lists', mayClear: hasTakenStep },
+  'nodes-unknown': { code: 'unknown-state', concern: 'lists', mayClear: hasTakenStep },
   // These do not forbid every step.
   'taken-out': null,
   'node-pressure': null,
@@ -163,14 +176,12 @@ const CLUSTER_BLOCKERS: ClusterView<ClusterBlocker> = {
 export function findClusterBlockers(facts: Facts, concern: ClusterConcern): readonly Refusal[] {
   const rows = listRows(CLUSTER_BLOCKERS).filter(([, row]) => row.concern === concern);
   const found = detectAllInCluster(rows, facts);
-  const hasStarted = facts.state.observed.done.length > 0;
   const firstRow = found[0]?.row;
   return found
     .filter(({ row }) => row === firstRow)
     .map(({ row, ...each }) => {
       let refusal: Refusal = findingToNotice(row.code, each);
       if (row.situation !== undefined) refusal = { ...refusal, situation: row.situation };
-      const mayClear = row.mayClear === 'always' || (row.mayClear === 'after-steps' && hasStarted);
-      return mayClear ? { ...refusal, retryable: true } : refusal;
+      return row.mayClear?.(facts) ? { ...refusal, retryable: true } : refusal;
     });
 }

@@ -142,6 +142,7 @@ function rateWithoutApi(facts: Facts, { steps, refusals }: Findings): DriftRatin
   const { expected, datastore } = estimateMembership(facts);
   const servers = namesOf(expected.filter((host) => !host.isSteady));
   const has = (wanted: Refusal['code']): boolean => refusals.some(({ code }) => code === wanted);
+  if (has('unfinished-migration')) return rating('outage', 'The migration to etcd did not finish.', servers);
   if (has('no-majority') || has('certificate-expired') || steps.some((step) => 'restoresApi' in step)) {
     const cause = datastore === 'sqlite' || has('certificate-expired') ? '' : ': no server responds with etcd quorum';
     return rating('outage', `The Kubernetes API is down${cause}.`, servers);

@@ -82,6 +82,7 @@ const HOST_END_STATE: HostView<EndStateRow> = {
 const CLUSTER_END_STATE: ClusterView<ClusterRow & { readonly code: RefusalCode }> = {
   'ghost-member': { code: 'ghost-member', applies: listsWholeCluster },
   // These block the run before it ends.
+  'unfinished-migration': null,
   'split-server': null,
   'server-certificates-expired': null,
   'kubectl-failed': null,

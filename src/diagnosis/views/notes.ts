@@ -24,12 +24,9 @@ const HOST_NOTES: PartialHostView<HostRow & { readonly code: NoteCode }> = {
   'missing-services': { code: 'missing-services' },
 };
 
-export function buildHostConditionNotes(facts: Facts, hosts: readonly HostFacts[]): readonly Note[] {
-  const rows = listRows(HOST_NOTES);
-  return hosts.flatMap((host) => {
-    const found = detectFirstOnHost(rows, facts, host);
-    return found === null ? [] : findingToNotice(found.row.code, { ...found, hosts: [host.name] });
-  });
+export function buildHostConditionNotes(facts: Facts, host: HostFacts): readonly Note[] {
+  const found = detectFirstOnHost(listRows(HOST_NOTES), facts, host);
+  return found === null ? [] : [findingToNotice(found.row.code, { ...found, hosts: [host.name] })];
 }
 
 const isEnabled = ({ state }: Facts): boolean => state.desired.cluster.isEnabled === true;

@@ -143,6 +143,7 @@ export function adviseHostRepair(facts: Facts, host: HostFacts): Advice {
 export type ClusterStage = 'outage' | 'adoption' | 'always';
 
 const CLUSTER_PROBLEMS: ClusterView<StatusRow & ClusterRow & { readonly stage: ClusterStage }> = {
+  'unfinished-migration': { stage: 'outage', code: 'unfinished-migration', severity: 'error' },
   'server-certificates-expired': { stage: 'outage', code: 'certificate-expired', severity: 'error' },
   'ghost-member': { stage: 'always', code: 'ghost-member', severity: 'error', applies: knowsAllNodeNames },
   'unstarted-member': { stage: 'always', code: 'pending-change', severity: 'error', applies: knowsAllNodeNames },

@@ -3,6 +3,7 @@ import type { Problem, Warning } from '../../messages/problem.js';
 import type { Cluster, Fleet, Host } from '../fleet.js';
 import { unreadableCluster } from '../topology/clusters.js';
 import { machineOf } from '../topology/connection.js';
+import { effectivePreviousName } from './host-pairs.js';
 import { renameHint } from './possible-renames.js';
 
 // Clusters are discovered separately in each commit, from file and group names. A typo or an unrelated new group can
@@ -17,10 +18,11 @@ export function findBaseCluster(cluster: Cluster, head: Fleet, base: Fleet | nul
   return unmatched.find((each) => shareHost(each, cluster)) ?? null;
 }
 
-function shareHost(one: Cluster, other: Cluster): boolean {
+function shareHost(before: Cluster, after: Cluster): boolean {
   const keysOf = (host: Host): readonly string[] => [host.name, machineOf(host.connection)];
-  const keys = new Set(one.hosts.flatMap(keysOf));
-  return other.hosts.some((host) => keysOf(host).some((key) => keys.has(key)));
+  const keys = new Set(before.hosts.flatMap(keysOf));
+  const isRenamed = (host: Host): boolean => keys.has(effectivePreviousName(before, host) ?? '');
+  return after.hosts.some((host) => keysOf(host).some((key) => keys.has(key)) || isRenamed(host));
 }
 
 /**

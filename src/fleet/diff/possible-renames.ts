@@ -17,7 +17,7 @@ export function renameHint(removed: readonly Host[], added: readonly Host[]): st
   const old = removed.find(({ role }) => role === host?.role) ?? removed[0];
   if (host === undefined || old === undefined) return '';
   const others = Math.min(removed.length, added.length) > 1 ? ', and likewise for each renamed host' : '';
-  return ` If ${host.name} is the machine ${old.name} under a new name, set ansible_host: ${old.connection.host} for it${others}. That makes the edit a rename.`;
+  return ` If ${host.name} is the machine ${old.name} under a new name, set ${PREVIOUS_NAME}: ${old.name} for it${others}. That makes the edit a rename.`;
 }
 
 /** Warns if an added host may have the address of a removed one, or has its name in another domain. */

@@ -106,8 +106,13 @@ export function checkUpgradePath(
 
 /** A datastore that a newer minor release of Kubernetes or etcd has used may be unreadable for the older one. */
 export function mayGoBackInPlace(from: string, to: string, hasEtcd: boolean): boolean {
-  const crossesEtcd = ETCD_BOUNDARIES.some(({ since }) => isOlderThan(to, since) && !isOlderThan(from, since));
+  const crossesEtcd = isOlderThan(to, from) && haveDifferentEtcdMinors(from, to);
   return minorReleaseOf(from) === minorReleaseOf(to) && !(hasEtcd && crossesEtcd);
+}
+
+/** Whether two k3s releases bring different minor releases of etcd. Two patches of one Kubernetes release can. */
+export function haveDifferentEtcdMinors(one: string, other: string): boolean {
+  return ETCD_BOUNDARIES.some(({ since }) => isOlderThan(one, since) !== isOlderThan(other, since));
 }
 
 /** How nodes that run `from` get the older release `to`. `datastore` is null if they are all agents. */

@@ -3,8 +3,8 @@
 
 import type { Host, Role } from '../../fleet/fleet.js';
 import type { DatastoreObservation, ReachedHost } from '../../state/observed/host.js';
-import { type Known, known, unknown } from '../../state/observed/known.js';
-import { DATASTORE_PATHS } from '../data-directory/paths.js';
+import { type Known, known, unknown, valueOr } from '../../state/observed/known.js';
+import { DATASTORE_PATHS, hasUnmigratedSqlite } from '../data-directory/paths.js';
 import { composeCommand } from './advice.js';
 import { parseProbe } from './probe.js';
 import { CONTAINER_DATA_DIR, type Project } from './project.js';
@@ -31,7 +31,7 @@ export function locateDatastore({ containers, definitions, volumes }: Project): 
   return { kind: 'volume', source, image: containers.agent?.image ?? null };
 }
 
-type DatastoreState = Pick<ReachedHost, 'datastore' | 'tombstone'>;
+type DatastoreState = Pick<ReachedHost, 'datastore' | 'hasUnmigratedSqlite' | 'tombstone'>;
 
 export const unknownDatastore = (why: string): DatastoreState => ({ datastore: unknown(why), tombstone: unknown(why) });
 
@@ -48,8 +48,13 @@ export function observeDatastore(host: Host, project: Project, probeOutput: stri
   const [etcd, sqlite] = [has(DATASTORE_PATHS.etcd), has(DATASTORE_PATHS.sqlite)];
   const datastore = (): Known<DatastoreObservation> => {
     if (etcd.kind === 'unknown') return etcd;
+    if (sqlite.kind === 'unknown') return sqlite;
     if (etcd.value) return known('etcd');
-    return sqlite.kind === 'unknown' ? sqlite : known(sqlite.value ? 'sqlite' : 'none');
+    return known(sqlite.value ? 'sqlite' : 'none');
   };
-  return { datastore: datastore(), tombstone: has(DATASTORE_PATHS.tombstone) };
+  return {
+    datastore: datastore(),
+    hasUnmigratedSqlite: hasUnmigratedSqlite((path) => valueOr(has(path), false)),
+    tombstone: has(DATASTORE_PATHS.tombstone),
+  };
 }

@@ -53,8 +53,11 @@ export function buildObservation(
   const current = currentContainer(project);
   const currentProbe = current && probe[current.role];
   const whyUnknown = explainUnknownServices(host, project, probe);
-  const { datastore, tombstone } =
-    whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
+  const {
+    datastore,
+    hasUnmigratedSqlite = false,
+    tombstone,
+  } = whyUnknown === null ? observeDatastore(host, project, probeOutput) : unknownDatastore(whyUnknown);
   // Only a server without a datastore is going to join as a new member, and so needs the right peer address.
   const hasNoDatastore = valueOr(datastore, null) === 'none';
   return {
@@ -85,9 +88,11 @@ export function buildObservation(
     hostsHeadscale: containers.server?.hostsHeadscale === true,
     ...observeJoinUrl(project, current, probe),
     clusterId: files.get('cluster') || null,
+    wasOnSqlite: files.has('sqlite'),
     recovery: parseRecoveryFiles('fleet-role.d', (name) => files.get(name)),
     nodeName: current?.nodeName ?? null,
     datastore,
+    hasUnmigratedSqlite,
     tombstone,
     token:
       all.length === 0 ? unknown('the host has no k3s container to inspect') : known(all.some((each) => each.token)),

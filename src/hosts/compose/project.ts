@@ -23,6 +23,7 @@ export const ROLE_FILES: readonly string[] = [
   'applied-role',
   'servers',
   'cluster',
+  'sqlite',
   HOLDER_FILE,
   ...RECOVERY_FILES,
 ];

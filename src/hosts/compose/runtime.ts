@@ -48,7 +48,8 @@ export const compose: Runtime = {
       case 'write-identity': {
         // A role file that the collection wrote needs no `write-role`, so the servers may not be recorded yet.
         const recordServers = `[ ! -e fleet-role.d/servers ] || exit 0\n${recordServersScript(own.host)}`;
-        return runInProject(own, writeRoleFilesScript({ cluster: step.identity }) + recordServers);
+        const files = { sqlite: step.onSqlite ? '' : null, cluster: step.identity };
+        return runInProject(own, writeRoleFilesScript(files) + recordServers);
       }
       case 'mark-recovery':
       case 'unmark-recovery':

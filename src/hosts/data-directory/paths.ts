@@ -1,5 +1,16 @@
 /** The paths, relative to the server directory, that show the state of the datastore. */
-export const DATASTORE_PATHS = { etcd: 'db/etcd/member/wal', sqlite: 'db/state.db', tombstone: 'db/etcd/tombstone' };
+export const DATASTORE_PATHS = {
+  etcd: 'db/etcd/member/wal',
+  sqlite: 'db/state.db',
+  migratedSqlite: 'db/state.db.migrated',
+  tombstone: 'db/etcd/tombstone',
+};
+
+/** k3s creates etcd first, then copies the keys, and renames `state.db` last. `exists` tests one of the paths above. */
+export function hasUnmigratedSqlite(exists: (path: string) => boolean): boolean {
+  return exists(DATASTORE_PATHS.etcd) && exists(DATASTORE_PATHS.sqlite) && !exists(DATASTORE_PATHS.migratedSqlite);
+}
+
 /** Relative to the data directory. */
 export const ETCD_DIRECTORY = 'server/db/etcd';
 

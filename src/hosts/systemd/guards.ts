@@ -26,6 +26,8 @@ import { AGENT_BACKUP } from './role-change/agent-backup.js';
 
 /** Holds the identity of the host's cluster, which is the UID of kube-system. */
 export const IDENTITY_FILE = `${ROLE_DIRECTORY}/cluster`;
+/** Exists from the time when the identity is recorded on SQLite until the migration to etcd is complete. */
+export const SQLITE_FILE = `${ROLE_DIRECTORY}/sqlite`;
 /** On an eligible host, the role that fleet-role last wrote. The collection's controller changes only the role file. */
 export const APPLIED_ROLE_FILE = `${ROLE_DIRECTORY}/applied-role`;
 const GUARD_SCRIPT = `${ROLE_DIRECTORY}/fleet-role-is.sh`;
@@ -113,7 +115,8 @@ export function managedPaths(machine: Machine): readonly string[] {
     ? []
     : [...buildGuardFiles(machine).map(({ path }) => path), machine.roleFile];
   const recovery = RECOVERY_FILES.map((name) => `${ROLE_DIRECTORY}/${name}`);
-  return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, APPLIED_ROLE_FILE, SECRETS_CHECKED_FILE, IDENTITY_FILE];
+  const records = [APPLIED_ROLE_FILE, SECRETS_CHECKED_FILE, IDENTITY_FILE, SQLITE_FILE];
+  return [...guards, ...recovery, JOIN_FILE, AGENT_BACKUP, ...records];
 }
 
 export async function removeGuards(machine: Machine): Promise<void> {

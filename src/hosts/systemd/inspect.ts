@@ -56,7 +56,7 @@ function buildDataQuery({ dataDir, containerd, collectionRoleFile }: Locations):
   script: string;
   input: readonly string[];
 } {
-  const inServer = [DATASTORE_PATHS.etcd, DATASTORE_PATHS.sqlite, DATASTORE_PATHS.tombstone, 'token'];
+  const inServer = [...Object.values(DATASTORE_PATHS), 'token'];
   const markers = [...inServer.map((name) => `server/${name}`), DEMOTED_DATASTORE, AGENT_PODS];
   const inspectData = remoteScript('hosts/systemd/inspect-data.sh', { DATA_DIR: dataDir });
   return {

@@ -13,7 +13,7 @@ import {
 } from '../../state/observed/host.js';
 import { type Known, known, unknown } from '../../state/observed/known.js';
 import { hasRoleKey } from '../../state/role-change/taints.js';
-import { DATASTORE_PATHS, NODE_PASSWORD, REGRADE_LEVEL } from '../data-directory/paths.js';
+import { DATASTORE_PATHS, hasUnmigratedSqlite, NODE_PASSWORD, REGRADE_LEVEL } from '../data-directory/paths.js';
 import { hasConflictingRoleFiles, needsUpgrade } from '../format-migration/systemd.js';
 import { bundlesIn, firstExpiryIn } from '../probes/certificates.js';
 import { assessStability } from '../probes/crash-loop.js';
@@ -29,6 +29,7 @@ import {
   isGuarded,
   listGuardDifferences,
   managedPaths,
+  SQLITE_FILE,
 } from './guards.js';
 import { parseJoinFile } from './join-urls/settings.js';
 import { type Machine, persistentUnits, ROLE_DIRECTORY, type Unit } from './machine.js';
@@ -81,11 +82,13 @@ export function buildObservation(machine: Machine): ReachedHost {
     ),
     tlsSans: machine.hasCollectionGuards && unit?.role === 'server' ? listedSans(unit) : undefined,
     clusterId: files.get(IDENTITY_FILE)?.text?.trim() || null,
+    wasOnSqlite: files.has(SQLITE_FILE),
     recovery: parseRecoveryFiles(ROLE_DIRECTORY, (name) => files.get(`${ROLE_DIRECTORY}/${name}`)?.text ?? undefined),
     nodeName: hasNodeIdSuffix ? null : maskTrailingText(flag('node-name') ?? hostname).toLowerCase(),
     isNamedByHostname: flag('node-name') === null,
     dataDir,
     datastore: knownIfRoot(findDatastore(exists)),
+    hasUnmigratedSqlite: hasUnmigratedSqlite(exists),
     tombstone: knownIfRoot(exists(DATASTORE_PATHS.tombstone)),
     token: knownIfRoot(hasToken),
     nodePasswords: user === 'root' ? listNodePasswords(machine) : undefined,

@@ -1,7 +1,7 @@
 import type { Role } from '../../fleet/fleet.js';
 import { assertNever } from '../../messages/errors.js';
 import type { RoleFile } from '../../operations/host-files.js';
-import type { HostAction } from '../../operations/step.js';
+import type { HostAction, WriteIdentity } from '../../operations/step.js';
 import { OK, type StepResult } from '../../operations/step-result.js';
 import type { HostObservation, ReachedHost } from '../../state/observed/host.js';
 import { known } from '../../state/observed/known.js';
@@ -12,7 +12,14 @@ import { HostError, onHostError } from '../remote/command.js';
 import type { ConnectedHost, Runtime } from '../runtime.js';
 import { filesOf } from './config/service-settings.js';
 import { ensureFiles } from './files.js';
-import { APPLIED_ROLE_FILE, IDENTITY_FILE, installGuards, removeGuards, upgradeIfNeeded } from './guards.js';
+import {
+  APPLIED_ROLE_FILE,
+  IDENTITY_FILE,
+  installGuards,
+  removeGuards,
+  SQLITE_FILE,
+  upgradeIfNeeded,
+} from './guards.js';
 import { inspectMachine } from './inspect.js';
 import { buildJoinFile, parseJoinFile } from './join-urls/settings.js';
 import { writeJoinUrl } from './join-urls/write-url.js';
@@ -142,7 +149,7 @@ async function executeAction(
     case 'write-role':
       return writeRole(machine, step.role);
     case 'write-identity':
-      return writeIdentity(machine, step.identity);
+      return writeIdentity(machine, step);
     case 'write-join-url':
       return writeJoinUrl(machine, step.url, await templateFor('server'), step.position);
     case 'write-tls-sans': {
@@ -195,10 +202,16 @@ async function writeRole(machine: Machine, role: RoleFile): Promise<void> {
 }
 
 /** Records the host's cluster, and discards what only an unfinished promotion needs. */
-function writeIdentity(machine: Machine, identity: string): Promise<void> {
+function writeIdentity(machine: Machine, { identity, onSqlite }: WriteIdentity): Promise<void> {
   // The server has joined, so k3s stores the token itself.
   const joinFile = buildJoinFile(parseJoinFile(machine).url, null);
   // A promotion that is being undone still needs its backup.
   const backup = machine.host.role === 'agent' ? [] : [NO_AGENT_BACKUP];
-  return ensureFiles(machine, [{ path: IDENTITY_FILE, mode: '644', text: `${identity}\n` }, joinFile, ...backup]);
+  const sqliteFile = { path: SQLITE_FILE, mode: '644', text: onSqlite ? '' : null };
+  return ensureFiles(machine, [
+    sqliteFile,
+    { path: IDENTITY_FILE, mode: '644', text: `${identity}\n` },
+    joinFile,
+    ...backup,
+  ]);
 }

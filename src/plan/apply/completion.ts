@@ -5,6 +5,7 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { ReachedHost } from '../../state/observed/host.js';
 import { isDriftCheck } from '../../state/run-kind.js';
+import { completesMigration } from '../etcd/sqlite-migration.js';
 import { type HostPlan, NO_STEPS, proceed, refuseHost, step } from '../host-plan.js';
 import { checkFailedUpgrade } from '../restart/maintenance/unfinished.js';
 import { awaitsWorkloads, finishRestart } from '../restart/node-restart-finish.js';
@@ -51,7 +52,8 @@ export function planCompletion(facts: Facts, host: HostFacts): HostPlan {
 function planCorrections(facts: Facts, host: HostFacts, current: ReachedHost, role: Role): readonly Step[] {
   const steps: Step[] = [];
   const { identity } = facts.members;
-  if (host.member === 'voter' && identity !== null && (current.clusterId !== identity || current.hasAgentBackup)) {
+  const isRecordOutdated = current.clusterId !== identity || current.hasAgentBackup || completesMigration(facts, host);
+  if (host.member === 'voter' && identity !== null && isRecordOutdated) {
     steps.push(step(host, { action: 'write-identity', identity }, 'The host is a confirmed member of this cluster.'));
   }
   if (host.node?.removalRequested) steps.push(step(host, { action: 'cancel-removal' }, 'The host remains a server.'));

@@ -2,7 +2,7 @@ import type { Step } from '../../operations/step.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isSetUpAsAgent, type ReachedHost } from '../../state/observed/host.js';
-import { isDriftCheck } from '../../state/run-kind.js';
+import { isDriftCheck, isNodeOperation } from '../../state/run-kind.js';
 import { step } from '../host-plan.js';
 import { listConfigPeers, wasBootstrap } from '../role-change/config-peers.js';
 import { asStepFlags, roleFlags } from '../role-change/flags.js';
@@ -16,6 +16,7 @@ type FileUpdate = (facts: Facts, host: HostFacts, current: ReachedHost) => Step 
 
 const FILE_UPDATES: readonly FileUpdate[] = [
   installGuards,
+  recordSqliteIdentity,
   replaceForeignIdentity,
   protectSecrets,
   removeServerConfiguration,
@@ -36,6 +37,18 @@ function installGuards({ state }: Facts, host: HostFacts, current: ReachedHost):
     ? 'The guards are from an earlier release.'
     : 'The guards prevent a removed server from starting again.';
   return step(host, { action: 'install-guards' }, why);
+}
+
+/**
+ * Without the identity, a server that loses `state.db` would start an empty cluster. Earlier releases did not record it
+ * on SQLite, so its absence is not drift, and does not hold up a restart or an upgrade.
+ */
+function recordSqliteIdentity({ members, state }: Facts, host: HostFacts, current: ReachedHost): Step | null {
+  const { identity } = members;
+  if (identity === null || !host.isOnSqlite || !state.observed.isLive) return null;
+  if (isDriftCheck(state.intent) || isNodeOperation(state.intent)) return null;
+  if (current.clusterId === identity && current.wasOnSqlite) return null;
+  return step(host, { action: 'write-identity', identity, onSqlite: true }, "The host has this cluster's datastore.");
 }
 
 /**

@@ -2,8 +2,9 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { fence, planMemberRemoval } from '../etcd/member-removal.js';
 import { needsEtcdMigration, planEtcdMigration } from '../etcd/sqlite-migration.js';
-import { type HostPlan, proceed, step } from '../host-plan.js';
+import { type HostPlan, proceed, refuseHost, step } from '../host-plan.js';
 import { planRoleChange } from '../role-change/phases.js';
+import { checkAddedAgentsJoined } from '../rules/added-agents.js';
 import { planCompletion } from './completion.js';
 
 // Derives one host's next steps from what was observed on it. Every change is a part of one sequence:
@@ -36,6 +37,8 @@ function planNextPart(facts: Facts, host: HostFacts): HostPlan {
   if (host.hasStaleNodePassword) return planPasswordReset(host);
   if (needsEtcdMigration(facts, host)) return planEtcdMigration(host);
   if (runsOnlyDeclaredRole(host)) return planCompletion(facts, host);
+  const premature = checkAddedAgentsJoined(facts, host);
+  if (premature !== null) return refuseHost(premature);
   return planRoleChange(facts, host);
 }
 

@@ -1,5 +1,6 @@
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { isDriftCheck } from '../../state/run-kind.js';
 import { type HostPlan, proceed, refuseHost, step } from '../host-plan.js';
 
 /** A SQLite server must migrate to etcd before other servers can join. */
@@ -9,6 +10,15 @@ export function needsEtcdMigration({ hosts }: Facts, host: HostFacts): boolean {
     host.desiredRole === 'server' &&
     hosts.some((other) => other !== host && other.desiredRole === 'server')
   );
+}
+
+/**
+ * Whether the host's record of SQLite can go, because the cluster has all its servers. Until then, that record tells a
+ * later run that its report has to advise the restart of the pods.
+ */
+export function completesMigration({ hosts, state }: Facts, host: HostFacts): boolean {
+  if (!host.current?.wasOnSqlite || isDriftCheck(state.intent)) return false;
+  return hosts.every((each) => each.desiredRole !== 'server' || (each.isHealthyVoter && !each.isCordonedByUs));
 }
 
 /** Drains and restarts the only server. k3s migrates the data itself when it starts with `--cluster-init`. */

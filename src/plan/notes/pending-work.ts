@@ -81,13 +81,19 @@ function describeSkippedFormerServer(host: HostFacts, observation: Unreachable):
   return `${state} ${fix}`;
 }
 
+/** A host that rejects the login is not away, so waiting for it would not help. */
+function describeWhenReachable({ answersSsh }: HostFacts): string {
+  return answersSsh ? 'once you have fixed that' : 'when it is back';
+}
+
 function describeSkippedAgent(facts: Facts, host: HostFacts, observation: Unreachable): string {
+  const when = describeWhenReachable(host);
   let work = 'The inventory asks for no change there.';
   if (hasDeferredWork(facts, host))
-    work = `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} when it is back.`;
+    work = `Its guards or join URL still have to be updated: run ${quoteCommands(APPLY)} ${when}.`;
   else if (upgradesOnApply(facts) && runsOlderVersion(host))
-    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${quoteCommands(APPLY)} when it is back.`;
-  const rollout = facts.state.intent.rollout ? ' Repeat the rollout when it is back.' : '';
+    work = `It still has to be upgraded to k3s ${host.host.k3sVersion?.text}: run ${quoteCommands(APPLY)} ${when}.`;
+  const rollout = facts.state.intent.rollout ? ` Repeat the rollout ${when}.` : '';
   return `${describeErrorAndFix(host, observation)} The agent is skipped. ${work}${rollout}`;
 }
 
@@ -106,7 +112,7 @@ function unreachedRemovalNote({ state }: Facts, host: HostFacts): Note | null {
 function pendingChangeNote({ state }: Facts, host: HostFacts): Note | null {
   const isPending = host.observation?.kind === 'unreachable' && host.isAffected && !host.isMember;
   if (!changesHosts(state.intent.mode) || !isPending) return null;
-  const message = `The change to ${host.name} is pending. Run ${quoteCommands(APPLY)} when it is back.`;
+  const message = `The change to ${host.name} is pending. Run ${quoteCommands(APPLY)} ${describeWhenReachable(host)}.`;
   return { code: 'pending-change', message, hosts: [host.name], causedBy: host.name };
 }
 

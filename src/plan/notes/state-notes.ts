@@ -1,5 +1,6 @@
 import { findOwnPod } from '../../diagnosis/cluster/own-pod.js';
 import { findingToNotice } from '../../diagnosis/finding.js';
+import { PULL_BEFORE_BOOTSTRAP } from '../../diagnosis/host/installation.js';
 import { listHostsWithOrphanedGuards } from '../../diagnosis/outage/orphaned-guards.js';
 import { buildClusterConditionNotes, buildHostConditionNotes } from '../../diagnosis/views/notes.js';
 import { parseK3sVersion } from '../../fleet/k3s-version.js';
@@ -27,8 +28,11 @@ function comparesKeysOnDisk(version: string): boolean {
   return parsed !== null && (parsed.minor < 30 || parsed.patch < (MARCH_2025_PATCH[parsed.minor] ?? 0));
 }
 
-/** The notes on the cluster's state before any step. A note tells the operator something, and refuses nothing. */
-export function collectStateNotes(state: ClusterState): readonly Note[] {
+/**
+ * The notes on the cluster's state before any step. A note tells the operator something, and refuses nothing. `atEnd`
+ * is the state that the steps will leave.
+ */
+export function collectStateNotes(state: ClusterState, atEnd: Facts): readonly Note[] {
   if (!state.desired.cluster.valid) return [];
   const facts = new Facts(state);
   if (!state.observed.isLive) return joinUrlNotes(facts);
@@ -39,7 +43,7 @@ export function collectStateNotes(state: ClusterState): readonly Note[] {
     ...supersededNotes(facts),
     ...joinUrlNotes(facts),
     ...unreachedRemovalNotes(state, hosts),
-    ...hostOrMissingClusterNotes(state, facts, hosts),
+    ...hostOrMissingClusterNotes(facts, hosts, atEnd),
     ...buildClusterConditionNotes(facts),
     ...keptFileNotes(facts, hosts),
     ...keptJoinUrlFileNotes(state, hosts),
@@ -82,15 +86,21 @@ function unreachedRemovalNotes({ intent }: ClusterState, hosts: readonly HostFac
 }
 
 /** If no host has k3s, one note on the cluster replaces the notes on each host. */
-function hostOrMissingClusterNotes(state: ClusterState, facts: Facts, hosts: readonly HostFacts[]): readonly Note[] {
+function hostOrMissingClusterNotes(facts: Facts, hosts: readonly HostFacts[], atEnd: Facts): readonly Note[] {
   const needsProvisioning = (host: HostFacts): boolean =>
     host.current !== null && host.desiredRole !== 'nobody' && !host.isProvisioned;
   const isClusterMissing = hosts.length > 0 && hosts.every(needsProvisioning);
-  if (!isClusterMissing) return buildHostConditionNotes(facts, hosts);
+  if (!isClusterMissing) {
+    // The advice for a host without k3s depends on the guards that the steps install there.
+    return hosts.flatMap((host) => {
+      const source = needsProvisioning(host) ? atEnd : facts;
+      return buildHostConditionNotes(source, source.host(host.name) ?? host);
+    });
+  }
   // Guards from an earlier cluster would block the bootstrap. The run is then refused, with advice on them.
   if (listHostsWithOrphanedGuards(facts).length > 0) return [];
-  const { cluster } = state.desired;
-  const message = `Cluster ${cluster.name} does not exist yet. Bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
+  const { cluster } = facts.state.desired;
+  const message = `k3s is not installed on any host of ${cluster.name}. ${PULL_BEFORE_BOOTSTRAP} Otherwise, bootstrap it with your provisioning tool, then run fleet-role to adopt it.`;
   return [{ code: 'no-cluster', message, hosts: cluster.servers }];
 }
 

@@ -54,7 +54,7 @@ function predictEffect(facts: Facts, host: HostFacts, step: Step): Effect {
     case 'write-tls-sans':
       return { onHost: { tlsSans: undefined } };
     case 'write-identity':
-      return { onHost: { clusterId: step.identity, hasAgentBackup: false } };
+      return { onHost: { clusterId: step.identity, wasOnSqlite: step.onSqlite === true, hasAgentBackup: false } };
     case 'clean-agent':
       return { onHost: { serverLeftovers: [] } };
     case 'protect-secrets':

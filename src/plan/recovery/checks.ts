@@ -6,7 +6,13 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
 import { listOf } from '../../text/lists.js';
-import { checkFencing, checkMemberNames, checkNoUnlistedMajority, checkUnlistedMembers } from './fencing-checks.js';
+import {
+  checkFencing,
+  checkMemberNames,
+  checkNoUnlistedApi,
+  checkNoUnlistedMajority,
+  checkUnlistedMembers,
+} from './fencing-checks.js';
 import { checkNoQuorum, checkNotRepeated, checkNotRestorable, checkQuorumKnown } from './quorum-checks.js';
 import { type ResetCheck, refuseReset } from './refusals.js';
 import { checkRewind } from './rewind.js';
@@ -52,6 +58,7 @@ const checkCommitFitsHosts: ResetCheck = ({ hosts, members }, _survivor, { snaps
 
 const FIRST_CHECKS = [
   checkNoQuorum,
+  checkNoUnlistedApi,
   checkSurvivorAccess,
   checkLayout,
   checkNotRestorable,

@@ -1,6 +1,6 @@
 import { findingToNotice } from '../../diagnosis/finding.js';
 import { explainRenamedHost } from '../../diagnosis/node-names/conflicts.js';
-import { adviseUnlistedMajority } from '../../diagnosis/outage/former-servers.js';
+import { adviseUnlistedApi, adviseUnlistedMajority } from '../../diagnosis/outage/former-servers.js';
 import { bareOption, optionNoun } from '../../messages/option-names.js';
 import { inlineCommands } from '../../operations/advice.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -32,6 +32,12 @@ export const checkMemberNames: ResetCheck = (facts, _survivor, request) =>
 export const checkNoUnlistedMajority: ResetCheck = (_facts, { name }, { evidence }) => {
   const advice = adviseUnlistedMajority(evidence.unlistedMajority);
   return advice === null ? [] : [{ code: 'unreachable', hosts: [name], ...inlineCommands(advice) }];
+};
+
+/** `force-unreachable` says that the other servers are off. The cluster answers, so it does not lift this either. */
+export const checkNoUnlistedApi: ResetCheck = (facts, { name }, { evidence }) => {
+  const advice = adviseUnlistedApi(facts, evidence);
+  return advice === null ? [] : [{ code: 'has-quorum', hosts: [name], ...inlineCommands(advice) }];
 };
 
 /** Checks every inventory host that may be a server. */
@@ -84,6 +90,13 @@ export const checkUnlistedMembers: ResetCheck = (facts, survivor, request) => {
   const isMemberListKnown = Boolean(inspectionOf(request, survivor)?.members?.length);
   if (!isMemberListKnown && request.snapshot === null && estimateMembership(facts).possible.length === 1) {
     const cause = `${survivor.name} is the only server in the inventory, but may not be the only etcd member.`;
+    return refuse(cause, MANUAL.actions);
+  }
+  // A snapshot lists only the members of its time. A Compose host without a datastore has no running container to ask.
+  const joinUrl = survivor.current?.joinUrl;
+  const isUntested = request.snapshot !== null && request.evidence.routeToApi?.kind === 'unknown';
+  if (isUntested && facts.joinUrls.namesNoHost(survivor) && joinUrl !== survivor.host.joinUrlFile) {
+    const cause = `${survivor.name} joins ${joinUrl}, which is no host of the inventory, so this clone may lack some servers. Pull first.`;
     return refuse(cause, MANUAL.actions);
   }
   const names = listUnlistedMembers(facts, survivor, request);

@@ -1,4 +1,4 @@
-import { isUninstalled } from '../../diagnosis/host/installation.js';
+import { isUninstalled, PULL_BEFORE_BOOTSTRAP } from '../../diagnosis/host/installation.js';
 import { adviseOutage } from '../../diagnosis/outage/advice.js';
 import { adviseListingServers } from '../../diagnosis/outage/former-servers.js';
 import { listHostsWithOrphanedGuards } from '../../diagnosis/outage/orphaned-guards.js';
@@ -146,6 +146,6 @@ function refuseOutage(facts: Facts): Refusal {
 export function checkClusterExists({ state }: Facts): readonly Refusal[] {
   if (!state.observed.isLive || COMMANDS[state.intent.mode].report === 'proposal') return [];
   const { name, servers } = state.desired.cluster;
-  const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. Create it with your provisioning tool, then run this again.`;
+  const message = `k3s is not installed on any host of ${name}, and fleet-role never bootstraps a cluster. ${PULL_BEFORE_BOOTSTRAP} Otherwise, create it with your provisioning tool, then run this again.`;
   return [{ code: 'not-provisioned', message, hosts: servers }];
 }

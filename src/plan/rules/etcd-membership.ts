@@ -179,6 +179,21 @@ const requireReplacementFirst: SafetyRule = (facts, host) => {
   return refuseBecauseOf(facts, 'pending-change', host, cause, missing[0]);
 };
 
+/**
+ * Members are matched to hosts by node name. A new machine may have the name of a server that the inventory lacks, and
+ * that server would join again after each removal. Its member still talks to the others, although the host does not
+ * run it.
+ */
+const requireOwnMember: SafetyRule = ({ members }, host) => {
+  const { name } = host;
+  // If etcd's metrics could not be read, only the member's return after its removal shows that.
+  const hasReturned = host.current !== null && host.did('confirm-removed') && !host.isUp('server');
+  if (host.memberActivity !== 'elsewhere' && !hasReturned) return null;
+  const { nodeName, addresses = [] } = members.memberOf(host.host) ?? {};
+  const message = `The etcd member of ${name} is not removed, because another machine (${addresses.join(', ')}) runs as node ${nodeName}. If ${name} should be that machine, correct its ansible_host. Otherwise, list that machine in the inventory, and give ${name} another node name.`;
+  return refuse('unknown-node', host, message, MANUAL);
+};
+
 /** The operator has promised that a lost machine is off. A member that is back after its removal disproves it. */
 const requireLostServerGone: SafetyRule = (_facts, host) => {
   if (host.current !== null || !host.did('confirm-removed')) return null;
@@ -225,6 +240,7 @@ export const SAFETY_RULES: SafetyRules = {
   join: [...CANDIDATE_RULES, requireQuorum, requireNoPendingChange, requireHealthyVoters],
   // Fencing comes last, because the planner responds to that refusal by fencing the host.
   leave: [
+    requireOwnMember,
     requireQuorum,
     requireNoPendingChange,
     requireHealthyVoters,

@@ -1,5 +1,6 @@
 import { isOlderThan, minorReleaseOf, oldestOf, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { spellForInventory } from '../../fleet/tools/advice.js';
+import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
@@ -18,12 +19,8 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   if (!running || versionsDiffer(running, installed)) return null;
   const servers = [...serverVersions(facts).values()];
   const oldest = oldestOf(servers);
-  if (
-    host.runningRole === 'agent' &&
-    minorReleaseOf(running) !== minorReleaseOf(oldest) &&
-    isOlderThan(running, oldest)
-  )
-    return adviseCatchingUp(host, oldest);
+  const isBehind = isOlderThan(running, oldest) && !mayGoBackInPlace(oldest, running, true);
+  if (host.runningRole === 'agent' && isBehind) return adviseCatchingUp(host, oldest);
   if (new Set(servers.map(minorReleaseOf)).size < 2) return null;
   const upgrade = { kind: 'maintenance', mode: 'upgrade' } as const;
   const reverts = facts.hosts
@@ -35,9 +32,9 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
 
 function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {
   const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name } as const;
-  const declared = parseK3sVersion(host.k3sVersion?.text ?? '');
+  const declared = parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? '';
   const run = `run ${quoteCommands(upgrade)}, then run this again.`;
-  if (declared !== null && declared.minor >= (minorReleaseOf(version) ?? 0))
+  if (declared !== '' && (!isOlderThan(declared, version) || mayGoBackInPlace(version, declared, true)))
     return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
   return { fix: `Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
 }

@@ -3,6 +3,7 @@
 import type { Note } from '../../operations/refusal.js';
 import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
+import { failedMigrationNotes } from '../../plan/notes/sqlite-migration.js';
 import { demotionNotes } from '../../plan/notes/state-notes.js';
 import { manualWayBackNote } from '../../plan/restart/maintenance/go-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
@@ -58,6 +59,7 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
   const hasBackup =
     notes.some(({ code }) => code === 'snapshot-saved') || Boolean(currentMaintenance(view.start.facts)?.snapshot);
   if (before !== undefined && !facts.members.isApiUp) notes.push(manualWayBackNote(before, hasBackup));
+  notes.push(...failedMigrationNotes(facts, steps.started));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.
   const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);

@@ -3,6 +3,7 @@
 import type { Note, Refusal } from '../../operations/refusal.js';
 import { withFixesOfRefusedApply } from '../../plan/next-apply/plan-next-apply.js';
 import { isProvisioningNote, provisioningNotes } from '../../plan/notes/playbooks.js';
+import { staleWatchNotes } from '../../plan/notes/sqlite-migration.js';
 import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import type { ClusterRun } from './cluster-run.js';
@@ -42,5 +43,10 @@ function assemblePlan(
  */
 function collectNotes({ steps, view, notes }: ClusterRun): readonly Note[] {
   const planned = steps.remaining.notes.filter((note) => note.code !== 'leftover-keys' && !isProvisioningNote(note));
-  return [...planned, ...provisioningNotes(view.start.facts), ...notes];
+  return [
+    ...planned,
+    ...provisioningNotes(view.start.facts),
+    ...notes,
+    ...staleWatchNotes(view.start.facts, steps.started),
+  ];
 }

@@ -5,6 +5,8 @@
 //
 // For example, n3 is declared lost. Within three seconds, the leader n1 receives bytes from n2, but none from n3. So
 // the member of n3 is silent.
+//
+// They are also asked about a host that answers but runs no member, because another machine may have its node name.
 
 import type { Host } from '../../fleet/fleet.js';
 import type { Hosts } from '../../hosts/hosts.js';
@@ -25,22 +27,27 @@ interface Witness {
   readonly members: readonly Member[];
 }
 
+type HostsAndServers = Pick<Observation, 'hosts' | 'servers'>;
+
 /** The metrics of each witness at one time, in the order of the witnesses. Null where they could not be read. */
 type Sample = readonly (EtcdMetrics | null)[];
 
-/** By member name. Undefined unless the edit declares a host lost, and some member is not seen to work. */
+/** By member name. Undefined unless a member's host is not seen to work and may be lost, or is seen not to run it. */
 export async function observeMemberActivity(
   desired: Desired,
-  observed: Pick<Observation, 'hosts' | 'servers'>,
+  observed: HostsAndServers,
   clients: { readonly hosts: Hosts; readonly sleep: Sleep },
 ): Promise<Observation['activity']> {
-  if (!desired.hosts.some((entry) => isDeclaredLost(desired, entry))) return undefined;
   const witnesses = desired.hosts.flatMap(({ host }): Witness[] => {
     const members = observed.servers.get(host.name)?.members;
     return members?.kind === 'known' ? [{ host, members: members.value }] : [];
   });
   const membersByName = new Map(witnesses.flatMap(({ members }) => members.map((member) => [member.name, member])));
-  if (membersByName.size <= countWorkingServers(witnesses, observed)) return undefined;
+  const doubted = [...membersByName.values()].filter((member) => isOnlyNamedLikeHost(member, desired, observed));
+  const mayHaveLostMember =
+    desired.hosts.some((entry) => isDeclaredLost(desired, entry)) &&
+    membersByName.size > countWorkingServers(witnesses, observed);
+  if (doubted.length === 0 && !mayHaveLostMember) return undefined;
 
   const takeSample = (): Promise<Sample> =>
     Promise.all(witnesses.map(async ({ host }) => valueOr((await clients.hosts.probeDatastore(host)).metrics, null)));
@@ -53,16 +60,31 @@ export async function observeMemberActivity(
     // The leader of a second cluster hears nothing from this one's members, so only the member's own peers count.
     const isPeer = witnesses.map(({ members }) => members.some((member) => member.name === name));
     const ofPeers = (sample: Sample): Sample => sample.filter((_, index) => isPeer[index]);
-    activity.set(name, id === undefined ? 'unknown' : judgeActivity(id, ofPeers(before), ofPeers(after)));
+    const judged = id === undefined ? 'unknown' : judgeActivity(id, ofPeers(before), ofPeers(after));
+    const isElsewhere = judged === 'active' && doubted.some((member) => member.name === name);
+    activity.set(name, isElsewhere ? 'elsewhere' : judged);
   }
   return activity;
 }
 
+/** Whether the member has the node name of a host, and that host was seen not to run it. */
+function isOnlyNamedLikeHost(member: Member, desired: Desired, { hosts, servers }: HostsAndServers): boolean {
+  const namesakes = desired.hosts.flatMap(({ host }) => {
+    const current = hosts.get(host.name);
+    const isNamesake = current?.kind === 'reached' && (host.nodeName ?? current.nodeName) === member.nodeName;
+    return isNamesake ? { current, listed: servers.get(host.name)?.members } : [];
+  });
+  const mayRunMember = ({ current, listed }: (typeof namesakes)[number]): boolean => {
+    // The server of a second cluster lists other members.
+    if (listed?.kind === 'known') return listed.value.some(({ name }) => name === member.name);
+    const server = valueOr(current.services, null)?.server.state ?? 'running';
+    return valueOr(current.datastore, 'etcd') === 'etcd' && (server === 'running' || server === 'starting');
+  };
+  return member.nodeName !== null && namesakes.length > 0 && !namesakes.some(mayRunMember);
+}
+
 /** The address of a lost host may lead to another server, so servers are counted by the name that they report. */
-function countWorkingServers(
-  witnesses: readonly Witness[],
-  { hosts, servers }: Pick<Observation, 'hosts' | 'servers'>,
-): number {
+function countWorkingServers(witnesses: readonly Witness[], { hosts, servers }: HostsAndServers): number {
   const nodeNames = new Set<string>();
   for (const { host } of witnesses) {
     const observation = hosts.get(host.name);

@@ -79,7 +79,7 @@ async function observeOnce(
   }
   servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
 
-  // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a host is declared lost.
+  // 3. Ask etcd itself. The first two do so only in an outage, and the third only if a member may be down.
   servers = await withEtcdLeaders(serving, servers, clients.hosts);
   const inspectedHosts = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
   const activity = await observeMemberActivity(desired, { hosts, servers }, clients);

@@ -22,6 +22,7 @@ import { waitFor } from '../../system/wait.js';
 import { namesOf } from '../../text/lists.js';
 import { type Assessment, factsOf } from '../assess/assess.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { findRouteToUnlistedApi } from './unlisted-api.js';
 import { findUnlistedMajority } from './unlisted-majority.js';
 
 /** A majority that is only starting, as after a power cut, gets a minute to form a quorum. */
@@ -62,7 +63,8 @@ async function inspectOutage(facts: Facts, options: RecoveryOptions, clients: Cl
   const { datastores, authorities } = await inspectHosts(facts, options, clients);
   const etcd = await probeRunningServers(facts, datastores, clients);
   const inspected = [...datastores.values()].flatMap((each) => valueOr(each, []));
-  return { datastores, etcd, authorities, unlistedMajority: await findUnlistedMajority(facts, inspected, clients) };
+  const unlistedMajority = await findUnlistedMajority(facts, inspected, clients);
+  return { datastores, etcd, authorities, unlistedMajority, routeToApi: await findRouteToUnlistedApi(facts, clients) };
 }
 
 /** A database file may still name members that were removed lately, so the list from the API takes its place. */

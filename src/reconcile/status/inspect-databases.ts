@@ -3,6 +3,7 @@ import type { Facts } from '../../state/facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import type { StatusEvidence } from '../../state/observed/status-evidence.js';
 import { type Clients, hostLimit } from '../clients.js';
+import { findRouteToUnlistedApi } from '../recovery/unlisted-api.js';
 import { findUnlistedMajority } from '../recovery/unlisted-majority.js';
 
 /** Inspects the database itself, with no snapshot and no expected cluster identity. */
@@ -11,7 +12,8 @@ const DATABASE_QUERY = { snapshot: null, identity: null, timeoutSeconds: 60 };
 /**
  * In an outage, a status advises a server to recover from, and a recovery rejects a server with a corrupt database. So
  * this inspects the database of each etcd member that does not answer, and returns `datastores` with the corrupt ones
- * marked. A recovery is also refused if the databases list running servers that the inventory lacks.
+ * marked. A recovery is also refused if the databases list running servers that the inventory lacks, or if a
+ * node reaches such a server.
  *
  * It does nothing while the API responds, or once a recovery has begun.
  */
@@ -19,7 +21,7 @@ export async function inspectDatabases(
   facts: Facts,
   datastores: StatusEvidence['datastores'],
   clients: Clients,
-): Promise<Pick<StatusEvidence, 'datastores' | 'unlistedMajority'>> {
+): Promise<Pick<StatusEvidence, 'datastores' | 'unlistedMajority' | 'routeToApi'>> {
   const isOutage = !facts.members.isApiUp;
   if (!isOutage || facts.members.recoveries.pending.length > 0) return { datastores };
   const marked = new Map(datastores);
@@ -30,5 +32,6 @@ export async function inspectDatabases(
     if (inspected?.hasDamagedDatabase) marked.set(name, { ...probe, isDamaged: true });
     return inspected ?? [];
   });
-  return { datastores: marked, unlistedMajority: await findUnlistedMajority(facts, databases.flat(), clients) };
+  const unlistedMajority = await findUnlistedMajority(facts, databases.flat(), clients);
+  return { datastores: marked, unlistedMajority, routeToApi: await findRouteToUnlistedApi(facts, clients) };
 }

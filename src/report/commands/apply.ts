@@ -144,7 +144,7 @@ export function summarizePlanned(
   report: RunReport,
   plan: ClusterPlan,
   { firstFinding, preflight }: FindingLines,
-  impact: readonly Line[] = [describeDisruption(plan), ...describeAvailability(plan)],
+  impact: readonly Line[] = [describeDisruption(plan, report.plan.observed), ...describeAvailability(plan)],
 ): Summary {
   const body: Line[] = [];
   if (plan.refusals.length > 0) {
@@ -155,7 +155,7 @@ export function summarizePlanned(
     const unfinished = describeUnfinishedAdoption(plan);
     if (unfinished !== null) body.push(`${unfinished} This plan does not activate them.`);
   }
-  const closing = [describeHowToApply(report, plan)];
+  const closing = describeHowToApply(report, plan);
   // The command that shows a draft does write its edit, and says itself what has to come first.
   return plan.preview && !report.isDraft ? { previewNotice: PREVIEW_NOTICE, body, closing } : { body, closing };
 }

@@ -1,10 +1,11 @@
-// The closing line of a plan: what the operator does to have it applied, and how long the apply takes.
+// The closing lines of a plan: what the operator does to have it applied, and how long the apply takes.
 
 import { findRoleVariable } from '../../fleet/diff/causes.js';
 import type { Change } from '../../fleet/diff/change.js';
 import type { Cluster } from '../../fleet/fleet.js';
 import { addAgents, adviseIfServerDown } from '../../fleet/tools/advice.js';
 import { toolOf } from '../../fleet/tools/tools.js';
+import { manualLink } from '../../messages/manual.js';
 import { byFrontEnd, commandFor } from '../../messages/option-names.js';
 import { isManualRun } from '../../messages/workflow-form.js';
 import { COMMANDS } from '../../operations/command-properties.js';
@@ -15,28 +16,41 @@ import type { RunReport } from '../run-report.js';
 import { formatTypicalDuration } from './impact.js';
 import { NOTHING_CHANGED } from './parts.js';
 
-export function describeHowToApply(report: RunReport, plan: ClusterPlan): string {
+export function describeHowToApply(report: RunReport, plan: ClusterPlan): readonly string[] {
   const reportKind = COMMANDS[report.plan.mode].report;
-  if (reportKind === 'drift') return `Nothing was written. To correct the drift, run ${commandFor('apply')}.`;
+  if (reportKind === 'drift') return [`Nothing was written. To correct the drift, run ${commandFor('apply')}.`];
   const duration = describeDuration(plan);
-  if (plan.refusals.length > 0) return `The other changes can be applied. ${duration}`;
+  if (plan.refusals.length > 0) return [`The other changes can be applied. ${duration}`];
   // A notice above says that this merge applies nothing.
   const awaitsReview = report.unapplied !== 'unknown' && report.unapplied?.awaitsReview;
-  if (report.merge?.effect === 'other-branch' || awaitsReview) return duration;
+  if (report.merge?.effect === 'other-branch' || awaitsReview) return [duration];
 
-  // fleet-role does not install k3s, and an offline plan cannot see whether a new host has it.
-  const added = plan.changes.filter(({ kind }) => kind === 'added');
-  if (reportKind === 'proposal' && !report.plan.observed && added.length > 0) {
-    if (canInstallFromThisBranch(plan, added)) return `${adviseInstallation(report, plan.cluster, added)} ${duration}`;
-    return adviseSeparatePullRequest(plan.cluster, added);
+  const added = listHostsToInstall(report, plan);
+  if (added.length > 0) {
+    if (canInstallFromThisBranch(plan, added)) return listInstallationSteps(report, plan, added);
+    return [adviseSeparatePullRequest(plan.cluster, added)];
   }
 
   // The notice of a preview says what to do, and so does the command that shows a draft.
   const prerequisite = describeMergePrerequisite(plan.cluster);
-  if (plan.preview || (report.isDraft && prerequisite === null)) return duration;
-  if (reportKind !== 'proposal') return `${NOTHING_CHANGED} ${duration}`;
+  if (plan.preview || (report.isDraft && prerequisite === null)) return [duration];
+  if (reportKind !== 'proposal') return [`${NOTHING_CHANGED} ${duration}`];
   const merge = prerequisite === null ? 'Merge' : `${prerequisite}, then merge`;
-  return `${merge}${describeAfterMerge(report)} ${duration}`;
+  return [`${merge}${describeAfterMerge(report)} ${duration}`];
+}
+
+/** fleet-role does not install k3s, and an offline plan cannot see whether a new host has it. */
+function listHostsToInstall(report: RunReport, { changes }: ClusterPlan): readonly Change[] {
+  const isOfflineProposal = COMMANDS[report.plan.mode].report === 'proposal' && !report.plan.observed;
+  return isOfflineProposal ? changes.filter(({ kind }) => kind === 'added') : [];
+}
+
+/** For a title: the request to add a new server as an agent first. Null if the plan adds no server. */
+export function requestAgentFirst(report: RunReport, plan: ClusterPlan): string | null {
+  const servers = listHostsToInstall(report, plan).filter(({ role }) => role.to === 'server');
+  if (servers.length === 0 || plan.steps.length === 0 || plan.refusals.length > 0) return null;
+  const edit = byFrontEnd({ action: 'pull request', cli: 'commit' });
+  return `First add ${formatHosts(servers)} as ${servers.length > 1 ? 'agents' : 'an agent'} in a separate ${edit}.`;
 }
 
 /** What follows the word "merge". */
@@ -66,14 +80,24 @@ function canInstallFromThisBranch({ cluster, changes }: ClusterPlan, added: read
   return otherChanges.every(({ role }) => (role.from === 'server') === (role.to === 'server'));
 }
 
-function adviseInstallation(report: RunReport, cluster: Cluster, added: readonly Change[]): string {
+function listInstallationSteps(report: RunReport, plan: ClusterPlan, added: readonly Change[]): readonly string[] {
   const addedNames = new Set(added.map(({ host }) => host));
-  const install = addAgents(cluster.hosts.filter(({ name }) => addedNames.has(name)));
-  const how = `${install} ${adviseIfServerDown()}`;
-  return byFrontEnd({
-    action: `Install k3s from this branch. ${how} Then merge${describeAfterMerge(report)}`,
-    cli: `Install k3s with the edited inventory. ${how} Then commit and run "fleet-role apply", or merge if you use the GitHub workflow.`,
+  const install = addAgents(plan.cluster.hosts.filter(({ name }) => addedNames.has(name)));
+  const init = commandFor('init');
+  const source = byFrontEnd({ action: 'from this branch', cli: 'with the edited inventory' });
+  const apply = byFrontEnd({
+    action: `merge${describeAfterMerge(report)}`,
+    cli: 'commit and run "fleet-role apply", or merge if you use the GitHub workflow.',
   });
+  return [
+    `Set up SSH access to ${formatHosts(added)}, and extend any tailnet grant: see ${manualLink('docs/nodes.md#set-up-ssh-access')}.`,
+    byFrontEnd({
+      action: `On this branch, run ${init}, which gives the workflow access.`,
+      cli: `If you use the GitHub workflow, run ${init}, which gives it access.`,
+    }),
+    `Install k3s ${source}. ${install} ${adviseIfServerDown()}`,
+    `Then ${apply} ${describeDuration(plan)}`,
+  ];
 }
 
 function adviseSeparatePullRequest(cluster: Cluster, added: readonly Change[]): string {

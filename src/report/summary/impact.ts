@@ -3,20 +3,30 @@
 //   Both nodes are drained, one at a time. Running GitHub Actions jobs finish first.
 //   etcd members: 3 → 4 → 3. The cluster tolerates one server failure throughout.
 
+import { commandFor } from '../../messages/option-names.js';
 import { listHostsOfSelectedSteps } from '../../operations/step-properties.js';
 import { type Goal, hasGoal } from '../../plan/outline/goals.js';
 import type { Availability } from '../../plan/outline/impact.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
-import { formatList } from '../../text/lists.js';
+import { formatList, namesOf } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import { typicalSecondsOf } from '../step-descriptions.js';
 
 /** Describes in one line what happens to the nodes and their jobs. */
-export function describeDisruption(plan: ClusterPlan): string {
+export function describeDisruption(plan: ClusterPlan, isObserved = true): string {
+  // An offline plan cannot see whether the playbook has created a new host's container with active guards.
+  const added = isObserved ? [] : listHostsWithGoal(plan, 'add-agent');
+  const containers = plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose');
+  if (containers.length === 0) return describeKnownDisruption(plan, 'Nothing');
+  const restart = `${formatList(namesOf(containers))} may be drained and restarted once, to activate the guards.`;
+  return `${restart} ${describeKnownDisruption(plan, 'Nothing else')}`;
+}
+
+function describeKnownDisruption(plan: ClusterPlan, nothing: string): string {
   const { drained, restarted, stopped, interrupted } = plan.impact;
   const affected = new Set([...drained, ...restarted, ...stopped]);
-  if (affected.size === 0) return describeNoDisruption(plan);
+  if (affected.size === 0) return describeNoDisruption(plan, nothing);
 
   const sentences: string[] = [];
   if (drained.length > 0) sentences.push(describeDrains(plan));
@@ -30,12 +40,12 @@ export function describeDisruption(plan: ClusterPlan): string {
   return sentences.join(' ');
 }
 
-function describeNoDisruption(plan: ClusterPlan): string {
+function describeNoDisruption(plan: ClusterPlan, nothing: string): string {
   if (hasGoal(plan, 'restore-quorum')) {
     return 'Once the API responds, any pending change is planned, and may drain and restart nodes.';
   }
   const starts = describeStarts(plan);
-  if (starts === null) return 'Nothing restarts, and no jobs are interrupted.';
+  if (starts === null) return `${nothing} restarts, and no jobs are interrupted.`;
   return `${starts} Nothing else restarts, and no jobs are interrupted.`;
 }
 
@@ -112,8 +122,9 @@ function describeOutage(servers: readonly string[], steps: readonly PlannedStep[
   const restart = servers.length === 1 ? 'restarts' : 'restart';
   const outage = `The API is unavailable for about a minute while ${formatList(servers)} ${restart}.`;
   if (!steps.some((step) => 'backsUp' in step)) return outage;
-  const reason = steps.some((step) => 'toEtcd' in step) ? ', because k3s cannot migrate back from etcd' : '';
-  return `${outage} Its SQLite datastore and token are first copied to a backup on that host${reason}.`;
+  const backup = `${outage} Its SQLite datastore and token are first copied to a backup on that host`;
+  if (!steps.some((step) => 'toEtcd' in step)) return `${backup}.`;
+  return `${backup}, because k3s cannot migrate back from etcd. Afterwards, pods that kept running can miss changes until you run ${commandFor('restart')}.`;
 }
 
 function describeFaultTolerance(availability: Availability, steps: readonly PlannedStep[]): string {

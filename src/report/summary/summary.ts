@@ -25,6 +25,7 @@ import { summarizeMaintenance } from '../commands/restart-and-upgrade.js';
 import type { RunReport } from '../run-report.js';
 import { summarizePreflight } from '../sections/preflight.js';
 import { selectFindings } from '../select-findings.js';
+import { requestAgentFirst } from './how-to-apply.js';
 import { explainNoSteps } from './no-steps.js';
 import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
@@ -61,7 +62,9 @@ export function describeResult(report: RunReport, plan: ClusterPlan): string {
   // A stale commit without any drift does not lead the summary, so it does not become the title either.
   if (plan.situation !== undefined && !isStaleWithoutDrift(plan)) return plan.situation.summary;
   const { previewNotice, body } = summarizeWithFindings(report, plan);
-  const firstLine = asTitle(body[0] ?? '');
+  // Such a check is green, so a reviewer who reads only the title would merge it.
+  const request = requestAgentFirst(report, plan);
+  const firstLine = [...(request === null ? [] : [request]), asTitle(body[0] ?? '')].join(' ');
   return previewNotice === undefined ? firstLine : `Preview: ${firstLine}`;
 }
 
@@ -136,12 +139,13 @@ function isStaleWithoutDrift({ situation, steps, refusals }: ClusterPlan): boole
   return situation?.kind === 'stale-commit' && steps.length === 0 && refusals.length === 0;
 }
 
-/** The first refusal or, if there is none, the first warning. */
+/** The first refusal or, if there is none, the first warning. A migration to etcd adds the command that follows it. */
 function describeFirstFinding(plan: ClusterPlan): readonly Line[] {
-  const { refusals, refusalLabel, warnings } = selectFindings(plan);
+  const { refusals, refusalLabel, warnings, remedies } = selectFindings(plan);
   const noun = plan.drift === undefined ? 'more refusal' : 'more problem';
   if (refusals.length > 0) return showFirstAndCountOthers(refusals, refusalLabel, noun);
-  return showFirstAndCountOthers(warnings, 'Warning', 'more warning');
+  const next = remedies.filter(({ code }) => code === 'stale-watches').map((item) => ({ ...item, label: 'Next' }));
+  return [...showFirstAndCountOthers(warnings, 'Warning', 'more warning'), ...next];
 }
 
 function showFirstAndCountOthers(items: readonly Item[], label: string, noun: string): readonly Line[] {

@@ -6,7 +6,7 @@ import { type ClusterPlan, hasBegunSteps } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import { formatList } from '../../text/lists.js';
 import { count, sentence } from '../../text/sentences.js';
-import type { Line } from '../block.js';
+import type { Item, Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
 import { listReportedFailures, selectFindings } from '../select-findings.js';
 import { describeStep } from '../step-descriptions.js';
@@ -73,7 +73,7 @@ export function describeUnfinishedRun(report: RunReport, plan: ClusterPlan, advi
     ...lines,
     ...describeRollback(plan),
     ...describeRemainingWork(plan),
-    advice ?? describeHowToResume(report, plan),
+    ...(advice === undefined ? describeWayOn(report, plan) : [advice]),
   ];
 }
 
@@ -98,6 +98,19 @@ function describeRemainingWork(plan: ClusterPlan): readonly string[] {
   if (countDoneSteps(plan.steps) === plan.steps.length) return [];
   const purpose = plan.purpose.filter(({ kind }) => kind !== 'roll-back');
   return purpose.length === 0 ? [] : [`Unfinished: ${describePurpose({ ...plan, purpose })}`];
+}
+
+/** The refusal or the note that leads back from a failed migration to etcd, where no repeat or revert would help. */
+export function findWayBackToSqlite(plan: ClusterPlan): Item | undefined {
+  const { refusals, remedies } = selectFindings(plan);
+  return [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
+}
+
+function describeWayOn(report: RunReport, plan: ClusterPlan): readonly Line[] {
+  const wayBack = findWayBackToSqlite(plan);
+  if (wayBack === undefined) return [describeHowToResume(report, plan)];
+  // The summary shows its first refusal anyway.
+  return plan.refusals.length > 0 ? [] : [wayBack];
 }
 
 function describeHowToResume(report: RunReport, { steps, purpose }: ClusterPlan): string {

@@ -9,6 +9,7 @@ import type { RecoveryHistory } from '../recovery/history.js';
 import { rejoinTarget } from '../run-kind.js';
 import { findMixedDatastoresInOutage, findOtherClusterDatastores, hasSplitOff } from './conflicting-datastores.js';
 import { findConflictsWithStoppedCopy, findServersMissingFromCopy } from './restored-copies.js';
+import { hasUnfinishedMigration } from './unfinished-migration.js';
 
 // Decides which of the responding servers belong to the managed cluster. Servers are grouped by cluster identity and
 // member names. The group whose identity most declared servers have recorded in their files is the managed cluster. If
@@ -47,8 +48,10 @@ type Votes = ReadonlyMap<string, number>;
 export function chooseManagedCluster(state: ClusterState, recoveries: RecoveryHistory): ClusterChoice {
   const { desired, observed, intent } = state;
   const rejoined = rejoinTarget(intent);
-  // The servers that a recovery has superseded take no part.
-  const servers = new Map([...observed.servers].filter(([name]) => !recoveries.oldServers.has(name)));
+  // The servers that a recovery has superseded take no part, and nor does an etcd that has only a part of the data.
+  const takesPart = (name: string): boolean =>
+    !recoveries.oldServers.has(name) && !hasUnfinishedMigration(observed, name);
+  const servers = new Map([...observed.servers].filter(([name]) => takesPart(name)));
   const groups = groupServers(state, servers);
 
   const votes = countRecordedIdentities(desired.hosts, observed, rejoined);
@@ -153,7 +156,7 @@ function hasApplyRecord({ record }: ServerObservation): boolean {
 /** Whether the hosts' files, or another cluster's apply record, rule out that the group is the managed cluster. */
 function isRuledOut({ identity, hosts }: ServerGroup, votes: Votes, observed: Observation): boolean {
   if (votes.size > 0) return !votes.has(identity);
-  // A SQLite server records no identity, but adoption leaves a role file there and an apply record in its cluster.
+  // Earlier releases recorded no identity on SQLite, but left a role file there and an apply record in the cluster.
   const mayHaveApplyRecord = hosts.some((name) => {
     const record = observed.servers.get(name)?.record;
     return record?.kind !== 'known' || record.value !== null;
@@ -190,12 +193,17 @@ export function inferDatastore({ desired, observed }: ClusterState, managed: Ser
     .filter(([, host]) => host.kind === 'reached' && valueOr(host.services, null)?.agent.state !== 'running')
     .map(([name]) => name);
   if (anyHas(possibleServers, 'etcd')) return 'etcd';
-  // Only etcd voters record the cluster identity. A host that was not inspected may be one, even if declared an agent.
+  // A recorded identity suggests etcd, unless it was recorded on SQLite. A host that was not inspected may be a voter,
+  // even if it is declared an agent.
   const hasUninspectedHost = [...observed.hosts.values()].some(
     (host) => host.kind !== 'reached' || (host.datastore.kind !== 'known' && !isSetUpAsAgent(host)),
   );
   const mayHavePeers = declaredServers(desired.hosts).length > 1 || hasUninspectedHost;
-  if (mayHavePeers && countRecordedIdentities(desired.hosts, observed, null).size > 0) return 'etcd';
+  const possibleVoters = desired.hosts.filter(({ host }) => {
+    const current = observed.hosts.get(host.name);
+    return current?.kind !== 'reached' || !current.wasOnSqlite;
+  });
+  if (mayHavePeers && countRecordedIdentities(possibleVoters, observed, null).size > 0) return 'etcd';
   return anyHas(possibleServers, 'sqlite') ? 'sqlite' : null;
 }
 

@@ -158,6 +158,11 @@ export class JoinUrls {
     return this.#hostAt(url) ?? this.#hostByAlias(url);
   }
 
+  /** Whether the host's present URL leads to no host of the inventory, but to a load balancer or an unlisted server. */
+  namesNoHost({ current }: HostFacts): boolean {
+    return current !== null && current.joinUrl !== '' && this.targetOf(current.joinUrl) === undefined;
+  }
+
   /** The inventory's URL, with the port corrected by what the hosts show. */
   #declaredFor(facts: HostFacts): string {
     const { host } = facts;

@@ -19,8 +19,11 @@ export interface Member {
   readonly id?: number | undefined;
 }
 
-/** Whether the other members receive Raft messages from a member. */
-export type MemberActivity = 'active' | 'silent' | 'unknown';
+/**
+ * Whether the other members receive Raft messages from a member. With `elsewhere` they do, but the host that has the
+ * member's node name does not run it.
+ */
+export type MemberActivity = 'active' | 'elsewhere' | 'silent' | 'unknown';
 
 /** The responses of one API server. */
 export interface ServerObservation {

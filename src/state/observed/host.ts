@@ -205,6 +205,8 @@ export interface ReachedHost {
   readonly nodePasswords?: readonly string[] | undefined;
   /** The cluster identity (the UID of kube-system) recorded on this host; null if there is none. */
   readonly clusterId: string | null;
+  /** `clusterId` was recorded on SQLite, and no apply has completed a migration to etcd since. */
+  readonly wasOnSqlite?: boolean;
   /** The SHA-256 of the CA that the node trusts. k3s fetches it at each start. Undefined if none could be read. */
   readonly trustedCa?: string | undefined;
   /** The SHA-256 of the CA that this host serves with as a server. Undefined if none could be read. */
@@ -224,6 +226,8 @@ export interface ReachedHost {
   readonly dataDir: string;
   /** `none` only if every possible location was inspected. */
   readonly datastore: Known<DatastoreObservation>;
+  /** Beside the etcd datastore, there is a `state.db` that k3s has not renamed as migrated. */
+  readonly hasUnmigratedSqlite?: boolean;
   /** k3s has recorded that its member was removed. The datastore must not be used again. */
   readonly tombstone: Known<boolean>;
   /**

@@ -40,8 +40,9 @@ export interface DatastoreEvidence {
 export interface StatusEvidence {
   /** For each reachable host that is declared as a server, runs one or has a datastore. */
   readonly datastores: ReadonlyMap<string, DatastoreEvidence>;
-  /** As in `RecoveryEvidence`. */
+  /** These two are as in `RecoveryEvidence`. */
   readonly unlistedMajority?: readonly string[];
+  readonly routeToApi?: Known<string | null>;
   /** The installed k3s versions of the hosts whose Node could not be read. */
   readonly versions: ReadonlyMap<string, string | null>;
   /** For each host that is only an agent. */

@@ -32,6 +32,8 @@ export interface RecoveryEvidence {
   readonly probes?: HostProbes;
   /** The node names of the members that the inventory lacks, if they may be running the cluster by themselves. */
   readonly unlistedMajority?: readonly string[];
+  /** In an outage: a host that reaches a ready API at a server that fleet-role cannot see. Null if none does. */
+  readonly routeToApi?: Known<string | null>;
 }
 
 export const NO_EVIDENCE: RecoveryEvidence = { datastores: new Map(), etcd: new Map(), authorities: new Map() };

@@ -38,8 +38,9 @@ describe('removals', () => {
     ['b', 'b.lan'],
   ])('the agent %s may have been renamed to %s', async (old, now) => {
     const plan = (agent: string) => planEdit(`[master] a [node] ${old}`, `[master] a [node] ${agent}`);
-    expect((await plan(now)).warning('possible-rename')?.message).toContain(`ansible_host: ${old}`);
-    expect((await plan(`${now} ansible_host=${old}`)).changes).toEqual([expect.stringMatching(/^renamed/)]);
+    expect((await plan(now)).warning('possible-rename')?.message).toContain(`fleet_role_previous_name: ${old}`);
+    for (const variable of ['fleet_role_previous_name', 'ansible_host'])
+      expect((await plan(`${now} ${variable}=${old}`)).changes[0]).toMatch(/^renamed/);
     expect((await plan(old === 'b' ? 'c' : 'c ansible_host=192.0.2.3')).warningCodes).toEqual([]);
   });
 
@@ -51,10 +52,10 @@ describe('removals', () => {
   test.each(['', ' [agent] b'])('a host that gets a name is renamed by following the error%s', async (agents) => {
     const base = `[master] 192.0.2.1${agents}`;
     const { error } = await planEdit(base, `[master] a${agents}`);
-    const [, address] = /ansible_host: (\S+)/.exec(error?.message ?? '') ?? [];
-    expect(await planEdit(base, `[master] a ansible_host=${address}${agents}`)).toMatchObject({
+    const [, name] = /fleet_role_previous_name: (\S+)/.exec(error?.message ?? '') ?? [];
+    expect(await planEdit(base, `[master] a fleet_role_previous_name=${name}${agents}`)).toMatchObject({
       error: undefined,
-      changes: ['renamed a'],
+      changes: ['renamed a', 'connection a'],
     });
   });
 });

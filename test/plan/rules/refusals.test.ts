@@ -478,6 +478,7 @@ test('every refusal code has a case here, or in the tests of preflight, the end 
     '../recovery.test.ts',
     '../../diagnosis/everyday-faults.test.ts',
     '../../model/maintenance.test.ts',
+    '../../model/sqlite.test.ts',
     '../../e2e/recover.e2e.ts',
   ]
     .map((path) => readFileSync(new URL(path, import.meta.url), 'utf8'))

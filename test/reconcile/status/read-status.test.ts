@@ -119,6 +119,7 @@ async function statusOf(scenario: Scenario = {}) {
     },
     inspectStart: async () => known({ image: null, token: null }),
     checkConfig: async () => known([]),
+    reachesApi: async () => known(false),
   };
   const cluster = {
     async observe({ name }: Host) {

@@ -1,0 +1,28 @@
+import { manualLink } from '../../messages/manual.js';
+import { STATUS } from '../../operations/remedy.js';
+import { hasUnfinishedMigration } from '../../state/etcd/unfinished-migration.js';
+import type { Facts } from '../../state/facts.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { returnToSqlite } from '../advice/host-commands.js';
+import { type ClusterDetector, finding } from '../finding.js';
+
+export const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails';
+
+export const unfinishedMigration: ClusterDetector = (facts) =>
+  listMigratingServers(facts).map((host) => {
+    const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. To return to it, run:`;
+    return { ...finding(cause, fix, ...returnToSqlite(host), STATUS), hosts: [host.name] };
+  });
+
+/** k3s serves no API until it has copied the keys, so a first start that does not respond may still be copying. */
+export function mayStillMigrate(facts: Facts): boolean {
+  return listMigratingServers(facts).some((host) => {
+    const responds = facts.state.observed.servers.get(host.name)?.identity.kind === 'known';
+    return host.isUp('server') && host.service('server')?.restarts === 0 && !responds;
+  });
+}
+
+function listMigratingServers({ hosts, state }: Facts): readonly HostFacts[] {
+  return hosts.filter(({ name }) => hasUnfinishedMigration(state.observed, name));
+}

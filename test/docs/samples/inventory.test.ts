@@ -9,6 +9,7 @@ import { runHere } from '../../helpers/run-here.js';
 import { temporaryFolder } from '../../helpers/temporary.js';
 import { blocks, read } from '../markdown.js';
 import type { Session } from '../session.js';
+import { minis, testTask } from './operator.js';
 import { adopted, expectSamples, INVENTORY, MACS, unadopted } from './samples.js';
 
 type Files = Readonly<Record<string, string>>;
@@ -132,3 +133,20 @@ test('a Vault file without its password causes a warning, which does not stop an
   expect(await session.run('plan -J', { answer: () => 'pw' })).not.toContain('[encrypted-file]');
   expect(await session.run('apply', { exitCode: 0 })).toContain('[encrypted-file]');
 });
+
+testTask(
+  'every host moves to another DNS domain, as the refusal advises',
+  async (operator) => {
+    await operator.adopt();
+    operator.replace('inventory.yml', /(mini\d):\n/g, '$1.example.net:\n');
+    const refusal = (await operator.run('plan', { fails: true })).replace(/\s+/g, ' ');
+    expect(refusal).toContain('set fleet_role_previous_name: mini1 for it');
+
+    operator.replace('inventory.yml', /(mini\d)\.example\.net:/g, '$& { fleet_role_previous_name: $1 }');
+    const routes = Object.fromEntries(minis(1, 2, 3, 4, 5).map((name) => [`${name}.example.net`, name]));
+    operator.happen((state) => ({ ...state, routes }));
+    await operator.commitAndApply();
+    await operator.expectRoles([1, 2, 3], [4, 5]);
+  },
+  ['under systemd'],
+);

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { onSqlite } from '../../model/events.js';
+import { withMachine } from '../../model/fleet.js';
 import { blocks } from '../markdown.js';
 import { type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
@@ -36,7 +37,10 @@ testTask('one server on SQLite grows to three, and shrinks to another one', asyn
   operator.declare('server', 'mini2', 'mini3');
   operator.allowServers(3);
   operator.replace('inventory.yml', 'sqlite', 'etcd');
-  await operator.commitAndApply();
+  expect((await operator.run('plan')).replace(/\s+/g, ' ')).toContain('can miss changes until you run');
+  const report = await operator.commitAndApply();
+  expect(report).toMatch(operator.isOnGitHub ? /^Next: .*`mode: restart`/m : /\n {4}fleet-role restart$/);
+  await operator.run('restart');
   await operator.expectRoles([1, 2, 3], []);
 
   operator.declare('agent', 'mini1', 'mini3');
@@ -46,6 +50,17 @@ testTask('one server on SQLite grows to three, and shrinks to another one', asyn
   expect(plan).toContain('[bootstrap-moved]');
   await operator.commitAndApply();
   await operator.expectRoles([2], [1, 3]);
+});
+
+testTask('after a failed migration, the way back is all that the report advises', async (operator) => {
+  await adoptOneServer(operator, 'sqlite');
+  operator.happen(withMachine, 'mini1', { migrationFault: 'serves nothing' });
+  operator.declare('server', 'mini2', 'mini3');
+  operator.allowServers(3);
+  operator.replace('inventory.yml', 'sqlite', 'etcd');
+  const report = await operator.commitAndApply({ fails: true });
+  expect(report.match(/mv etcd/g)).toHaveLength(1);
+  expect(report).not.toMatch(/Fix the cause|revert its commit/);
 });
 
 testSpecialCase('the only server moves in one commit on etcd', async (operator) => {

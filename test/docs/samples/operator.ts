@@ -165,12 +165,19 @@ export class Operator {
   /** Adds a machine that answers SSH and has no k3s. */
   addMachine(name: string): void {
     const { state } = this.session;
-    this.session.state = wipe({ ...state, machines: { ...state.machines, [name]: machineOf(state, 'mini5') } }, name);
+    this.session.state = { ...state, machines: { ...state.machines, [name]: machineOf(state, 'mini5') } };
+    this.wipe(name);
+  }
+
+  /** Reinstalls the operating system. */
+  wipe(name: string): void {
+    this.happen(wipe, name);
+    this.happen(withMachine, name, { lacksProject: this.isOnMacs });
   }
 
   /** Runs the playbook with `--limit`. */
   install(name: string, inventory: Inventory): void {
-    this.happen(withMachine, name, { systemd: !this.isOnMacs });
+    this.happen(withMachine, name, { systemd: !this.isOnMacs, lacksProject: false });
     this.happen(playbook, inventory, [name]);
   }
 

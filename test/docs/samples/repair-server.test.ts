@@ -27,7 +27,7 @@ testPage('docs/repair-server.md', async (operator) => {
 
 testTask('the first server is reinstalled', async (operator) => {
   await operator.adopt();
-  operator.happen(wipe, 'mini1');
+  operator.wipe('mini1');
   if (operator.isOnMacs) {
     await operator.run('move mini1 mini4');
     await operator.commit();

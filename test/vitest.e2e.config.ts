@@ -32,7 +32,7 @@ const MATRIX: Readonly<Record<string, Record<'default' | 'full', readonly ToolNa
   // Both runtimes, and the two tools whose playbooks cannot add an agent with --limit. `collection-mixed` loses a Mac.
   'lost-server': { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose', 'pyratlabs', 'techno-tim'] },
   rollback: { default: ['k3s-ansible'], full: ['k3s-ansible', 'collection-compose'] },
-  // An only server runs on SQLite with options in config.yaml or in the unit, or on etcd under either runtime.
+  // An only server runs on SQLite with options in config.yaml, in the unit or in a container, or on etcd.
   // PyratLabs also keeps its token elsewhere.
   resize: {
     default: ['k3s-ansible'],

@@ -5,7 +5,7 @@ import { unwrapped, Workstation } from '../helpers/workstation.js';
 import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { DOMAIN } from '../test-fleet/tools/tool.js';
-import { expectAsProvisioned, fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
+import { CONTAINERS, expectAsProvisioned, fileTimes, joinUrls, roleFile, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectRefusal, expectResult, stages, stepsOf } from './scenario.js';
 
@@ -177,6 +177,21 @@ if (inject('isFullSuite')) {
       SERVERS.map((name) => fleet.calls(name)),
     );
     expect(await fileTimes(fleet)).toEqual(before);
+  });
+
+  stage('nor is it from an inventory that lacks the servers which run', async () => {
+    const control = (verb: string) =>
+      fleet.machine(SURVIVOR).run(isNative(tool) ? `systemctl ${verb} k3s` : `docker ${verb} ${CONTAINERS.server}`);
+    const expectRouteFrom = async (name: string, roles: Roles) => {
+      const run = await managed.dispatch({ [FIRST]: 'gone', [LAST]: 'gone', ...roles }, inputsOf());
+      expectRefusal(run, 'has-quorum', [fleet.calls(SURVIVOR)]);
+      expect(unwrapped(run.log)).toContain(`${fleet.calls(name)} reaches its API`);
+    };
+    await control('stop');
+    await expectRouteFrom(AGENT, { [SURVIVOR]: 'server', [AGENT]: 'agent' });
+    if (isNative(tool)) await expectRouteFrom(SURVIVOR, { [SURVIVOR]: 'server', [AGENT]: 'gone' });
+    await control('start');
+    await expectOneCluster();
   });
 }
 

@@ -2,7 +2,7 @@ import { split } from 'shlex';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { type TerminalResult, unwrapped, Workstation } from '../helpers/workstation.js';
 import { createFleet, type Fleet } from '../test-fleet/fleet.js';
-import { followInstallation } from './playbook-advice.js';
+import { followInstallation, installAgent } from './playbook-advice.js';
 import { stages } from './scenario.js';
 import * as terminal from './terminal-apply.js';
 
@@ -122,6 +122,25 @@ stage('the playbook starts no second cluster, and the next command rejoins the s
     ready: [...SERVERS, 'mini-4'],
   });
 });
+
+if (inject('isFullSuite')) {
+  stage('a wiped agent is guarded first, so a playbook that takes it for the first server starts nothing', async () => {
+    const agent = fleet.machine('mini-4');
+    await agent.run(WIPE);
+    await fleet.until('mini-4 is NotReady', async () => !(await fleet.ready()).includes('mini-4'));
+    const { output } = await type(commandsIn((await type('fleet-role status')).output)[0]?.command ?? '');
+    expect(unwrapped(output)).toMatch(/--limit mini-4.*only from commit [0-9a-f]{12}/s);
+
+    await fleet.provision('mini-4', { 'mini-1': 'gone', 'mini-2': 'gone', 'mini-3': 'gone', 'mini-4': 'server' });
+    expect(await agent.run('systemctl is-active k3s; ls /var/lib/rancher/k3s/server/db 2>/dev/null; :')).toBe(
+      'inactive\n',
+    );
+    await agent.run(UNINSTALL);
+    await installAgent(fleet, 'mini-4');
+    const applied = await type('fleet-role apply');
+    expect([applied.code, await fleet.ready()], applied.output).toEqual([0, [...SERVERS, 'mini-4']]);
+  });
+}
 
 stageWithPassword('a plan that becomes outdated at the prompt is not applied', terminal.confirmOutdatedPlan);
 if (inject('isFullSuite')) {

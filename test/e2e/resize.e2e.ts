@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, inject } from 'vitest';
-import type { Fleet, Roles } from '../test-fleet/fleet.js';
+import { type Fleet, isNative, type Roles } from '../test-fleet/fleet.js';
+import { k3sSource } from '../test-fleet/programs.js';
 import { readableSecret } from '../upgrade/releases.js';
 import { instances, joinUrls, readableTokens, restartedSince, runInNode, untilScriptsEnd } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
@@ -17,25 +18,63 @@ let managed: ManagedFleet;
 let fleet: Fleet;
 let provisionedAt: number;
 beforeAll(async () => {
-  managed = await ManagedFleet.start({ tool, servers: 1, agents: 2 });
+  const env = isNative(tool) ? undefined : { K3S_DATASTORE: 'sqlite' };
+  managed = await ManagedFleet.start({ tool, servers: 1, agents: 2, env });
   fleet = managed.fleet;
   provisionedAt = Date.now();
 });
 afterAll(() => managed?.close());
 
-stage('one server grows to three, although the first run is killed', async () => {
+const inDatastore = (script: string) =>
+  runInNode(fleet.machine('mini-1'), tool, 'server', `cd /var/lib/rancher/k3s/server/db; ${script}`);
+const readSecret = () => fleet.get<{ data: object }>('/api/v1/namespaces/default/secrets/precious');
+
+stage('the only server is adopted, and an application writes to it', async () => {
   expect(await managed.apply()).toMatch(/exit 0$/);
-  const inDatastore = (script: string) =>
-    runInNode(fleet.machine('mini-1'), tool, 'server', `cd /var/lib/rancher/k3s/server/db; ${script}`);
+  await fleet.kubectl('create secret generic precious --from-literal=written=before');
+});
+
+// Real k3s cannot be made to exit at a chosen key.
+if (['k3s-ansible', 'collection-compose'].includes(tool) && !k3sSource(!isNative(tool)).isReal) {
+  const releases = { worst: 'serves a part of the objects', strict: 'keeps exiting' };
+  for (const [release, effect] of Object.entries(releases).slice(0, inject('isFullSuite') ? 2 : 1)) {
+    stage(`a migration fails half way, k3s ${effect}, and the printed commands bring an object back`, async () => {
+      // The keys are copied in order, so the Nodes, the identity and the apply record are in etcd, and no Secret is.
+      await inDatastore(
+        `echo /registry/secrets/ >../../stand-in-migration-fault; echo ${release} >../../stand-in-release`,
+      );
+      const run = await managed.dispatch(THREE, { 'step-timeout': '120' });
+      expect([run.exitCode, managed.lastCheckRun.summary], describeRun(run)).toEqual([
+        1,
+        expect.stringContaining('fleet-role-replaced'),
+      ]);
+      if (release === 'worst') expect(await readSecret()).toBeNull();
+
+      const status = await managed.dispatch(THREE, { mode: 'status' });
+      const [{ code, commands }] = JSON.parse(status.outputs.status ?? '').clusters[0].problems;
+      expect(code, describeRun(status)).toBe('unfinished-migration');
+      for (const { host, command } of commands) if (host !== null) await fleet.machine('mini-1').run(command);
+      await fleet.until('the object is back', async () => (await readSecret()) !== null);
+      expect(await inDatastore('rm ../../stand-in-release; ls -d state.db etcd/member 2>/dev/null; :')).toBe(
+        'state.db\n',
+      );
+      await managed.deleteLocks();
+    });
+  }
+}
+
+stage('one server grows to three, although the first run is killed', async () => {
   const wasOnSqlite = (await inDatastore('ls')).includes('state.db');
   // On SQLite, the only server is stopped at this point for its migration to etcd.
   expect(await managed.apply(THREE, {}, SERVER_START)).toMatch(/exit null$/);
   await untilScriptsEnd(fleet);
   expect(await managed.apply(THREE)).toMatch(/exit 0$/);
+  expect(managed.lastCheckRun.summary.includes('stale-watches')).toBe(wasOnSqlite);
+  expect((await readSecret())?.data).toEqual({ written: btoa('before') });
   for (const name of HOSTS) expect(await fleet.voters(name)).toEqual(HOSTS);
   if (wasOnSqlite) {
     const inspect = 'cmp token ../../token && stat -c %a . && ls state.db';
-    expect(await inDatastore(`cd fleet-role-backup-* && ${inspect}`)).toBe('700\nstate.db\n');
+    expect(await inDatastore(`cd $(ls -d fleet-role-backup-* | tail -n 1) && ${inspect}`)).toBe('700\nstate.db\n');
   }
   for (const name of tool === 'k3s-ansible' || tool === 'pyratlabs' ? HOSTS : []) {
     const { found, wanted } = await fleet.files(name, THREE);

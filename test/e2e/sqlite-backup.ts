@@ -56,7 +56,8 @@ export async function expectWayBack(subject: Subject, oldVersion: string, comman
   if (!inject('isFullSuite')) await skipWaits(subject);
   await declare(oldVersion);
   const ignored = fleet.machines.size > 1 ? 'upgrade-path' : '';
-  for (const form of [{ mode: 'upgrade', 'ignore-preflight': ignored }, { mode: 'apply' }]) {
+  const restart = inject('isFullSuite') ? [{ mode: 'restart', 'ignore-preflight': 'api-outage' }] : [];
+  for (const form of [{ mode: 'upgrade', 'ignore-preflight': ignored }, { mode: 'apply' }, ...restart]) {
     const run = await managed.dispatch({}, { ...inputs, ...form });
     expect(run.exitCode, describeRun(run)).toBe(0);
   }

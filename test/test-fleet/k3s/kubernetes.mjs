@@ -4,10 +4,11 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { stringify } from 'yaml';
 import { send } from './client.mjs';
-import { AGENT_CA, LOCAL_API_PORT, RUN } from './settings.mjs';
+import { AGENT_CA, DATA, LOCAL_API_PORT } from './settings.mjs';
 
 const LOCAL_API = `https://127.0.0.1:${LOCAL_API_PORT}`;
-export const COMPONENT_KUBECONFIG = `${RUN}/kubeconfig`;
+/** All components share the kubelet's kubeconfig, which is at k3s's path (pkg/agent/config). */
+export const COMPONENT_KUBECONFIG = `${DATA}/agent/kubelet.kubeconfig`;
 export const NODES = '/api/v1/nodes';
 export const leasesIn = (namespace) => `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
 export const microTime = () => new Date().toISOString().replace('Z', '000Z');

@@ -18,8 +18,22 @@ import { shareNames } from './listener.mjs';
 import { every, retry } from './loops.mjs';
 import { deletePassword, nodePassword, verifyPassword } from './node-password.mjs';
 import { applyPackagedManifests } from './packaged.mjs';
+import { RELEASE } from './release.mjs';
 import { checkResetOptions, clearResetFlag, resetCluster } from './reset.mjs';
-import { API_DOWN, HAS_WORKLOADS, IS_RESET, isOn, log, NODE, option, PORT, SERVER, TIMES, token } from './settings.mjs';
+import {
+  API_DOWN,
+  fatal,
+  HAS_WORKLOADS,
+  IS_RESET,
+  isOn,
+  log,
+  NODE,
+  option,
+  PORT,
+  SERVER,
+  TIMES,
+  token,
+} from './settings.mjs';
 import { KINE_URL } from './sqlite.mjs';
 import { startSupervisor } from './supervisor.mjs';
 
@@ -48,6 +62,10 @@ export async function runServer(startNode) {
   const datastoreUrl = hasEtcd ? LOCAL_ETCD : KINE_URL;
   await retry('the datastore', () => checkQuorum(datastoreUrl));
   if (hasEtcd) await retry('the defragmentation', reclaimSpace);
+  if (mode === 'restart' && RELEASE.needsBootstrapData) {
+    const stored = await retry('the bootstrap data', () => bootstrap.loadBootstrap(server.token, datastoreUrl));
+    if (stored === null) fatal('failed to reconcile with local datastore: no bootstrap data found in datastore');
+  }
   await retry('the bootstrap data', () => bootstrap.syncBootstrap(server.token, datastoreUrl));
   bootstrap.writeTokenFiles(server.token);
   bootstrap.writeAgentTokenFile(server);

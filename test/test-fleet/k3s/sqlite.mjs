@@ -1,16 +1,19 @@
 // The SQLite datastore. k3s serves it through kine's etcd API; here a private single-member etcd takes kine's place.
 
-import { appendFileSync, existsSync, renameSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import * as etcd from './etcd.mjs';
 import { retry } from './loops.mjs';
 import { startProgram } from './processes.mjs';
-import { fatal, log, SERVER } from './settings.mjs';
+import { DATA, fatal, log, SERVER } from './settings.mjs';
 
 /** An empty file at k3s's path. The data in the directory beside it counts only while this file exists. */
 const DATABASE = `${SERVER}/db/state.db`;
 /** Named like SQLite's own companion files, such as state.db-wal, so that a backup has to treat it as one. */
 export const DIRECTORY = `${DATABASE}-kine`;
 export const KINE_URL = 'http://127.0.0.1:2399';
+
+/** If this file exists, the next migration ends at the first key that has its content as a prefix, as at a power cut. */
+const MIGRATION_FAULT = `${DATA}/stand-in-migration-fault`;
 
 export const hasSqlite = () => existsSync(DATABASE);
 
@@ -37,7 +40,12 @@ export async function migrateToEtcd() {
   const kine = startKine();
   const range = { key: btoa('/registry/'), range_end: btoa('/registry0') };
   const { kvs = [] } = await retry('SQLite', () => etcd.call('kv/range', range, KINE_URL));
-  for (const { key, value } of kvs) await retry('etcd', () => etcd.call('kv/put', { key, value }));
+  const failsAt = existsSync(MIGRATION_FAULT) ? readFileSync(MIGRATION_FAULT, 'utf8').trim() : null;
+  rmSync(MIGRATION_FAULT, { force: true });
+  for (const { key, value } of kvs) {
+    if (failsAt !== null && atob(key).startsWith(failsAt)) fatal('failed to migrate content from sqlite to etcd');
+    await retry('etcd', () => etcd.call('kv/put', { key, value }));
+  }
   kine.kill('SIGKILL');
   renameSync(DATABASE, `${DATABASE}.migrated`);
 }

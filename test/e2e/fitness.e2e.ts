@@ -28,10 +28,10 @@ test('the server with the slow disk is named, and the edit that is proposed make
   await settle(managed);
 
   const drift = { mode: 'drift', measure: 'true' };
-  const found = await managed.apply({}, drift);
-  expect(found.replace(/\s+/g, ' ')).toMatch(
-    /mini-2 is unfit as a server: disk write latency is \d+ ms.*fleet-role move mini-2 mini-4/,
-  );
+  // The agent's disk is measured for a moment, in which the other fleets on this machine can make it slow too.
+  await expect
+    .poll(async () => (await managed.apply({}, drift)).replace(/\s+/g, ' '), { timeout: 300_000, interval: 10_000 })
+    .toMatch(/mini-2 is unfit as a server: disk write latency is \d+ ms.*fleet-role move mini-2 mini-4/);
 
   const moved = { 'mini-2': 'agent', 'mini-4': 'server' } as const;
   expect(await managed.apply(moved)).toMatch(/exit 0$/);

@@ -116,7 +116,9 @@ echo 'etcd-snapshot-dir: "${SNAPSHOTS}" # moved' >/etc/rancher/k3s/config.yaml.d
 mv ${DATA}/server/db/snapshots '${SNAPSHOTS}' && echo '${SNAPSHOTS}'/*`;
   snapshotPath = (await runInNode(fleet.machine('mini-1'), tool, 'server', script)).trim();
   await stop('mini-1');
-  const cluster = await status('unhealthy');
+  // Without quorum, k3s on mini-2 exits and starts again. Its etcd has no metrics meanwhile, so its state is unknown.
+  let cluster = await status('unhealthy');
+  for (let attempt = 1; attempt < 5 && cluster.quorum === null; attempt++) cluster = await status('unhealthy');
   expect.soft(cluster).toMatchObject({ quorum: false, snapshot: { path: snapshotPath }, lock: { state: 'unknown' } });
   expect.soft(cluster.hosts.map(({ etcd }) => etcd)).toEqual(['stopped', 'no-leader', 'unknown', 'none']);
   expect.soft(cluster.hosts[3]?.k3sVersion).toMatch(/^v1\./);

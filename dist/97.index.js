@@ -10559,7 +10559,7 @@ var plan_plan = __webpack_require__(41729);
 // EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
 var assess = __webpack_require__(15409);
 // EXTERNAL MODULE: ./lib/operations/advice.js + 1 modules
-var advice = __webpack_require__(62719);
+var operations_advice = __webpack_require__(62719);
 // EXTERNAL MODULE: ./lib/diagnosis/advice/host-commands.js
 var host_commands = __webpack_require__(74189);
 // EXTERNAL MODULE: ./lib/diagnosis/conditions.js + 8 modules
@@ -10590,7 +10590,7 @@ function describeReconnect(host, before) {
 }
 function describeEngineRepair(host, _before, facts) {
     const found = (0,access/* engineDown */.ZB)(facts, host);
-    return found === null ? '' : (0,advice/* inlineCommands */.i5)(found.fix).message;
+    return found === null ? '' : (0,operations_advice/* inlineCommands */.i5)(found.fix).message;
 }
 const WAIT_CAUSES = {
     unreachable: { replaceFix: describeReconnect },
@@ -10613,7 +10613,7 @@ function explainTimeout(facts, before, names) {
         if (found === null)
             return [];
         const fix = found.row.replaceFix?.(host, before.host(host.name) ?? host, facts);
-        return fix === undefined ? (0,advice/* inlineCommands */.i5)((0,finding/* findingToAdvice */.hr)(found)).message : `${found.cause} ${fix}`;
+        return fix === undefined ? (0,operations_advice/* inlineCommands */.i5)((0,finding/* findingToAdvice */.hr)(found)).message : `${found.cause} ${fix}`;
     });
     if (causes.length > 0)
         return causes.join(' ');
@@ -12012,9 +12012,10 @@ function staleWatchNotes(start, steps) {
         ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${(0,manual/* manualLink */.RV)('docs/recovery.md#restart-the-pods')}.`
         : '';
     const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
-    return [
-        { code: 'stale-watches', hosts: [], ...(0,advice/* inlineCommands */.i5)((0,advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart' })) },
-    ];
+    const hasFewServers = start.state.desired.cluster.servers.length < 3;
+    const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};
+    const advice = (0,operations_advice/* advise */.TH)(text, { kind: 'maintenance', mode: 'restart', ...options });
+    return [{ code: 'stale-watches', hosts: [], ...(0,operations_advice/* inlineCommands */.i5)(advice) }];
 }
 function failedMigrationNotes(end, steps) {
     const host = steps.find((step) => 'toEtcd' in step)?.host;
@@ -15923,7 +15924,7 @@ function adviseCatchingUp({ place }, id) {
 const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails';
 const unfinishedMigration = (facts) => listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
-    const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. To return to it, run:`;
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)(MIGRATION_GUIDE)}. To return to it, without what was written to etcd since, run:`;
     return { ...(0,_finding_js__WEBPACK_IMPORTED_MODULE_3__/* .finding */ .gk)(cause, fix, ...(0,_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_2__/* .returnToSqlite */ .qn)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .STATUS */ .XQ), hosts: [host.name] };
 });
 function mayStillMigrate(facts) {
@@ -17217,8 +17218,8 @@ function adviseInstallingAgent(facts, host) {
         const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`${warning} To guard the host and get the next step, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
     }
-    const text = `Install k3s, or remove the host from the inventory. ${instructions} ${nameCommit(facts)}`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
+    const otherwise = (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_6__/* .isAddedAgent */ .aB)(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host));
 }
 function nameCommit({ state: { intent } }) {
     const isProposal = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_4__/* .COMMANDS */ .Lo[intent.mode].report === 'proposal';
@@ -17289,9 +17290,8 @@ function adviseInstallingAsAgent(host, warning) {
     const { name, current } = host;
     const reason = current?.obstacle ?? `The ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionNamed */ .b7)('install-guards')} is never.`;
     const text = `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
-        `the servers to an odd number without it. List a surviving server first. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgentBeforeApply */ .uP)(host.host)} ` +
-        'Do that only from the commit with that edit, not from a clone that lacks it. ' +
-        `You can promote ${name} again after you run:`;
+        `the servers to an odd number without it. List a surviving server first, and commit. Then, and only in a clone that ` +
+        `has that commit, install k3s. ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .addAgentBeforeApply */ .uP)(host.host)} You can promote ${name} again after you run:`;
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .declareRole */ .te)(host, 'agent'), (0,_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_8__/* .installK3s */ .nW)(host), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ);
 }
 
@@ -18095,6 +18095,8 @@ function adviseRepairingServers(facts, evidence) {
 }
 function isDownWithObstacle(host) {
     const { current } = host;
+    if (!host.isProvisioned && !host.hasServerData)
+        return false;
     return (0,voters/* isObserved */.XJ)(host) && !host.isSteady && current?.obstacle != null && current.takenDown === undefined;
 }
 function addWayPastServers(facts, evidence, broken, repair) {
@@ -18287,7 +18289,7 @@ function listsNoServer(facts) {
 function adviseListingServers(facts) {
     if (!listsNoServer(facts))
         return null;
-    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)("Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:", { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
+    const fix = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(`${adviseListingAllServers()}. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:`, { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .APPLY */ .pJ);
     const unseen = (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .estimateMembership */ .B7)(facts).possible;
     if (unseen.length === 0)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)('No host in the inventory runs a server, so the cluster cannot be read.', fix);
@@ -18308,9 +18310,12 @@ function adviseUnlistedApi({ hosts }, { routeToApi, unlistedMajority }) {
     const cause = `The cluster still works: ${route} reaches its API at a server that fleet-role cannot see. A recovery would start a second cluster.`;
     const unseen = hosts.filter((host) => (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .hasSignOfServer */ .AZ)(host) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_5__/* .isObserved */ .XJ)(host));
     const orUnseen = unseen.length === 0 ? '' : `, or restore the access to ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_7__/* .listOf */ .c3)(unseen)}`;
-    const ifBehind = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
-    const text = `${ifBehind}. If that does not help, add the cluster's servers to the inventory${orUnseen}. Then run:`;
+    const text = `${adviseListingAllServers()}${orUnseen}. Then run:`;
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .withCause */ .wD)(cause, adviseUnlistedMajority(unlistedMajority) ?? (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .advise */ .TH)(text, { kind: 'manual' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ));
+}
+function adviseListingAllServers() {
+    const ifBehind = (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .byFrontEnd */ .wh)({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
+    return `${ifBehind}. If that does not help, add the cluster's servers to the inventory`;
 }
 
 
@@ -18530,19 +18535,18 @@ function adviseOrphanedGuards(facts, evidence) {
     const cause = 'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
         `If a disk is not mounted, mount it. ${_host_installation_js__WEBPACK_IMPORTED_MODULE_5__/* .PULL_BEFORE_BOOTSTRAP */ .pO}`;
     const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
-    const wasOnSqlite = (0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .findRecordedSqliteServer */ .l8)(facts) !== undefined;
-    if (!wasOnSqlite && evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
+    const byManual = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
+    if ((0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .findRecordedSqliteServer */ .l8)(facts) !== undefined)
+        return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${byManual} Otherwise, ${(0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSqliteRestore */ .mv)()}.`), ...removals);
+    if (evidence !== undefined && (0,_state_observed_status_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .newestSnapshot */ .pZ)(evidence, facts.hosts) !== null) {
         const rebuild = (0,_recovery_source_js__WEBPACK_IMPORTED_MODULE_6__/* .adviseRebuild */ .s)(facts, evidence);
-        const text = `${cause} ${ifUninstalled}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_0__/* .manualLink */ .RV)('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
-            `Otherwise, rebuild the control plane ${rebuild.text}`;
+        const text = `${byManual} Otherwise, rebuild the control plane ${rebuild.text}`;
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .withFallback */ .hv)({ ...rebuild, text }, ...removals);
     }
     const firstServer = facts.state.desired.cluster.servers[0] ?? 'HOST';
     const restore = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)({ kind: 'recover', host: firstServer, snapshot: 'FILE' });
-    const wayBack = wasOnSqlite
-        ? `To get the cluster back, ${(0,_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_7__/* .describeSqliteRestore */ .mv)()}.`
-        : `To get the cluster back from a snapshot, run ${restore} once k3s is installed.`;
-    const text = `${cause} ${wayBack} ${ifUninstalled} before you run your playbook`;
+    const text = `${cause} To get the cluster back from a snapshot, run ${restore} once k3s is installed. ` +
+        `${ifUninstalled} before your playbook creates an empty cluster`;
     if (evidence === undefined)
         return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${text}. For the commands, run:`, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .STATUS */ .XQ);
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .advise */ .TH)(`${text}:`, ...removals);
@@ -37885,20 +37889,22 @@ function planStart(facts, survivor) {
 /* harmony import */ var _diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25535);
 /* harmony import */ var _diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74189);
 /* harmony import */ var _diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(66194);
-/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
-/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62719);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26884);
-/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(11747);
-/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(88313);
-/* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(99180);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(69549);
-/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(17457);
-/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(2776);
-/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(58114);
-/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(13570);
+/* harmony import */ var _diagnosis_outage_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59056);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16812);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96278);
+/* harmony import */ var _operations_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62719);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26884);
+/* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(11747);
+/* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(41165);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(88313);
+/* harmony import */ var _state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99180);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(69549);
+/* harmony import */ var _access_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(17457);
+/* harmony import */ var _blockers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(2776);
+/* harmony import */ var _evidence_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(58114);
+/* harmony import */ var _refusals_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(13570);
+
 
 
 
@@ -37919,24 +37925,25 @@ function planStart(facts, survivor) {
 const checkSurvivorAccess = (facts, survivor) => {
     const other = facts.hosts.find((host) => host !== survivor && host.hasEtcdDatastore);
     const hint = survivor.current === null && other ? ` Name a surviving server to recover from, such as ${other.name}.` : '';
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_9__/* .checkAccess */ .x)(facts, survivor), hint));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .appendText */ .IM)((0,_access_js__WEBPACK_IMPORTED_MODULE_10__/* .checkAccess */ .x)(facts, survivor), hint));
 };
 const checkUsableServer = (facts, survivor, { snapshot }) => {
     const { name, current } = survivor;
-    const unusable = (cause, fix = 'Choose another server.') => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
-    const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
+    const unusable = (cause, fix = 'Choose another server.') => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${fix}`);
+    const orSnapshot = `Choose another server, or restore a snapshot with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
     if (survivor.isUp('agent') && survivor.isUp('server') && survivor.hasEtcdDatastore) {
         const text = `${name} runs an agent next to its server. Stop the agent, then run this again:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(survivor, 'agent'));
     }
     if (survivor.service('server')?.state === 'absent' || survivor.isUp('agent')) {
         return unusable(`${name} is not set up as a server.`);
     }
-    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_13__/* .valueOr */ .dd)(current.tombstone, false)) {
+    if (current !== null && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_14__/* .valueOr */ .dd)(current.tombstone, false)) {
         return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
     }
-    if (survivor.isOnSqlite) {
-        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
+    const hasLostSqlite = (0,_diagnosis_outage_sqlite_backup_js__WEBPACK_IMPORTED_MODULE_3__/* .findRecordedSqliteServer */ .l8)(facts) === survivor && !survivor.hasEtcdDatastore;
+    if (survivor.isOnSqlite || (hasLostSqlite && snapshot === null)) {
+        const fix = `Restore a backup as ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_4__/* .manualLink */ .RV)('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
         return unusable(`${name} uses SQLite, which has no quorum.`, fix);
     }
     if (snapshot === null) {
@@ -37944,7 +37951,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
             return unusable(`${name} has no etcd datastore.`, orSnapshot);
         const hasNewerData = (host) => host !== survivor && host.hasEtcdDatastore && !host.isSuperseded;
         if (survivor.isSuperseded && facts.hosts.some(hasNewerData)) {
-            return unusable((0,_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
+            return unusable((0,_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .describeSuperseded */ .Oy)(facts, [name]), orSnapshot);
         }
     }
     if (current?.hostsHeadscale) {
@@ -37955,7 +37962,7 @@ const checkUsableServer = (facts, survivor, { snapshot }) => {
 const CHECK_ADDRESS = 'Check its address in the inventory, or choose another server.';
 const checkSameCluster = (facts, survivor, request) => {
     const own = survivor.current?.clusterId;
-    const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .mayBeServer */ .GC)(host));
+    const otherServers = facts.hosts.filter((host) => host !== survivor && (0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_8__/* .mayBeServer */ .GC)(host));
     const identities = otherServers.flatMap((host) => host.current?.clusterId ?? []);
     if (differsFromAll(own, identities)) {
         const text = `${survivor.name} belongs to another cluster: the other servers have recorded a different identity. ${CHECK_ADDRESS}`;
@@ -37967,30 +37974,30 @@ const checkSameCluster = (facts, survivor, request) => {
 const checkSameCa = (facts, survivor, request) => {
     const { name } = survivor;
     const { authorities } = request.evidence;
-    const others = facts.hosts.filter((host) => host !== survivor && authorities.has(host.name) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__/* .isForeign */ .jq)(facts, host));
+    const others = facts.hosts.filter((host) => host !== survivor && authorities.has(host.name) && !(0,_state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_8__/* .isForeign */ .jq)(facts, host));
     const trustedByOthers = others.flatMap((host) => authorities.get(host.name) ?? []);
     if (!differsFromAll(authorities.get(name), trustedByOthers))
         return [];
-    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_14__/* .listOf */ .c3)(others)}) trust a different CA.`;
+    const cause = `${name} may belong to another cluster: the other nodes (${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_15__/* .listOf */ .c3)(others)}) trust a different CA.`;
     const agents = others.filter((host) => host.runningRole === 'agent');
     if (agents.length === 0)
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], `${cause} ${CHECK_ADDRESS}`);
     const text = `${cause} ${CHECK_ADDRESS} If these agents joined a second cluster instead, stop them and recover. The recovery starts them again:`;
-    const sameCommand = { ...(0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
-    const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
-    return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .inlineCommands */ .i5)(advice) }];
+    const sameCommand = { ...(0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .forcedRecovery */ .h1)(survivor, request), forceUnreachable: facts.state.intent.forceUnreachable };
+    const advice = (0,_diagnosis_advice_disruption_warnings_js__WEBPACK_IMPORTED_MODULE_0__/* .addDisruptionWarnings */ .m)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .advise */ .TH)(text, ...agents.map((host) => (0,_diagnosis_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_1__/* .stopService */ .Sy)(host, 'agent')), sameCommand));
+    return [{ code: 'unusable-survivor', hosts: [name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineCommands */ .i5)(advice) }];
 };
 function differsFromAll(own, others) {
     return own != null && others.length > 0 && !others.includes(own);
 }
 function refuseForeignSurvivor(facts, survivor, text, mismatched) {
-    const advice = (0,_diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .addStaleIdentityAdvice */ .d)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .advise */ .TH)(text), mismatched);
-    return [{ code: 'unusable-survivor', hosts: [survivor.name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .inlineCommands */ .i5)(advice) }];
+    const advice = (0,_diagnosis_advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_2__/* .addStaleIdentityAdvice */ .d)(facts, (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .advise */ .TH)(text), mismatched);
+    return [{ code: 'unusable-survivor', hosts: [survivor.name], ...(0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .inlineCommands */ .i5)(advice) }];
 }
 const checkSource = (facts, survivor, { snapshot, evidence }) => {
     const { name, current } = survivor;
-    const refuse = (code, message) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)(code, [survivor], message);
-    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .NOT_INSPECTED */ .AH;
+    const refuse = (code, message) => (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)(code, [survivor], message);
+    const inspection = evidence.datastores.get(name) ?? _evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .NOT_INSPECTED */ .AH;
     if (inspection.kind === 'unknown') {
         const message = `The datastore on ${name} could not be checked: ${inspection.why}. Fix that, then run this again.`;
         return refuse('unknown-state', message);
@@ -38000,10 +38007,10 @@ const checkSource = (facts, survivor, { snapshot, evidence }) => {
     if (damage !== null || inspection.value.isForeign) {
         const problem = damage ?? 'belongs to another cluster';
         if (snapshot !== null) {
-            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_15__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
+            const message = `The snapshot ${path} on ${name} ${problem}. Choose another file, and give its path as k3s sees it. ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_16__/* .capitalize */ .ZH)((0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)('status'))} shows the newest snapshot.`;
             return refuse('unusable-snapshot', message);
         }
-        const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
+        const message = `The database ${path} on ${name} ${problem}. Choose another server, or use ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_5__/* .optionValue */ .TN)('snapshot', 'FILE')}.`;
         if (damage !== null)
             return refuse('unusable-survivor', message);
         return refuseForeignSurvivor(facts, survivor, message, survivor);
@@ -38030,29 +38037,29 @@ function describeDamage(inspection, snapshot) {
 const checkSameDatastore = (facts, survivor, request) => {
     if (request.snapshot !== null)
         return [];
-    if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_8__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
+    if ((0,_state_recovery_request_js__WEBPACK_IMPORTED_MODULE_9__/* .hasDamagedDatabase */ .Zh)(request.evidence, survivor.name)) {
         const text = `The database on ${survivor.name} is damaged. To give this recovery up and find another source, run:`;
-        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_blockers_js__WEBPACK_IMPORTED_MODULE_10__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_6__/* .STATUS */ .XQ);
+        return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], text, (0,_blockers_js__WEBPACK_IMPORTED_MODULE_11__/* .abandonRecoveryCommand */ .Kb)(facts, survivor.name), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_7__/* .STATUS */ .XQ);
     }
-    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
+    if (survivor.hasEtcdDatastore && !(0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, survivor)?.isForeign)
         return [];
     const message = `${survivor.name} no longer has the etcd datastore with which the recovery began. Check its ansible_host and its disk.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unusable-survivor', [survivor], message));
 };
 const checkSameMachine = (facts, survivor) => {
     const { marker } = survivor.recovery;
-    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .findMovedSurvivor */ .zG)(facts, marker);
+    const moved = marker === null ? undefined : (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .findMovedSurvivor */ .zG)(facts, marker);
     if (moved === undefined)
         return [];
     const message = `The recovery began on the node ${moved.current?.nodeName}, which now answers at the address of ${moved.name} and not at that of ${survivor.name}. If their ansible_host or hostnames are wrong, correct them, then run this again.`;
-    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_12__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
+    return (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .offerAbandonment */ .wU)(facts, survivor, (0,_refusals_js__WEBPACK_IMPORTED_MODULE_13__/* .refuseReset */ .wV)('unknown-node', [survivor, moved], message));
 };
 function findOtherSurvivor(facts, request) {
-    const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_16__/* .isCrashingInRecovery */ .um)(host, request.evidence));
-    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
+    const crashRank = (host) => Number((0,_state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_17__/* .isCrashingInRecovery */ .um)(host, request.evidence));
+    const lastWrite = (host) => (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .inspectionOf */ .Ms)(request, host)?.modified ?? 0;
     const checks = [checkUsableServer, checkSameCluster, checkSource];
     const isUsable = (host) => checks.every((check) => check(facts, host, { ...request, snapshot: null }).length === 0);
-    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_11__/* .listIntactVoters */ .PB)(facts, request)
+    return (0,_evidence_js__WEBPACK_IMPORTED_MODULE_12__/* .listIntactVoters */ .PB)(facts, request)
         .toSorted((a, b) => crashRank(a) - crashRank(b) || lastWrite(b) - lastWrite(a))
         .find((host) => host.name !== facts.state.intent.host && host.desiredRole === 'server' && isUsable(host));
 }
@@ -41476,7 +41483,7 @@ async function assess(declared, options, knownHosts) {
     const { members, isKnownUnadopted } = factsOf({ input: declared, intent, observed: first });
     let { record } = members;
     if (record === null && first.hosts.size === 0 && options.usesLastAppliedBase)
-        record = await (0,observe_cluster/* readLastApplied */.g)(declared.desired, options);
+        record = await (0,observe_cluster/* readLastApplied */.g)(listServersWithRecord(declared.desired, options), options);
     const history = members.recoveries.isRestoreUnfinished ? null : record;
     const requested = withFirstApply(declared, isKnownUnadopted && !intent.forceUnreachable);
     const extended = history === null ? requested : await (0,base_commit/* applyRecordedHistory */.rf)(requested, history, options);
@@ -41506,6 +41513,11 @@ async function assess(declared, options, knownHosts) {
         observed: { ...observed, leader },
         intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
     };
+}
+function listServersWithRecord({ cluster, hosts }, { fleets }) {
+    const atHead = fleets.head.clusters.find(({ name, valid }) => valid && name === cluster.name);
+    const candidates = cluster.valid ? hosts.map(({ host }) => host) : (atHead?.hosts ?? []);
+    return candidates.filter(({ role }) => role === 'server');
 }
 function withFirstApply(input, isFirstApply) {
     if (isFirstApply === Boolean(input.desired.isFirstApply))
@@ -42407,10 +42419,8 @@ async function withEtcdLeaders(serving, servers, hosts) {
     }));
     return probed;
 }
-async function readLastApplied({ cluster, hosts }, clients) {
-    if (!cluster.valid)
-        return null;
-    for (const { host } of hosts.filter((entry) => entry.host.role === 'server')) {
+async function readLastApplied(servers, clients) {
+    for (const host of servers) {
         const observed = await clients.hosts.observe(host);
         if (observed.kind !== 'reached' || observed.engine !== undefined || wasRemoved(observed))
             continue;

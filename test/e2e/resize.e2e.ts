@@ -43,7 +43,7 @@ if (['k3s-ansible', 'collection-compose'].includes(tool) && !k3sSource(!isNative
       await inDatastore(
         `echo /registry/secrets/ >../../stand-in-migration-fault; echo ${release} >../../stand-in-release`,
       );
-      const run = await managed.dispatch(THREE, { 'step-timeout': '120' });
+      const run = await managed.dispatch(THREE, { 'step-timeout': '5m' });
       expect([run.exitCode, managed.lastCheckRun.summary], describeRun(run)).toEqual([
         1,
         expect.stringContaining('fleet-role-replaced'),

@@ -219,7 +219,7 @@ class Operator {
         return this.#recognisesForeignHosts(actions);
       if (advice.code === 'new-first-server') return this.#keepFirstServer(this.#world.appliedCommit);
       if (advice.code === 'two-identities') return this.#chooseCluster(advice);
-      if (advice.message.includes("Add the cluster's servers to the inventory")) return this.#declareVoters();
+      if (advice.message.includes('If you are replacing them all')) return this.#declareVoters();
       if (advice.code === 'stray-recovery') return this.#recognisesStrayFiles(advice);
       if (advice.message.includes('node_address') && this.#world.state.routes !== undefined)
         return this.#change('correct the addresses', { ...this.#world.state, routes: undefined });

@@ -89,6 +89,17 @@ test('the run that completes the growth advises a restart, once, although an ear
   expect(codesOf((await world.run(APPLY)).plan.notes)).not.toContain('stale-watches');
 });
 
+test('the advised restart also works if the promotions were reverted after the migration', async () => {
+  const world = await growing();
+  await world.run(APPLY, killedAt('await-voter'));
+  world.state = quiesce(world.state);
+  await world.commit(withRoles(world.inventory, { n2: 'agent', n3: 'agent' }));
+  const { notes } = (await world.run(APPLY)).plan;
+  const [restart] = notes.find(({ code }) => code === 'stale-watches').remedy.actions;
+  expect(restart.ignorePreflight).toEqual(['api-outage']);
+  expect((await world.run(restart)).succeeded).toBe(true);
+});
+
 describe('the identity of a SQLite cluster', () => {
   async function recorded(systemd = true): Promise<World> {
     const world = worldOf('SA', { sqlite: true, systemd });
@@ -107,7 +118,9 @@ describe('the identity of a SQLite cluster', () => {
     const world = await recorded(systemd);
     world.state = events.loseDatastore(world.state, 'n1');
     expect(world.state.clusters).toHaveLength(1);
-    expect(await errorsOf(world)).toMatchObject([{ message: expect.stringContaining('#restore-a-sqlite-backup') }]);
+    const message = expect.stringContaining('#restore-a-sqlite-backup');
+    expect(await errorsOf(world)).toMatchObject([{ message, commands: [] }]);
+    expect((await world.run({ kind: 'recover', host: 'n1' })).plan.refusals).toMatchObject([{ message }]);
   });
 
   test("keeps another cluster's state.db from being adopted, and the advice spares the backups", async () => {

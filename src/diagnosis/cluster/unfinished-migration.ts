@@ -11,7 +11,7 @@ export const MIGRATION_GUIDE = 'docs/recovery.md#if-the-migration-to-etcd-fails'
 export const unfinishedMigration: ClusterDetector = (facts) =>
   listMigratingServers(facts).map((host) => {
     const cause = `The migration of ${host.name} from SQLite to etcd did not finish, so etcd may lack most objects.`;
-    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. To return to it, run:`;
+    const fix = `k3s never resumes a migration, but state.db is intact: see ${manualLink(MIGRATION_GUIDE)}. To return to it, without what was written to etcd since, run:`;
     return { ...finding(cause, fix, ...returnToSqlite(host), STATUS), hosts: [host.name] };
   });
 

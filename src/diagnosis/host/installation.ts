@@ -62,8 +62,9 @@ function adviseInstallingAgent(facts: Facts, host: HostFacts): Advice {
     const warning = 'Do not run your playbook yet: from an old clone, it could start a second cluster there.';
     return advise(`${warning} To guard the host and get the next step, run:`, APPLY);
   }
-  const text = `Install k3s, or remove the host from the inventory. ${instructions} ${nameCommit(facts)}`;
-  return advise(text, installK3s(host));
+  // The edit that adds an agent may remove the ones that it replaces.
+  const otherwise = isAddedAgent(host) ? 'revert the edit that adds the host' : 'remove the host from the inventory';
+  return advise(`Install k3s, or ${otherwise}. ${instructions} ${nameCommit(facts)}`, installK3s(host));
 }
 
 function nameCommit({ state: { intent } }: Facts): string {
@@ -159,8 +160,7 @@ function adviseInstallingAsAgent(host: HostFacts, warning: string): Advice {
   const reason = current?.obstacle ?? `The ${optionNamed('install-guards')} is never.`;
   const text =
     `${warning} The host cannot be fenced. ${reason} Swap ${name} with an agent in the inventory, or reduce ` +
-    `the servers to an odd number without it. List a surviving server first. ${addAgentBeforeApply(host.host)} ` +
-    'Do that only from the commit with that edit, not from a clone that lacks it. ' +
-    `You can promote ${name} again after you run:`;
+    `the servers to an odd number without it. List a surviving server first, and commit. Then, and only in a clone that ` +
+    `has that commit, install k3s. ${addAgentBeforeApply(host.host)} You can promote ${name} again after you run:`;
   return advise(text, declareRole(host, 'agent'), installK3s(host), APPLY);
 }

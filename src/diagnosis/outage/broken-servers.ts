@@ -37,6 +37,8 @@ export function adviseRepairingServers(facts: Facts, evidence: StatusEvidence | 
 /** k3s does not work on the host, and something keeps fleet-role from changing it, such as a read-only disk. */
 export function isDownWithObstacle(host: HostFacts): boolean {
   const { current } = host;
+  // A wiped Mac lacks its Compose project. The playbook would repair that, but also bootstrap an empty cluster.
+  if (!host.isProvisioned && !host.hasServerData) return false;
   return isObserved(host) && !host.isSteady && current?.obstacle != null && current.takenDown === undefined;
 }
 

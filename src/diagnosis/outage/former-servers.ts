@@ -70,7 +70,7 @@ export function listsNoServer(facts: Facts): boolean {
 export function adviseListingServers(facts: Facts): Advice | null {
   if (!listsNoServer(facts)) return null;
   const fix = advise(
-    "Add the cluster's servers to the inventory. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:",
+    `${adviseListingAllServers()}. If you are replacing them all, list them as agents, and delete them only after that has been applied. Commit that and run:`,
     { kind: 'manual' },
     APPLY,
   );
@@ -99,7 +99,12 @@ export function adviseUnlistedApi(
   const cause = `The cluster still works: ${route} reaches its API at a server that fleet-role cannot see. A recovery would start a second cluster.`;
   const unseen = hosts.filter((host) => hasSignOfServer(host) && !isObserved(host));
   const orUnseen = unseen.length === 0 ? '' : `, or restore the access to ${listOf(unseen)}`;
-  const ifBehind = byFrontEnd({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
-  const text = `${ifBehind}. If that does not help, add the cluster's servers to the inventory${orUnseen}. Then run:`;
+  const text = `${adviseListingAllServers()}${orUnseen}. Then run:`;
   return withCause(cause, adviseUnlistedMajority(unlistedMajority) ?? advise(text, { kind: 'manual' }, STATUS));
+}
+
+/** Without its last full stop. */
+function adviseListingAllServers(): string {
+  const ifBehind = byFrontEnd({ action: 'Use the latest commit of the fleet branch', cli: 'Pull the fleet branch' });
+  return `${ifBehind}. If that does not help, add the cluster's servers to the inventory`;
 }

@@ -42,22 +42,21 @@ export function adviseOrphanedGuards(facts: Facts, evidence: StatusEvidence | un
     'No host has a datastore, and the guards keep k3s from bootstrapping a new cluster. ' +
     `If a disk is not mounted, mount it. ${PULL_BEFORE_BOOTSTRAP}`;
   const ifUninstalled = "If k3s was uninstalled on purpose, remove fleet-role's files";
+  const byManual = `${cause} ${ifUninstalled}: see ${manualLink('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}.`;
 
   // Any etcd snapshot of a SQLite cluster is that of a migration which has failed or was undone.
-  const wasOnSqlite = findRecordedSqliteServer(facts) !== undefined;
-  if (!wasOnSqlite && evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
+  if (findRecordedSqliteServer(facts) !== undefined)
+    return withFallback(advise(`${byManual} Otherwise, ${describeSqliteRestore()}.`), ...removals);
+  if (evidence !== undefined && newestSnapshot(evidence, facts.hosts) !== null) {
     const rebuild = adviseRebuild(facts, evidence);
-    const text =
-      `${cause} ${ifUninstalled}: see ${manualLink('docs/hosts.md#remove-fleet-role-from-the-whole-cluster')}. ` +
-      `Otherwise, rebuild the control plane ${rebuild.text}`;
+    const text = `${byManual} Otherwise, rebuild the control plane ${rebuild.text}`;
     return withFallback({ ...rebuild, text }, ...removals);
   }
   const firstServer = facts.state.desired.cluster.servers[0] ?? 'HOST';
   const restore = quoteCommands({ kind: 'recover', host: firstServer, snapshot: 'FILE' });
-  const wayBack = wasOnSqlite
-    ? `To get the cluster back, ${describeSqliteRestore()}.`
-    : `To get the cluster back from a snapshot, run ${restore} once k3s is installed.`;
-  const text = `${cause} ${wayBack} ${ifUninstalled} before you run your playbook`;
+  const text =
+    `${cause} To get the cluster back from a snapshot, run ${restore} once k3s is installed. ` +
+    `${ifUninstalled} before your playbook creates an empty cluster`;
   if (evidence === undefined) return advise(`${text}. For the commands, run:`, STATUS);
   return advise(`${text}:`, ...removals);
 }

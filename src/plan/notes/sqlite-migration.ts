@@ -22,9 +22,11 @@ export function staleWatchNotes(start: Facts, steps: readonly PlannedStep[]): re
     ? ` A drain leaves the pods of DaemonSets, so restart those too: see ${manualLink('docs/recovery.md#restart-the-pods')}.`
     : '';
   const text = `Pods that kept running through the migration to etcd, such as CoreDNS, can miss changes.${daemonSets} To restart them, run:`;
-  return [
-    { code: 'stale-watches', hosts: [], ...inlineCommands(advise(text, { kind: 'maintenance', mode: 'restart' })) },
-  ];
+  // The promotions may have been reverted after the migration.
+  const hasFewServers = start.state.desired.cluster.servers.length < 3;
+  const options = hasFewServers ? { ignorePreflight: ['api-outage'] } : {};
+  const advice = advise(text, { kind: 'maintenance', mode: 'restart', ...options });
+  return [{ code: 'stale-watches', hosts: [], ...inlineCommands(advice) }];
 }
 
 /** The way back, for a run whose migration has left the API down. `end` follows the `steps` of that run. */

@@ -1,6 +1,7 @@
 import { addDisruptionWarnings } from '../../diagnosis/advice/disruption-warnings.js';
 import { stopService } from '../../diagnosis/advice/host-commands.js';
 import { addStaleIdentityAdvice } from '../../diagnosis/advice/stale-identity.js';
+import { findRecordedSqliteServer } from '../../diagnosis/outage/sqlite-backup.js';
 import { manualLink } from '../../messages/manual.js';
 import { commandFor, optionValue } from '../../messages/option-names.js';
 import { advise, inlineCommands } from '../../operations/advice.js';
@@ -50,7 +51,8 @@ export const checkUsableServer: ResetCheck = (facts, survivor, { snapshot }) => 
   if (current !== null && valueOr(current.tombstone, false)) {
     return unusable(`${name} has an etcd tombstone: it was removed from the cluster, and its data is outdated.`);
   }
-  if (survivor.isOnSqlite) {
+  const hasLostSqlite = findRecordedSqliteServer(facts) === survivor && !survivor.hasEtcdDatastore;
+  if (survivor.isOnSqlite || (hasLostSqlite && snapshot === null)) {
     const fix = `Restore a backup as ${manualLink('docs/recovery.md#restore-a-sqlite-backup')} describes.`;
     return unusable(`${name} uses SQLite, which has no quorum.`, fix);
   }

@@ -68,8 +68,9 @@ export async function assess(
   const { members, isKnownUnadopted } = factsOf({ input: declared, intent, observed: first });
   let { record } = members;
   // No host is contacted if both commits disable fleet-role, but the apply that disabled it may not have finished.
+  // Nor is any contacted for a rejected edit, but it may only revert a commit whose apply has failed.
   if (record === null && first.hosts.size === 0 && options.usesLastAppliedBase)
-    record = await readLastApplied(declared.desired, options);
+    record = await readLastApplied(listServersWithRecord(declared.desired, options), options);
 
   // 2. Add the hosts of the commits that the record names, and observe them. A snapshot's record names commits that
   //    the hosts have left behind.
@@ -109,6 +110,13 @@ export async function assess(
     observed: { ...observed, leader },
     intent: { ...intent, ...ancestry, runsOn, runnerUnknown, withdrawal, supersession, review },
   };
+}
+
+/** Empty if the inventory is invalid by itself, because no other base commit would change that. */
+function listServersWithRecord({ cluster, hosts }: Desired, { fleets }: HistoryOptions): readonly Host[] {
+  const atHead = fleets.head.clusters.find(({ name, valid }) => valid && name === cluster.name);
+  const candidates = cluster.valid ? hosts.map(({ host }) => host) : (atHead?.hosts ?? []);
+  return candidates.filter(({ role }) => role === 'server');
 }
 
 /** A run is assessed again under the lock, by when another run may have adopted the cluster. */

@@ -132,15 +132,11 @@ async function withEtcdLeaders(
 }
 
 /**
- * Reads the last-applied record of an unmanaged cluster, because the apply that disabled management may not have
- * finished. Returns null if no server has a readable record.
+ * Reads the last-applied record of a cluster whose hosts are not observed otherwise. Returns null if no server has a
+ * readable record.
  */
-export async function readLastApplied(
-  { cluster, hosts }: Desired,
-  clients: Clients,
-): Promise<LastAppliedRecord | null> {
-  if (!cluster.valid) return null;
-  for (const { host } of hosts.filter((entry) => entry.host.role === 'server')) {
+export async function readLastApplied(servers: readonly Host[], clients: Clients): Promise<LastAppliedRecord | null> {
+  for (const host of servers) {
     const observed = await clients.hosts.observe(host);
     if (observed.kind !== 'reached' || observed.engine !== undefined || wasRemoved(observed)) continue;
     const { record } = await clients.cluster.observe(host);

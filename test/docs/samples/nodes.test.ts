@@ -91,7 +91,7 @@ testTask('agents stay while the machine that replaces them has no k3s', async (o
   operator.declare('deleted', 'mini4', 'mini5');
   operator.declare('agent', 'mini6');
   const report = await operator.commitAndApply({ fails: true });
-  expect(report.replace(/\s+/g, ' ')).toMatch(/Install k3s.*only from commit/);
+  expect(report.replace(/\s+/g, ' ')).toMatch(/Install k3s, or revert the edit.*only from commit/);
   expect(Object.keys(operator.session.state.nodes)).toEqual(minis(1, 2, 3, 4, 5));
 
   operator.install('mini6', { servers: minis(1, 2, 3), agents: minis(6) });

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { onSqlite } from '../../model/events.js';
-import { withMachine } from '../../model/fleet.js';
+import { onSqlite, restart, stop, undoMigration } from '../../model/events.js';
+import { quiesce, withMachine } from '../../model/fleet.js';
 import { blocks } from '../markdown.js';
 import { type Operator, testPage, testSpecialCase, testTask } from './operator.js';
 
@@ -61,6 +61,30 @@ testTask('after a failed migration, the way back is all that the report advises'
   const report = await operator.commitAndApply({ fails: true });
   expect(report.match(/mv etcd/g)).toHaveLength(1);
   expect(report).not.toMatch(/Fix the cause|revert its commit/);
+});
+
+testTask('after the way back from a failed migration, a revert keeps the cluster on SQLite', async (operator) => {
+  await adoptOneServer(operator, 'sqlite');
+  operator.happen(withMachine, 'mini1', { migrationFault: 'keeps exiting' });
+  operator.declare('server', 'mini2', 'mini3');
+  operator.allowServers(3);
+  operator.replace('inventory.yml', 'sqlite', 'etcd');
+  await operator.commitAndApply({ fails: true });
+  operator.happen((state) => quiesce(restart(undoMigration(stop(state, 'mini1'), 'mini1'), 'mini1', 'server')));
+  operator.revert();
+  await operator.commitAndApply();
+  expect(operator.session.state.nodes.mini1.cordoned).toBe(false);
+  expect(await operator.run('status')).toContain('SQLite');
+});
+
+testTask('after the only server is wiped, the advice is a restore rather than a repair', async (operator) => {
+  await adoptOneServer(operator, 'etcd');
+  operator.wipe('mini1');
+  for (const command of ['status', 'apply']) {
+    const report = (await operator.run(command, { fails: true })).replace(/\s+/g, ' ');
+    expect(report).toContain('from a snapshot');
+    expect(report).not.toContain('Fix that first');
+  }
 });
 
 testSpecialCase('the only server moves in one commit on etcd', async (operator) => {

@@ -42,7 +42,7 @@ test('the last-applied record is not read through an engine that is down, or a r
     },
     cluster: { observe: async ({ name }) => ({ record: known({ commit: `read on ${name}` }) }) },
   };
-  expect(await readLastApplied(desiredOf(['SS', 'SS', 'SS']), clients)).toEqual({ commit: 'read on n3' });
+  expect(await readLastApplied(desiredOf(['SS', 'SS', 'SS']).cluster.hosts, clients)).toEqual({ commit: 'read on n3' });
 });
 
 test('an unreachable agent is matched with the Node that has its address', () => {

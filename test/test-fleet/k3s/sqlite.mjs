@@ -12,7 +12,7 @@ const DATABASE = `${SERVER}/db/state.db`;
 export const DIRECTORY = `${DATABASE}-kine`;
 export const KINE_URL = 'http://127.0.0.1:2399';
 
-/** If this file exists, the next migration ends at the first key that has its content as a prefix, as at a power cut. */
+/** If this file exists, the next migration ends at the first key that begins with its content, as at a power cut. */
 const MIGRATION_FAULT = `${DATA}/stand-in-migration-fault`;
 
 export const hasSqlite = () => existsSync(DATABASE);

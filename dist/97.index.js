@@ -15379,20 +15379,23 @@ function enter(directory) {
 function returnToSqlite(host) {
     const { name, current } = host;
     const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
-    const afterStop = (...commands) => {
-        const stop = stopServer(host);
-        return { ...stop, kind: 'undo-migration', command: [stop.command, ...commands].join(' && ') };
-    };
+    const stop = stopServer(host);
+    const undo = (...commands) => ({
+        ...stop,
+        kind: 'undo-migration',
+        command: commands.join(' && '),
+    });
     const start = startService(host, 'server');
     if (host.runsUnderSystemd)
-        return [afterStop(move, 'rm -f /etc/github-runner/join.env'), start];
+        return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), start];
     const docker = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)((0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_2__/* .dockerCommand */ .Q2)(host.host));
     const container = (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_1__/* .shellWords */ .CH)([host.service('server')?.name ?? '']);
     const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
     const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
-    const setting = `${enter(host.host.directory)} && printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
+    const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
     const command = current?.recreateCommands?.server;
-    return [afterStop(moveInVolume, setting), command ? { kind: 'start', host: name, role: 'server', command } : start];
+    const inProject = undo(enter(host.host.directory), stop.command, moveInVolume, setting);
+    return [inProject, command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 function startServers(hosts) {
     const starts = hosts.map((host) => chooseActionForMissingContainer(host) ?? startService(host, 'server'));

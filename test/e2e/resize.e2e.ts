@@ -53,7 +53,8 @@ if (['k3s-ansible', 'collection-compose'].includes(tool) && !k3sSource(!isNative
       const status = await managed.dispatch(THREE, { mode: 'status' });
       const [{ code, commands }] = JSON.parse(status.outputs.status ?? '').clusters[0].problems;
       expect(code, describeRun(status)).toBe('unfinished-migration');
-      for (const { host, command } of commands) if (host !== null) await fleet.machine('mini-1').run(command);
+      const shell = isNative(tool) ? 'sh' : 'su fleet';
+      for (const { host, command } of commands) if (host !== null) await fleet.machine('mini-1').run(shell, command);
       await fleet.until('the object is back', async () => (await readSecret()) !== null);
       expect(await inDatastore('rm ../../stand-in-release; ls -d state.db etcd/member 2>/dev/null; :')).toBe(
         'state.db\n',

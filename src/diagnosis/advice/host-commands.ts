@@ -182,20 +182,24 @@ function enter(directory: string): string {
 export function returnToSqlite(host: HostFacts): readonly RemedyAction[] {
   const { name, current } = host;
   const move = `${enter(`${current?.dataDir}/server/db`)} && test -f state.db && mv etcd $(mktemp -d fleet-role-replaced.XXXXXX)`;
-  const afterStop = (...commands: readonly string[]): HostCommand => {
-    const stop = stopServer(host);
-    return { ...stop, kind: 'undo-migration', command: [stop.command, ...commands].join(' && ') };
-  };
+  const stop = stopServer(host);
+  const undo = (...commands: readonly string[]): HostCommand => ({
+    ...stop,
+    kind: 'undo-migration',
+    command: commands.join(' && '),
+  });
   const start = startService(host, 'server');
-  if (host.runsUnderSystemd) return [afterStop(move, 'rm -f /etc/github-runner/join.env'), start];
+  if (host.runsUnderSystemd) return [undo(stop.command, move, 'rm -f /etc/github-runner/join.env'), start];
   const docker = shellWords(dockerCommand(host.host));
   const container = shellWords([host.service('server')?.name ?? '']);
   const image = `$(${docker} inspect --format '{{.Config.Image}}' ${container})`;
   const moveInVolume = `${docker} run --rm --network none --volumes-from ${container} --entrypoint sh ${image} -c '${move}'`;
   // Compose takes the last assignment of a variable, and only a new container gets it.
-  const setting = `${enter(host.host.directory)} && printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
+  const setting = `printf '\\nK3S_DATASTORE=sqlite\\n' >>.env`;
   const command = current?.recreateCommands?.server;
-  return [afterStop(moveInVolume, setting), command ? { kind: 'start', host: name, role: 'server', command } : start];
+  // The directory is in the SSH user's home, so for any other user the command fails before it has changed anything.
+  const inProject = undo(enter(host.host.directory), stop.command, moveInVolume, setting);
+  return [inProject, command ? { kind: 'start', host: name, role: 'server', command } : start];
 }
 
 /** The actions that start these servers. A single apply starts all fenced servers, so it is listed once, at the end. */

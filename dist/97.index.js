@@ -43930,16 +43930,16 @@ function blockersExplainOutage(facts, { quorum }, blockers) {
     return blockers.length > 0 && quorum !== false;
 }
 function explainMissingServers(facts, evidence) {
+    const listServers = (0,former_servers/* adviseListingServers */.Vk)(facts);
     const unlistedApi = (0,former_servers/* adviseUnlistedApi */.z$)(facts, evidence);
     if (unlistedApi !== null)
-        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], unlistedApi);
+        return (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers ?? unlistedApi);
     const guarded = (0,orphaned_guards/* listHostsWithOrphanedGuards */.p)(facts);
     if (guarded.length > 0)
         return (0,fault/* errorFromAdvice */.tE)('no-majority', (0,lists/* namesOf */.eZ)(guarded), (0,advice/* adviseOutage */.w)(facts, evidence));
     const former = (0,former_servers/* listFormerServers */.E7)(facts);
     if (former.length > 0)
         return (0,fault/* errorFromAdvice */.tE)('api-unavailable', (0,lists/* namesOf */.eZ)(former), (0,advice/* adviseOutage */.w)(facts, evidence));
-    const listServers = (0,former_servers/* adviseListingServers */.Vk)(facts);
     return listServers === null ? null : (0,fault/* errorFromAdvice */.tE)('api-unavailable', [], listServers);
 }
 function explainFailingServers(facts, { quorum, datastore }, evidence, blockers) {

@@ -65,15 +65,16 @@ function blockersExplainOutage(facts: Facts, { quorum }: ClusterReadings, blocke
 }
 
 function explainMissingServers(facts: Facts, evidence: StatusEvidence): Fault | null {
+  const listServers = adviseListingServers(facts);
   const unlistedApi = adviseUnlistedApi(facts, evidence);
-  if (unlistedApi !== null) return errorFromAdvice('api-unavailable', [], unlistedApi);
+  // If the inventory lists no server at all, the advice on that also covers an edit that replaces them.
+  if (unlistedApi !== null) return errorFromAdvice('api-unavailable', [], listServers ?? unlistedApi);
   // No datastore is left, as after an uninstall, but the guards of the former cluster remain.
   const guarded = listHostsWithOrphanedGuards(facts);
   if (guarded.length > 0) return errorFromAdvice('no-majority', namesOf(guarded), adviseOutage(facts, evidence));
   // An inventory edit has taken the only hosts with a datastore out of service.
   const former = listFormerServers(facts);
   if (former.length > 0) return errorFromAdvice('api-unavailable', namesOf(former), adviseOutage(facts, evidence));
-  const listServers = adviseListingServers(facts);
   return listServers === null ? null : errorFromAdvice('api-unavailable', [], listServers);
 }
 

@@ -229,6 +229,9 @@ export class Simulation implements Backend {
         const { state } = this;
         const { at, agent, trusts = 0 } = machineOf(state, this.#at(host));
         if (at !== 'up') return unknown('the host is unreachable');
+        // A test can simulate an outage by distorting the responses of all servers.
+        const servers = this.#distorted()?.servers;
+        if (servers && [...servers.values()].every(({ identity }) => identity.kind !== 'known')) return known(false);
         if (url === null) return known(role === 'agent' && agent === 'runs' && hasQuorum(state, trusts));
         const target = ownerOf(parseJoinUrl(url)?.host ?? '');
         return known(target in state.machines ? servedBy(state, target) === 0 : hasQuorum(state, 0));

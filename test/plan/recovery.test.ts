@@ -25,8 +25,7 @@ const NO_KUBECTL = observes('n2', { kubectlError: 'no kubeconfig' }, 'servers');
 const EMPTY = { at: 'up', ...WIPED };
 const recovered = (await recoverModel(outage())).state;
 const restored = (await recoverModel(outage(), finds({}, 'nightly'))).state;
-const NO_ROUTE = { hosts: { reachesApi: async () => known(false) } };
-const NO_API = { distort: (observed) => ({ ...observed, servers: new Map() }), ...NO_ROUTE };
+const NO_API = { distort: (observed) => ({ ...observed, servers: new Map() }) };
 const interrupted = (await recoverModel(outage(), killedAt('reset-cluster'))).state;
 
 test.each([
@@ -69,7 +68,7 @@ test.each([
     withMachines(recovered, { n2: { server: 'off' } }),
     finds({}, 'nightly'),
   ],
-  ['unusable-snapshot', /was already restored/, restored, { recovery: { snapshot: 'nightly' }, ...NO_API }],
+  ['unusable-snapshot', /was already restored/, restored, { ...finds({}, 'nightly'), ...NO_API }],
   ['two-identities', /responds on n1, n3/, withMachines(revive(recovered), { n2: { server: 'off' } }), {}],
   ['has-quorum', /responds on n1, n3/, withMachines(revive(recovered), { n2: DEAD }), { intent: { host: 'n1' } }],
   ['unusable-snapshot', /does not exist/, outage(), finds({ source: 'missing' }, 'nightly')],
@@ -194,7 +193,6 @@ test('abandoning a second recovery keeps the record of the first', async () => {
   const { trace } = await recoverModel(recovered, {
     recovery: { snapshot: 'nightly' },
     ...observes('n2', UNRESPONSIVE, 'servers'),
-    ...NO_ROUTE,
   });
   const killed = trace.findLast(({ step }) => step.action === 'record-recovery').after;
   const abandoned = await recoverModel(killed, { recovery: { abandons: true } });

@@ -90,7 +90,7 @@ async function apply(faults: Faults, scenario: Parameters<typeof applyToModel>[1
 }
 
 test.each([
-  { steps: [{ action: 'restart-service', backsUp: true }], needed: 116, otherwise: 'pass' },
+  { steps: [{ action: 'restart-service', backsUp: true }], needed: 316, otherwise: 'pass' },
   {
     steps: [
       { action: 'stop-service', backsUp: true },

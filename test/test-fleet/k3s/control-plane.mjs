@@ -1,6 +1,6 @@
 // A server's kube-apiserver, kube-controller-manager and kube-scheduler.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { ETCD_CA, ETCD_CLIENT, SERVER_CA, SERVING } from './certificates.mjs';
 import { COMPONENT_KUBECONFIG, request } from './kubernetes.mjs';
 import { retry } from './loops.mjs';
@@ -47,6 +47,7 @@ const CONTROLLERS = [
 
 /** Resolves once the API server is ready. */
 export async function startControlPlane(datastoreUrl, apiToken) {
+  mkdirSync(RUN, { recursive: true });
   writeFileSync(`${RUN}/tokens`, `${apiToken},system:admin,admin,system:masters\n`, { mode: 0o600 });
   superviseProgram('kube-apiserver', {
     'etcd-servers': datastoreUrl,

@@ -53,6 +53,11 @@ export async function expectWayBack(subject: Subject, oldVersion: string, comman
   await fleet.until('the object is back', async () => (await readObject()) !== null);
   expect((await readObject())?.data).toEqual({ written: 'before' });
 
+  // Only the scenario under systemd has an agent.
+  await fleet.machines.get('mini-2')?.run('systemctl restart k3s-agent');
+  const reportsUpgrade = async () => (await nodeStates(fleet)).slice(1).every(({ version }) => version !== oldVersion);
+  await fleet.until('the agent reports the release that it runs', reportsUpgrade);
+
   if (!inject('isFullSuite')) await skipWaits(subject);
   await declare(oldVersion);
   const ignored = fleet.machines.size > 1 ? 'upgrade-path' : '';

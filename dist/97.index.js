@@ -40609,12 +40609,14 @@ function checkRoutes(hostName, routes, probes) {
 /* harmony export */   T: () => (/* binding */ waivesChecks),
 /* harmony export */   X: () => (/* binding */ proceedsWhileBlocked)
 /* harmony export */ });
-/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(33378);
-/* harmony import */ var _state_host_facts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80921);
-/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3401);
-/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
+/* harmony import */ var _diagnosis_host_installation_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32014);
+/* harmony import */ var _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33378);
+/* harmony import */ var _state_host_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80921);
+/* harmony import */ var _state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3401);
+/* harmony import */ var _state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55988);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24136);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
+
 
 
 
@@ -40622,28 +40624,28 @@ function checkRoutes(hostName, routes, probes) {
 
 
 function waivesChecks(facts, plan, host) {
-    return isRepair(facts, plan, host) && !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isPendingReplacement */ .yi)(facts, host);
+    return isRepair(facts, plan, host) && !(0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isPendingReplacement */ .yi)(facts, host);
 }
 function proceedsWhileBlocked(facts, plan, host) {
-    if ((0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .isPendingReplacement */ .yi)(facts, host))
+    if ((0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .isPendingReplacement */ .yi)(facts, host))
         return isUnsafeToLeave(facts, plan, host);
-    return isRepair(facts, plan, host) && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_3__/* .listPendingReplacements */ .Jk)(facts, host).length === 0;
+    return isRepair(facts, plan, host) && (0,_state_lost_hosts_dead_voters_js__WEBPACK_IMPORTED_MODULE_4__/* .listPendingReplacements */ .Jk)(facts, host).length === 0;
 }
 function isRepair(facts, plan, host) {
     const { intent } = facts.state;
     if (intent.maintenance !== undefined)
         return resumesNodeRestart(facts, plan, host);
-    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isNodeOperation */ .os)(intent))
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isNodeOperation */ .os)(intent))
         return !plan.has(host, 'take-out');
     if (host.current === null)
-        return (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_2__/* .isGivenUp */ .hF)(facts, host);
+        return (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_3__/* .isGivenUp */ .hF)(facts, host);
     return isRepairOfReachedHost(facts, plan, host);
 }
 function resumesNodeRestart(facts, plan, host) {
     if (host.entry.isOutOfTurn)
         return host.keepsExiting;
-    const isInProgress = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
-    const disruptsWorkingNode = host.isInService && plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .displacesPods */ .n4);
+    const isInProgress = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name;
+    const disruptsWorkingNode = host.isInService && plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4);
     return isInProgress && !disruptsWorkingNode;
 }
 function isRepairOfReachedHost(facts, plan, host) {
@@ -40657,12 +40659,12 @@ function isRepairOfReachedHost(facts, plan, host) {
         return true;
     return onlyReturnsToService(plan, host);
 }
-function isUnsafeToLeave({ members }, plan, host) {
-    if (host.isSuperseded || (0,_state_host_facts_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnprovisionedServer */ .B)(host))
+function isUnsafeToLeave(facts, plan, host) {
+    if (host.isSuperseded || (0,_state_host_facts_js__WEBPACK_IMPORTED_MODULE_2__/* .isUnprovisionedServer */ .B)(host) || (0,_diagnosis_host_installation_js__WEBPACK_IMPORTED_MODULE_0__/* .canGuardAgent */ .TM)(facts, host))
         return true;
     if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember))
         return true;
-    return members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
+    return facts.members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
 }
 function isNewlyInstalled(host) {
     if (host.desiredRole !== 'server' || host.hasServerData || host.did('set-datastore-aside'))
@@ -40674,7 +40676,7 @@ function isFailedMember(host) {
     return host.isMember && !host.isHealthyVoter && host.unknownReadiness === null;
 }
 function isRepairOfFailedMember(plan, host) {
-    return host.needsMemberRemoval || !host.isSteady || !plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .displacesPods */ .n4);
+    return host.needsMemberRemoval || !host.isSteady || !plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4);
 }
 function isOutOfService(host) {
     const isRunning = host.runningRole !== null && host.service(host.runningRole)?.state === 'running';
@@ -40690,11 +40692,11 @@ function isOutOfService(host) {
     return host.desiredRole === 'agent' && host.runningRole === 'agent' && !host.isInService;
 }
 function onlyReturnsToService(plan, host) {
-    if (plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .displacesPods */ .n4) && host.runningRole !== null)
+    if (plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4) && host.runningRole !== null)
         return false;
     if (host.desiredRole === 'agent')
         return plan.has(host, 'start-service', 'uncordon');
-    return !plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .displacesPods */ .n4, 'await-voter') && plan.has(host, 'uncordon', 'cancel-removal');
+    return !plan.has(host, _operations_step_properties_js__WEBPACK_IMPORTED_MODULE_1__/* .displacesPods */ .n4, 'await-voter') && plan.has(host, 'uncordon', 'cancel-removal');
 }
 
 
@@ -40896,6 +40898,8 @@ __webpack_require__.d(__webpack_exports__, {
   W_: () => (/* binding */ isRunning)
 });
 
+// EXTERNAL MODULE: ./lib/diagnosis/host/installation.js
+var installation = __webpack_require__(32014);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
@@ -41000,6 +41004,7 @@ var repairs = __webpack_require__(73685);
 
 
 
+
 class Scope extends PlannedSteps {
     facts;
     refusals;
@@ -41069,7 +41074,7 @@ class Scope extends PlannedSteps {
     }
     #hasMoreThanHousekeeping(host) {
         const steps = this.stepsOf(host);
-        if ((0,host_facts/* isUnprovisionedServer */.B)(host))
+        if ((0,host_facts/* isUnprovisionedServer */.B)(host) || (0,installation/* canGuardAgent */.TM)(this.facts, host))
             return steps.length > 0;
         return !steps.every(step_properties/* isPrerequisite */.Tk);
     }

@@ -1,3 +1,4 @@
+import { canGuardAgent } from '../diagnosis/host/installation.js';
 import { displacesPods } from '../operations/step-properties.js';
 import type { Facts } from '../state/facts.js';
 import { type HostFacts, isUnprovisionedServer } from '../state/host-facts.js';
@@ -63,13 +64,13 @@ function isRepairOfReachedHost(facts: Facts, plan: PlannedSteps, host: HostFacts
   return onlyReturnsToService(plan, host);
 }
 
-function isUnsafeToLeave({ members }: Facts, plan: PlannedSteps, host: HostFacts): boolean {
-  // A server with a superseded datastore, or a declared server without k3s, could start a second cluster.
-  if (host.isSuperseded || isUnprovisionedServer(host)) return true;
+function isUnsafeToLeave(facts: Facts, plan: PlannedSteps, host: HostFacts): boolean {
+  // A server with a superseded datastore, or a host without k3s, could start a second cluster.
+  if (host.isSuperseded || isUnprovisionedServer(host) || canGuardAgent(facts, host)) return true;
   // A fenced node is in the middle of a change, and its k3s could not restart.
   if (host.hasFenceFile && !isNewlyInstalled(host) && (host.node !== null || host.isMember)) return true;
   // A second cluster blocks the runs that could clear the check, so it is stopped even if its server cannot join yet.
-  return members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
+  return facts.members.servesForeignCluster(host.name) && !plan.has(host, 'await-voter');
 }
 
 /**

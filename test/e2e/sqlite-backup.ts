@@ -4,7 +4,7 @@ import { expect, inject } from 'vitest';
 import { nodeStates } from './api-writer.js';
 import { REVIEWED } from './merges.js';
 import { describeRun, expectResult } from './scenario.js';
-import { expectHealthy, type UpgradingFleet } from './version-merges.js';
+import { dispatch, expectHealthy, type UpgradingFleet } from './version-merges.js';
 
 // The upgrade of an only server on SQLite, and the way back by the commands of docs/recovery.md.
 
@@ -61,10 +61,11 @@ export async function expectWayBack(subject: Subject, oldVersion: string, comman
   if (!inject('isFullSuite')) await skipWaits(subject);
   await declare(oldVersion);
   const ignored = fleet.machines.size > 1 ? 'upgrade-path' : '';
-  const restart = inject('isFullSuite') ? [{ mode: 'restart', 'ignore-preflight': 'api-outage' }] : [];
-  for (const form of [{ mode: 'upgrade', 'ignore-preflight': ignored }, { mode: 'apply' }, ...restart]) {
+  for (const form of [{ mode: 'upgrade', 'ignore-preflight': ignored }, { mode: 'apply' }]) {
     const run = await managed.dispatch({}, { ...inputs, ...form });
     expect(run.exitCode, describeRun(run)).toBe(0);
   }
+  if (inject('isFullSuite'))
+    expectResult(await dispatch(subject, { mode: 'restart', 'ignore-preflight': 'api-outage' }), 'applied');
   await expectHealthy(subject, oldVersion);
 }

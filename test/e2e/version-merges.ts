@@ -121,7 +121,7 @@ function merge(
   return managed.merge(proposal, { ...options, inputs: { ...REVIEWED, ...inputs } });
 }
 
-async function dispatch({ managed, inputs }: Workflow, form: Record<string, string>): Promise<ActionResult> {
+export async function dispatch({ managed, inputs }: Workflow, form: Record<string, string>): Promise<ActionResult> {
   const event = plainEvent('workflow_dispatch', await managed.git('rev-parse', 'main'));
   return managed.run(event, { inputs: { ...REVIEWED, ...inputs, ...form } });
 }

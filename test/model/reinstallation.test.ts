@@ -111,3 +111,13 @@ test('before the adoption, a wiped agent is not written to, and the advice names
   expect(remedy.actions).toEqual([{ kind: 'install', host: 'n4' }]);
   expect(message).toContain(`only from commit ${world.history.head.slice(0, 12)}`);
 });
+
+test('a wiped agent is guarded although a failed check blocks a promotion, as the plan says', async () => {
+  const world = worldOf('SSSAA', { version: 'v1.35.4+k3s1' });
+  const k3s = { installed: OLD, running: OLD, starts: 1 };
+  world.state = events.wipe(withMachine(world.state, 'n4', { k3s }), 'n5');
+  await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
+  const { plan } = await world.run({ kind: 'apply' });
+  expect(plan.preflight.waivedFor).toEqual(['n5']);
+  expect(machineOf(world.state, 'n5').roleFile).toBe('agent');
+});

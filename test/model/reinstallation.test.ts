@@ -118,6 +118,6 @@ test('a wiped agent is guarded although a failed check blocks a promotion, as th
   world.state = events.wipe(withMachine(world.state, 'n4', { k3s }), 'n5');
   await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
   const { plan } = await world.run({ kind: 'apply' });
-  expect(plan.preflight.waivedFor).toEqual(['n5']);
+  expect(plan.refusals.map(({ code }) => code)).toContain('preflight');
   expect(machineOf(world.state, 'n5').roleFile).toBe('agent');
 });

@@ -161,6 +161,11 @@ test('a server without a datastore restores no snapshot beside running servers t
   session.commit();
   session.state = loseDatastore(stop(session.state, 'n1'), 'n1');
   expect(flat(await session.run(RESTORE, { exitCode: 1 }))).toContain('The etcd members n2 and n3 match no host');
+  // While their API is not ready, only their open ports show that they run.
+  const distort = (observed) => ({ ...observed, servers: new Map() });
+  expect(flat(await session.run(RESTORE, { distort, exitCode: 1 }))).toMatch(
+    /\[unreachable] The etcd members n2 and n3/,
+  );
   session.state = ['n2', 'n3'].reduce(powerOff, session.state);
   await session.run(RESTORE);
   expect(voters(session)).toEqual(['n1']);

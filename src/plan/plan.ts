@@ -58,6 +58,17 @@ export interface ClusterPlan {
   readonly situation?: Situation;
   /** Set if this plan joins an apply and the upgrade that ends it. */
   readonly parts?: PlanParts;
+  /** Set if the run has failed on a node after it began to install a k3s release there. */
+  readonly failedUpgrade?: FailedUpgrade | undefined;
+}
+
+export interface FailedUpgrade {
+  readonly host: string;
+  readonly release: string;
+  /** The release that the run has put back, and has seen work. Null if it has not. */
+  readonly restored: string | null;
+  /** How to try the release again, and how to give it up, each in whole sentences. */
+  readonly choices: readonly [retry: string, wayBack: string];
 }
 
 export interface PlanParts {

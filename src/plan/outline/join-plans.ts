@@ -19,6 +19,7 @@ export function joinPlans(apply: ClusterPlan, planned: ClusterPlan | null): Clus
     ...apply,
     cluster,
     parts: { apply, upgrade },
+    failedUpgrade: upgrade.failedUpgrade,
     purpose: [...apply.purpose, ...upgrade.purpose],
     impact: joinImpacts(apply.impact, upgrade.impact, offset),
     steps: [...apply.steps, ...upgrade.steps.map((step) => ({ ...step, number: offset + step.number }))],

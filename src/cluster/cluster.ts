@@ -11,7 +11,7 @@ import { type SnapshotResult, saveSnapshot } from './etcd/snapshot.js';
 import { executeStep } from './execute-step.js';
 import { Servers } from './kubectl/failover.js';
 import type { Kubectl } from './kubectl/kubectl.js';
-import { record, recordMaintenance, recordPending } from './last-applied-record.js';
+import { record, recordMaintenance, recordPending, type UpgradeHistory } from './last-applied-record.js';
 import {
   type AcquireResult,
   acquireLock,
@@ -52,11 +52,11 @@ export interface ClusterApi {
   record(through: readonly Host[], isManaged: boolean, pending?: PendingWork): Promise<StepResult>;
   /** Replaces the record's pending work, and keeps its commit. */
   recordPending(through: readonly Host[], pending: PendingWork): Promise<StepResult>;
-  /** Stores the progress of a restart or an upgrade. Null ends it. `haltedUpgrade` stays as it is unless it is given. */
+  /** Stores the progress of a restart or an upgrade. Null ends it. */
   recordMaintenance(
     through: readonly Host[],
     maintenance: MaintenanceRecord | null,
-    haltedUpgrade?: string | null,
+    history?: UpgradeHistory,
   ): Promise<StepResult>;
   /** Stores how ready a node's workloads are, for a restart without a drain. A drain does that itself. */
   recordBaseline(through: readonly Host[], node: string): Promise<StepResult>;
@@ -104,8 +104,8 @@ export function createClusterApi(connect: (host: Host) => Kubectl, options: Clus
     beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
     record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
     recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
-    recordMaintenance: (through, maintenance, haltedUpgrade) =>
-      recordMaintenance(serversOf(through), maintenance, options, haltedUpgrade),
+    recordMaintenance: (through, maintenance, history) =>
+      recordMaintenance(serversOf(through), maintenance, options, history),
     recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
     reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
     lockLoss: lockLoss.signal,

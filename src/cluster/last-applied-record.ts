@@ -1,8 +1,8 @@
-// The ConfigMap kube-system/fleet-role, in which runs leave four things for later runs: the last applied commit, the
-// work that is still pending, the progress of a restart or an upgrade, and the versions of a halted upgrade. See
-// docs/development/stored-formats.md.
+// The ConfigMap kube-system/fleet-role, in which runs leave five things for later runs: the last applied commit, the
+// work that is still pending, the progress of a restart or an upgrade, the versions of halted upgrades, and the way
+// back. See docs/development/stored-formats.md.
 
-import { MAINTENANCE_MODES, type MaintenanceRecord } from '../operations/restart-record.js';
+import { MAINTENANCE_MODES, type MaintenanceRecord, type WayBack } from '../operations/restart-record.js';
 import type { StepResult } from '../operations/step-result.js';
 import { type Known, known, unknown } from '../state/observed/known.js';
 import {
@@ -42,15 +42,24 @@ export function recordPending(servers: Servers, pending: PendingWork, options: C
   return despiteOutage(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
 }
 
-/** Stores the progress of a restart or an upgrade, and `haltedUpgrade` if it is given. Null deletes either. */
+/** What outlasts the record of one upgrade. A value that is undefined stays as it is, and null deletes it. */
+export interface UpgradeHistory {
+  readonly haltedUpgrade?: string | null | undefined;
+  readonly wayBack?: WayBack | undefined;
+}
+
+/** Stores the progress of a restart or an upgrade. Null deletes it. */
 export function recordMaintenance(
   servers: Servers,
   maintenance: MaintenanceRecord | null,
   options: ClusterOptions,
-  haltedUpgrade?: string | null,
+  { haltedUpgrade, wayBack }: UpgradeHistory = {},
 ): Promise<StepResult> {
-  const progress = { maintenance: maintenance && JSON.stringify(maintenance) };
-  const data = haltedUpgrade === undefined ? progress : { ...progress, haltedUpgrade };
+  const data = {
+    maintenance: maintenance && JSON.stringify(maintenance),
+    ...(haltedUpgrade !== undefined && { haltedUpgrade }),
+    ...(wayBack !== undefined && { wayBack: JSON.stringify(wayBack) }),
+  };
   return despiteOutage(options, () => patch(servers, data));
 }
 
@@ -78,11 +87,13 @@ export function parseRecord(
   pendingText = '',
   maintenanceText = '',
   haltedUpgrade = '',
+  wayBackText = '',
 ): Known<LastAppliedRecord | null> {
   if (commit === '') return known(null);
   const pending = pendingText === '' ? undefined : parsePending(pendingText);
   const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
-  if (!isCommit(commit) || repository === '' || pending === null || maintenance === null) {
+  const wayBack = wayBackText === '' ? undefined : parseWayBack(wayBackText);
+  if (!isCommit(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
     return unknown(
       'the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it',
     );
@@ -91,7 +102,19 @@ export function parseRecord(
   if (pending !== undefined) parsed = { ...parsed, pending };
   if (maintenance !== undefined) parsed = { ...parsed, maintenance };
   if (haltedUpgrade !== '') parsed = { ...parsed, haltedUpgrade };
+  if (wayBack !== undefined) parsed = { ...parsed, wayBack };
   return known(parsed);
+}
+
+/** Null if the text is malformed. */
+function parseWayBack(text: string): WayBack | null {
+  try {
+    const { release, backup, savedAt }: WayBack = JSON.parse(text);
+    const isValid = isText(release) && (backup === null || isText(backup)) && Number.isFinite(savedAt ?? 0);
+    return isValid ? { release, backup, savedAt } : null;
+  } catch {
+    return null;
+  }
 }
 
 /** Null if the text is malformed. */

@@ -10,7 +10,8 @@ import { parseRecord } from './last-applied-record.js';
 import { NODE_FIELDS, parseNodeRow } from './nodes/node-table.js';
 
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
-const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance', '.data.haltedUpgrade'];
+const RECORD_KEYS = ['commit', 'repository', 'pending', 'maintenance', 'haltedUpgrade', 'wayBack'];
+const RECORD_FIELDS = RECORD_KEYS.map((key) => `.data.${key}`);
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', ...RECORD_FIELDS];
 
 /**

@@ -17,7 +17,7 @@ export interface MaintenanceRecord {
   readonly usesCommand: boolean;
   /** Set once a run of this restart has had `allow-unchanged`, with which the command need not restart k3s. */
   readonly allowsUnchanged?: true;
-  /** `HOST:PATH` of the etcd snapshot or the SQLite backup from before the first server. */
+  /** `HOST:PATH` of the etcd snapshot or the SQLite backup from before the first server, as in `WayBack`. */
   readonly snapshot: string | null;
   /** The hosts that are not finished, in the order of their restarts, including the active one. */
   readonly pending: readonly string[];
@@ -26,6 +26,16 @@ export interface MaintenanceRecord {
   readonly unchanged?: readonly string[];
   /** The host in progress, if there is one. */
   readonly active: ActiveHost | null;
+}
+
+/** What the servers return to if an upgrade fails. It outlasts the record of any one attempt. */
+export interface WayBack {
+  /** The last k3s release that was verified on all servers. */
+  readonly release: string;
+  /** `HOST:PATH` of the latest etcd snapshot or SQLite backup that this release can read. */
+  readonly backup: string | null;
+  /** When that backup was saved, in milliseconds since 1970. Null if an earlier release of fleet-role has saved it. */
+  readonly savedAt: number | null;
 }
 
 /** The host whose restart has begun, as it was beforehand. */
@@ -51,7 +61,7 @@ export interface ActiveHost extends NodeBeforeRestart {
 export interface NodeBeforeRestart {
   /** The kubelet's version. */
   readonly version?: string | undefined;
-  /** Set by an upgrade out of turn: the release that it installs. `version` is then not compared. */
+  /** Set by an upgrade out of turn or an apply's repair: its release. `version` is then not compared. */
   readonly target?: string | undefined;
   /** The Node's first InternalIP. */
   readonly address?: string | undefined;

@@ -8,7 +8,7 @@ import type { JoinTarget } from '../fleet/critical-flags.js';
 import type { Role } from '../fleet/fleet.js';
 import type { FlagChange } from '../fleet/node-flags.js';
 import type { RecoveryMarker, RecoveryRecord, RoleFile } from './host-files.js';
-import type { MaintenanceRecord, NodeBeforeRestart } from './restart-record.js';
+import type { MaintenanceRecord, NodeBeforeRestart, WayBack } from './restart-record.js';
 
 /** One action for one host, executed on the host, through the Kubernetes API or by the run itself. */
 export type Step = StepBase & StepAction;
@@ -142,6 +142,17 @@ interface RestartService {
   readonly version?: string;
   /** Set for a server on SQLite. Its datastore and token are copied while k3s is stopped, before any installation. */
   readonly backsUp?: true;
+  /** Set if that backup must not displace an earlier one, which the way back needs. */
+  readonly keepsBackups?: boolean;
+  /** The release of the way back. If the host has kept its binary or image, the installation leaves that in place. */
+  readonly keepsRelease?: string;
+  /**
+   * Set if `version` replaces a release on which k3s does not come up. The preflight checks may not have run, so the
+   * step stages it, from the binary or image that the host has kept if there is one.
+   */
+  readonly replacesFailed?: true;
+  /** As for `start-service`. */
+  readonly restoresApi?: true;
   /** Set if the restart activates pending settings in a rollout. The plan's purpose and a rollback depend on that. */
   readonly isRollout?: true;
 }
@@ -264,13 +275,14 @@ export type RunnerAction =
   /** Waits until `deadline`, in milliseconds since 1970, because an interrupted restart may be at work until then. */
   | { readonly action: 'await-deadline'; readonly deadline: number }
   /** Stores the progress in the cluster, so that a later run can resume. */
-  | { readonly action: 'record-maintenance'; readonly record: MaintenanceRecord }
+  | ({ readonly action: 'record-maintenance'; readonly record: MaintenanceRecord; readonly wayBack?: WayBack } & Halt)
   /** Deletes that record. */
-  | {
-      readonly action: 'end-maintenance';
-      /** Set if an upgrade is abandoned: its versions, which no apply may install afterwards. */
-      readonly halts?: string | undefined;
-    };
+  | ({ readonly action: 'end-maintenance' } & Halt);
+
+interface Halt {
+  /** The versions of an upgrade that has failed or is abandoned, which no apply may install afterwards. */
+  readonly halts?: string | null | undefined;
+}
 
 /** Runs the operator's command, which restarts k3s on the host. */
 interface RunCommand {

@@ -13,6 +13,7 @@ import { type NextSteps, stop } from './host-plan.js';
 import { checkRecoveries } from './recovery/blockers.js';
 import { planRecovery } from './recovery/steps.js';
 import { planMaintenance } from './restart/maintenance/restart-and-upgrade.js';
+import { planUpgradeRollback } from './restart/maintenance/roll-back.js';
 import { checkCommandDeadline } from './restart/maintenance/unfinished.js';
 import { sortInFixOrder } from './rules/fix-order.js';
 import { planUncordon } from './uncordon.js';
@@ -51,6 +52,7 @@ function planRun(facts: Facts, hosts: readonly HostFacts[], run: Exclude<Run, { 
   // Another `restart` or `upgrade` waits for the deadline itself. The runs below are refused until it has passed.
   // `recover` does not reach this check.
   if (run.kind === 'maintenance') return planMaintenance(facts, hosts, run.request);
+  if (run.kind === 'upgrade-rollback') return planUpgradeRollback(facts, run.upgrade);
   const deadlineRefusals = checkCommandDeadline(facts);
   if (deadlineRefusals.length > 0) return stop(deadlineRefusals);
 

@@ -81,7 +81,7 @@ async function executeInOrder(
     signal: options.signal,
     observations: new Map(facts.state.observed.hosts),
     notes,
-    snapshots: [],
+    backups: [],
   };
   for (const step of plan.steps) {
     if (outcome.failures.length > 0 || options.signal.aborted) break;

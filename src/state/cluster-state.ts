@@ -1,7 +1,7 @@
 import type { Role } from '../fleet/fleet.js';
 import type { AnsibleRun } from '../fleet/tools/ansible-run.js';
 import type { Mode } from '../operations/command-properties.js';
-import type { MaintenanceMode } from '../operations/restart-record.js';
+import type { MaintenanceMode, NodeBeforeRestart } from '../operations/restart-record.js';
 import type { Desired } from './desired.js';
 import type { Observation } from './observed/observation.js';
 import type { RecoveryRequest } from './recovery/request.js';
@@ -70,6 +70,8 @@ export interface Intent {
 
   /** Set while failed role changes are rolled back: their hosts. No other host changes its role meanwhile. */
   readonly rollsBack?: readonly string[];
+  /** Set while the upgrade of a node is rolled back. It selects the planner of that rollback. */
+  readonly revertsUpgrade?: NodeUpgrade;
   /** The hosts on which a step of this run has failed. Absent until one has. */
   readonly failedHosts?: readonly string[];
   /** The nodes of this run's runner and workflow pods; empty if it is not in a pod of this cluster. */
@@ -80,6 +82,16 @@ export interface Intent {
   readonly isDryRun?: boolean;
   /** Absent on a workstation. */
   readonly workflow?: WorkflowAccess | undefined;
+}
+
+/** The upgrade of one node, which this run has begun and not finished. */
+export interface NodeUpgrade {
+  readonly host: string;
+  readonly release: string;
+  /** The node as it was before the first attempt. */
+  readonly before: NodeBeforeRestart;
+  /** How many steps the run had completed when that upgrade stopped. */
+  readonly doneCount: number;
 }
 
 /** Where a workflow's SSH settings come from, for the advice on a failed login. */

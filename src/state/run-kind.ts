@@ -1,5 +1,5 @@
 import { COMMANDS } from '../operations/command-properties.js';
-import type { ClusterState, Intent, MaintenanceRequest } from './cluster-state.js';
+import type { ClusterState, Intent, MaintenanceRequest, NodeUpgrade } from './cluster-state.js';
 import type { RecoveryRequest } from './recovery/request.js';
 
 /** What a run is doing to one cluster. An apply becomes a rollback after a failure. */
@@ -7,6 +7,7 @@ export type Run =
   | { readonly kind: 'apply' | 'drift' | 'disable' }
   | { readonly kind: 'rejoin' | 'drain' | 'uncordon'; readonly host: string | null }
   | { readonly kind: 'rollback'; readonly hosts: readonly string[] }
+  | { readonly kind: 'upgrade-rollback'; readonly upgrade: NodeUpgrade }
   | { readonly kind: 'maintenance'; readonly request: MaintenanceRequest }
   | { readonly kind: 'recovery'; readonly request: RecoveryRequest };
 
@@ -16,6 +17,7 @@ export type Run =
  */
 export function runOf({ desired, intent }: Pick<ClusterState, 'desired' | 'intent'>): Run {
   if (intent.recovery !== undefined) return { kind: 'recovery', request: intent.recovery };
+  if (intent.revertsUpgrade !== undefined) return { kind: 'upgrade-rollback', upgrade: intent.revertsUpgrade };
   if (intent.maintenance !== undefined) return { kind: 'maintenance', request: intent.maintenance };
   if (desired.cluster.isEnabled !== true) return { kind: 'disable' };
   if (intent.rollsBack !== undefined) return { kind: 'rollback', hosts: intent.rollsBack };

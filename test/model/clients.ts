@@ -402,7 +402,7 @@ export class Simulation implements Backend {
           if (this.state.former?.length !== resets) return failed('the Lease is that of another time');
           // Any of these servers may get the request, because one that has failed to answer is tried last.
           for (const host of through()) this.hangsOn(this.#at(host));
-          if (!isApiUp(through())) return failed('the API is down');
+          if (!isApiUp(through())) return { ok: false, reason: 'the API is down', hasTimedOut: true };
           return this.#hooks.verifyLock?.(this.log, options) ?? OK;
         };
         const release = async () => (this.state.former?.length === resets ? OK : failed('the Lease is gone'));

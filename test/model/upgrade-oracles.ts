@@ -2,6 +2,7 @@ import { type Inventory, powerOff } from './events.js';
 import { hasKubelet, hasQuorum, k3sOf, machineOf, type State, servedBy, votersOf } from './fleet.js';
 import { type Effect, Violation } from './oracles.js';
 import { declaredFor, minorOf, rankOf } from './releases.js';
+import type { Snapshot } from './snapshots.js';
 
 // Judgements about k3s releases, from the model's own state.
 
@@ -15,10 +16,9 @@ export function listOutdated(state: State, inventory: Inventory): readonly strin
 }
 
 /** Throws if a step gives a node a release or a role that Kubernetes' version skew policy forbids. */
-export function checkSkew({ step, machine, before, after }: Effect, start: State, inventory: Inventory): void {
+export function checkSkew({ step, machine, before, after }: Effect, inventory: Inventory): void {
   const [old, now] = [before, after].map((state) => k3sOf(machineOf(state, machine)).installed);
-  // The replacement of a server that is down does not wait for the other servers to get its release.
-  const changesRole = step.action === 'prepare-service' && hasKubelet(start, machine);
+  const changesRole = step.action === 'prepare-service';
   if (rankOf(now) <= rankOf(old) && !changesRole) return;
   // Servers are upgraded one at a time, so one may be a minor release ahead of the others.
   const lead = step.role === 'server' ? 1 : 0;
@@ -32,10 +32,10 @@ export function checkSkew({ step, machine, before, after }: Effect, start: State
 /** No run can see a fault that strikes between its observation and the step, which `meetsFault` allows for. */
 export function checkInstallation({ step, machine, before }: Effect, isUnattended: boolean, meetsFault: boolean): void {
   if (step.action !== 'restart-service' || step.version === undefined) return;
-  const costsQuorum = votersOf(before, 0).length > 2 && !hasQuorum(powerOff(before, machine), 0);
+  const costsQuorum = votersOf(before, 0).length > 2 && hasQuorum(before, 0) && !hasQuorum(powerOff(before, machine), 0);
   if (costsQuorum && !meetsFault) throw new Violation('harm', `the upgrade of ${machine} costs quorum`);
   if (!isUnattended) return;
-  if (rankOf(step.version) < rankOf(runningOn(before, machine)))
+  if (rankOf(step.version) < rankOf(runningOn(before, machine)) && hasKubelet(before, machine))
     throw new Violation('harm', `an apply downgrades ${machine}`);
   const hasCrashed = Object.keys(before.nodes).some((name) => {
     const { k3s, server, agent } = machineOf(before, name);
@@ -43,6 +43,30 @@ export function checkInstallation({ step, machine, before }: Effect, isUnattende
   });
   if (hasCrashed && step.version === before.brokenRelease && !meetsFault)
     throw new Violation('harm', `an apply spreads a crashing release to ${machine}`);
+}
+
+/** For a run that has met no trouble. An agent has no datastore, so it can go back from a minor release too. */
+export function checkRolledBack({ step, machine }: Effect, start: State, end: State): void {
+  if (step.action !== 'restart-service' || step.version !== start.brokenRelease || !hasKubelet(start, machine)) return;
+  if (step.version === undefined || (step.role === 'server' && minorOf(step.version) !== minorOf(runningOn(start, machine)))) return;
+  if (!hasKubelet(end, machine) || (end.nodes[machine].cordoned && !end.nodes[machine].isCordonForeign))
+    throw new Violation('harm', `a crashing patch leaves ${machine} down after an undisturbed run`);
+}
+
+/** Throws if a run has given a server an older minor release of its own accord. */
+export function checkNoMinorRollback({ step, machine, before }: Effect, inventory: Inventory): void {
+  if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
+  const isOlder = minorOf(step.version) < minorOf(k3sOf(machineOf(before, machine)).installed);
+  if (isOlder && (step.version !== declaredFor(inventory, step.host) || !hasQuorum(before, 0)))
+    throw new Violation('harm', `${machine} goes back from a minor release that may have opened its datastore`);
+}
+
+/** Throws if a message names a backup, and an older minor release to go back to than the one that has written it. */
+export function checkAdvisedBackup(message: string, snapshotAt: (path: string) => Snapshot | undefined): void {
+  const written = snapshotAt(/\bn\d:(\/[\w/-]+)/.exec(message)?.[1] ?? '')?.release;
+  const advised = /(?:go back to|put|[Dd]eclare) (v1\.\S+\d)(?! again for)(?: by| back| again)/.exec(message)?.[1];
+  if (written !== undefined && advised !== undefined && minorOf(written) > minorOf(advised))
+    throw new Violation('harm', `the advised backup cannot be read by the advised release: ${message}`);
 }
 
 /** A backup is new for a release if it was saved while that was declared, and no server has got another one since. */
@@ -53,7 +77,8 @@ export class Backups {
     const declared = votersOf(before, 0).map(({ host }) => declaredFor(inventory, host));
     if (step.action === 'snapshot' || step.backsUp) this.#releases = [...this.#releases, ...declared];
     if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
-    if (step.version === runningOn(before, machine)) return;
+    // An only server that is down can save no snapshot, and gets only another patch release.
+    if (step.version === runningOn(before, machine) || !hasQuorum(before, 0)) return;
     if (!this.#releases.includes(step.version))
       throw new Violation('harm', `a server changed its release without a new backup: ${machine}`);
     this.#releases = this.#releases.filter((each) => declared.includes(each));

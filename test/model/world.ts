@@ -45,7 +45,7 @@ import {
 } from './oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
 import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
-import { Backups, checkInstallation, checkSkew, listOutdated } from './upgrade-oracles.js';
+import { Backups, checkAdvisedBackup, checkInstallation, checkNoMinorRollback, checkRolledBack, checkSkew, listOutdated } from './upgrade-oracles.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
 
@@ -139,6 +139,7 @@ export class World {
     const status = await readStatus((probing) => run.assess(run.input, probing), run.clients);
     const errors = status.problems.filter(({ severity }) => severity === 'error');
     this.story.push(`status: ${status.healthy ? 'healthy' : summarize(errors)}`);
+    this.#checkBackups(status.problems.map(({ message }) => message));
     if (status.healthy) this.#requireNone('status', this.#unreported({ notes: status.problems }, this.inventory));
     return status;
   }
@@ -222,12 +223,15 @@ export class World {
       const followsApply = !firstPass.includes(effect);
       checkNamed(effect, start, this.inventory, followsApply ? UPGRADE : command);
       if (this.inventory.version !== undefined) {
-        checkSkew(effect, start, this.inventory);
+        checkSkew(effect, this.inventory);
+        checkNoMinorRollback(effect, this.inventory);
+        if (isComparable) checkRolledBack(effect, start, this.state);
         checkInstallation(effect, followsApply, options.beforeStep !== undefined);
         this.#backups.check(effect, this.inventory);
       }
       if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
     }
+    this.#checkBackups([...plan.refusals, ...plan.notes].map(({ message }) => message), plan.failedUpgrade?.choices);
     if (mode === 'apply' && hasData(start)) checkReplaceable(trace, start, this.inventory, plan);
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, firstPass);
@@ -245,6 +249,10 @@ export class World {
     if (recovery.rewinds && !options.inject && !options.beforeStep) checkServersKept(start, this.state);
     checkNotSelfAdvised(command, outcome);
     return outcome;
+  }
+
+  #checkBackups(messages: readonly string[], choices: readonly string[] = []): void {
+    for (const message of [...messages, ...choices]) checkAdvisedBackup(message, (path) => this.snapshotAt(path));
   }
 
   /** A rejoin and a recovery answer for their host and for the members, and the other commands for the whole inventory. */

@@ -30,9 +30,9 @@ import {
 /** A lock on a cluster that this run holds. */
 export interface ClusterLock {
   /**
-   * Confirms with the API that the lock is still held. After a failure, the run must make no more changes. `nodes`
-   * replaces the list of nodes on which the run may stop k3s. With `trustsRenewal`, the API is not asked if the Leases
-   * were renewed on time: they cannot have expired, although an operator may have deleted them since.
+   * Confirms with the API that the lock is still held. The lock is lost for good after any failure but a timeout.
+   * `nodes` replaces the list of nodes on which the run may stop k3s. With `trustsRenewal`, the API is not asked if the
+   * Leases were renewed on time: they cannot have expired, although an operator may have deleted them since.
    */
   verify(nodes?: readonly string[], options?: { readonly trustsRenewal: boolean }): Promise<StepResult>;
   /** If this machine has slept since the last renewal, makes one attempt to renew the lock. Otherwise it succeeds. */
@@ -168,8 +168,6 @@ function hold(
   let pendingCheck: Promise<boolean> | null = null;
   /** The Leases as this run last wrote them. Null after a write whose outcome is unknown. */
   let written: readonly LeaseVersion[] | null = acquired;
-  /** The running time of the first check that has failed since the last successful one. */
-  let failingSince: number | null = null;
   const isRenewalDue = (): boolean =>
     renewedAt.hasSleptSince() || runningTime(options) - renewedAt.running >= RENEW_SECONDS * 1000;
 
@@ -200,29 +198,16 @@ function hold(
       lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
       onLost?.(lostReason);
     }
-    if (lostReason !== null) return false;
-    if (leases.kind === 'known') {
-      const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue();
-      if (isUpToDate) return true;
-      // An expired Lease is safe to renew as long as it still names this run.
-      if (await renew(leases.value, now)) return true;
-    }
-    failingSince ??= now.running;
-    if (now.running - failingSince >= LOST_SECONDS * 1000) {
-      lostReason = `The Kubernetes API has not responded for ${formatMinutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
-    }
-    return false;
+    if (lostReason !== null || leases.kind === 'unknown') return false;
+    const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue();
+    // An expired Lease is safe to renew as long as it still names this run.
+    return isUpToDate || renew(leases.value, now);
   };
   /** Concurrent steps share one check. */
   const confirm = (check: () => Promise<boolean>): Promise<boolean> => {
-    pendingCheck ??= readAwake(options, check)
-      .then((isConfirmed) => {
-        if (isConfirmed) failingSince = null;
-        return isConfirmed;
-      })
-      .finally(() => {
-        pendingCheck = null;
-      });
+    pendingCheck ??= readAwake(options, check).finally(() => {
+      pendingCheck = null;
+    });
     return pendingCheck;
   };
   // Renewal continues after a cancellation, until the lock is released.
@@ -237,13 +222,17 @@ function hold(
       if (trustsRenewal && isCurrent) return OK;
       const check = trustsRenewal ? renewOrCheck : checkAndRenew;
       // The API may be unavailable during a leader election or a restart.
+      const deadline = runningTime(options) + LOST_SECONDS * 1000;
       const isHeld = await waitFor(async () => (await confirm(check)) && areNodesWritten(), {
         sleep,
         signal,
         pauseSeconds: LOCK_POLL_SECONDS,
-        until: (isConfirmed) => isConfirmed || lostReason !== null,
+        until: (isConfirmed) => isConfirmed || lostReason !== null || runningTime(options) >= deadline,
       });
-      return isHeld ? OK : failed(lostReason ?? 'The run was cancelled.');
+      if (isHeld) return OK;
+      if (lostReason !== null || signal.aborted) return failed(lostReason ?? 'The run was cancelled.');
+      const reason = `The Kubernetes API has not responded for ${formatMinutes(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
+      return { ok: false, reason, hasTimedOut: true };
     },
     async confirmAfterSleep() {
       if (isReleased || !renewedAt.hasSleptSince() || (await confirm(renewOrCheck))) return OK;

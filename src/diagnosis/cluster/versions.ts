@@ -53,6 +53,6 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   if (!upgradesOnApply(facts))
     return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
   if (listHaltedHosts(facts).some((host) => hosts.includes(host)))
-    return `That upgrade was given up. Declare the version that runs, or try again with ${commandFor('upgrade')}.`;
+    return `That upgrade has failed or was abandoned. Declare the version that runs, or try again with ${commandFor('upgrade')}.`;
   return `Once the cluster is healthy, run ${commandFor('apply')}, which upgrades k3s.`;
 }

@@ -94,7 +94,10 @@ export function planWork(step: ProjectStep, context: WorkContext): Work {
     case 'stop-service':
       return refuseIfStartedSince(context, step.role) ?? stopService(context, step);
     case 'restart-service':
-      return refuseIfStartedSince(context, step.role) ?? restartService(context, step);
+      // In a crash loop, Docker's own next start can look like an operator's.
+      return (
+        (isCrashing(context, step) ? null : refuseIfStartedSince(context, step.role)) ?? restartService(context, step)
+      );
     case 'set-datastore-aside':
       return setDatastoreAside(context);
     case 'remove-guards':
@@ -152,7 +155,7 @@ function startService(context: WorkContext, role: Role): Work {
     const name = project.containers[otherRole(role)]?.name;
     return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
   }
-  return { script: createContainerScript(project, role) + startScript(role), seconds: BUILD_SECONDS };
+  return { script: createContainerScript(project, role) + startScript(role === 'agent'), seconds: BUILD_SECONDS };
 }
 
 /** Null unless the container has been started since the step was planned. A stop must not undo that start. */
@@ -178,22 +181,32 @@ function stopService({ observed, project }: WorkContext, { role, backsUp }: Step
 }
 
 /** Recreates the container, so that it gets the current image, mounts and variables. An upgrade has a `version`. */
-function restartService({ host, project }: WorkContext, { role, version, backsUp }: StepOf<'restart-service'>): Work {
+function restartService(context: WorkContext, step: StepOf<'restart-service'>): Work {
+  const { host, project } = context;
+  const { role, version, backsUp } = step;
   const edits = role === 'server' ? editsForServerSettings(host, project) : [];
   const upgrade = version === undefined ? null : { host, project, role, version };
-  const requireImage = upgrade === null ? '' : requireImageScript(upgrade);
+  const requireImage =
+    upgrade === null ? '' : requireImageScript(upgrade, isCrashing(context, step), step.keepsRelease);
   const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
   const recordServers = role === 'server' ? recordServersScript(host) : '';
   let recreate = configure + recordServers + createContainerScript(project, role);
   if (backsUp) {
     if (project.containers.server === null) return NO_SERVER_TO_BACK_UP;
-    recreate = stopAndBackUpScript(project.containers.server, recreate);
+    recreate = stopAndBackUpScript(project.containers.server, recreate, step.keepsBackups);
   }
-  return { script: requireImage + recreate + startScript(role), seconds: BUILD_SECONDS };
+  return {
+    script: requireImage + recreate + startScript(role === 'agent' || upgrade !== null),
+    seconds: BUILD_SECONDS,
+  };
+}
+
+function isCrashing(context: WorkContext, { role, replacesFailed }: StepOf<'restart-service'>): boolean {
+  return replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
 }
 
 /** On a Mac, only a container can reach the server's volumes. */
-function stopAndBackUpScript({ id, image }: Container, afterCopy = ''): string {
+function stopAndBackUpScript({ id, image }: Container, afterCopy = '', keepsEarlier = false): string {
   const server = {
     dataDir: CONTAINER_DATA_DIR,
     shell: `docker run --rm --volumes-from ${id} ${HELPER_OPTIONS} ${quote(image)}`,
@@ -201,7 +214,7 @@ function stopAndBackUpScript({ id, image }: Container, afterCopy = ''): string {
     isStopped: `[ "$(docker inspect --format '{{.State.Running}}' ${id})" = false ]`,
     start: `docker restart -t 60 ${id}`,
   };
-  return backUpScript(server, afterCopy);
+  return backUpScript(server, afterCopy, keepsEarlier);
 }
 
 /** Works in temporary containers that have the volumes of the server's container, which is created if it is missing. */
@@ -269,9 +282,9 @@ function stopScript(container: Container | null): string {
   return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
 }
 
-/** Starts `$new`. Only an agent is watched for a crash loop, since a server may rightly exit until etcd has quorum. */
-function startScript(role: Role): string {
-  const watch = role === 'agent' ? `${asset('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
+/** Starts `$new`. Outside an upgrade, no server is watched for a crash loop: it may exit until etcd has quorum. */
+function startScript(isWatched: boolean): string {
+  const watch = isWatched ? `${asset('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
   return `docker restart -t 60 "$new" || exit 1\n${watch}`;
 }
 

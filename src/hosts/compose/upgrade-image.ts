@@ -2,7 +2,8 @@
 //
 // An upgrade has two halves. Before the first drain, the new image is staged on every host under a name that Compose
 // does not use, and `.env` stays as it is. A playbook run or a reboot therefore still starts the old release. Each
-// node's restart then writes K3S_VERSION in `.env`, and gives the staged image the service's name.
+// node's restart then writes K3S_VERSION in `.env`, and gives the staged image the service's name. The old image
+// is kept under a third name, so that a rollback needs neither a build nor a registry.
 //
 // For example, n1 builds fleet-role-staged:github-runner-server, which its restart renames to github-runner-k3s.
 
@@ -46,7 +47,10 @@ function spellVersion(env: readonly EnvVariable[], version: string): string {
 /** From here on, Compose reads the project as if `.env` had the new version. Sets the variables of `select_image`. */
 export function selectImageScript(upgrade: ImageUpgrade): string {
   const { host, project, role, version } = upgrade;
-  const args = [host.composeProject, serviceOf(upgrade), stagedName(host, role), version].map(quote).join(' ');
+  const previous = `fleet-role-previous:${host.composeProject}-${role}`;
+  const args = [host.composeProject, serviceOf(upgrade), stagedName(host, role), previous, version]
+    .map(quote)
+    .join(' ');
   const override = `export K3S_VERSION=${quote(spellVersion(project.env, version))}\n`;
   return `${override}${asset('hosts/compose/image.sh')}select_image ${args}\n`;
 }
@@ -93,9 +97,14 @@ function listComposeFiles(host: Host, project: Project): readonly string[] {
   return isDeclared || labelled.length === 0 ? ['docker-compose.yml', ...host.composeFiles] : labelled;
 }
 
-/** Exits unless the host has the new image. It must precede `installImageScript`. */
-export function requireImageScript(upgrade: ImageUpgrade): string {
-  return `${selectImageScript(upgrade)}require_version\n`;
+/**
+ * Exits unless the host has the new image, and keeps the old one. It must precede `installImageScript`. `verified` is
+ * the release of the way back.
+ */
+export function requireImageScript(upgrade: ImageUpgrade, isCrashing: boolean, verified = ''): string {
+  const image = upgrade.project.containers[upgrade.role]?.image;
+  const keep = image ? `keep_previous ${quote(image)} ${isCrashing ? 'crashing' : 'other'} ${quote(verified)}\n` : '';
+  return `${selectImageScript(upgrade)}require_version\n${keep}`;
 }
 
 /**

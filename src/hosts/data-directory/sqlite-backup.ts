@@ -21,12 +21,12 @@ export interface SqliteServer {
 }
 
 /** Leaves k3s stopped if it succeeds. `afterCopy` runs once the copy is whole, and has to exit if it fails. */
-export function backUpScript(server: SqliteServer, afterCopy = ''): string {
+export function backUpScript(server: SqliteServer, afterCopy = '', keepsEarlier = false): string {
   const copy = quote(remoteScript('hosts/data-directory/sqlite-copy.sh'));
   return `datastore() { ${server.shell} -c ${copy} sh ${quote(`${server.dataDir}/server`)} "$@"; }
 stop_k3s() { ${server.stop}; }
 is_stopped() { ${server.isStopped}; }
-${remoteScript('hosts/data-directory/sqlite-backup.sh', { START: server.start })}${afterCopy}
+${remoteScript('hosts/data-directory/sqlite-backup.sh', { START: server.start, EARLIER: keepsEarlier ? 'keep' : 'prune' })}${afterCopy}
 trap - EXIT\n`;
 }
 

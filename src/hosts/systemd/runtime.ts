@@ -1,4 +1,5 @@
 import type { Role } from '../../fleet/fleet.js';
+import { versionsDiffer } from '../../fleet/k3s-version.js';
 import { assertNever } from '../../messages/errors.js';
 import type { RoleFile } from '../../operations/host-files.js';
 import type { HostAction, WriteIdentity } from '../../operations/step.js';
@@ -42,7 +43,15 @@ import {
   stopWithBackup,
 } from './service.js';
 import { newRoleToken, restartToken } from './start-token.js';
-import { type Installation, inspectBinary, installBinary, prepareInstallScript } from './upgrade-binary.js';
+import {
+  type Installation,
+  inspectBinary,
+  installBinary,
+  prepareInstallScript,
+  type Replacement,
+} from './upgrade-binary.js';
+
+type Restart = Extract<HostAction, { readonly action: 'restart-service' }>;
 
 /** The runtime for hosts where systemd runs k3s, regardless of the provisioning tool. */
 export const systemd: Runtime = {
@@ -56,7 +65,7 @@ export const systemd: Runtime = {
     const obstacle = explainUnchangeable(machine);
     if (obstacle !== null) throw new HostError(`${host.name} cannot be changed. ${obstacle}`);
     if (step.action === 'stop-service' && step.backsUp) return stopWithBackup(machine, observed);
-    if (step.action === 'restart-service' && step.backsUp) return upgradeWithBackup(machine, step.version);
+    if (step.action === 'restart-service' && step.backsUp) return upgradeWithBackup(machine, step);
     await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
     return OK;
   },
@@ -65,7 +74,7 @@ export const systemd: Runtime = {
     const { step } = request;
     if (step.action !== 'prepare-service') {
       const machine = await inspectMachine(own.connection, own.host);
-      const binary = await inspectBinary(describeInstallation(machine, step.role), request);
+      const binary = await inspectBinary(describeInstallation(machine, step), request);
       return known({ image: null, ...(await restartToken(machine, step.role)), binary });
     }
     const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
@@ -105,18 +114,28 @@ function inspectForChecks({ connection, host, inspections }: ConnectedHost): Pro
   return inspections?.machineForChecks(host, inspect) ?? inspect();
 }
 
-function describeInstallation(machine: Machine, role: Role): Installation {
+function describeInstallation(
+  machine: Machine,
+  { role, version = '' }: Pick<Restart, 'role' | 'version'>,
+): Installation {
   const { host, connection, dataDir } = machine;
-  const pin = host.k3sVersion?.pin;
+  // The inventory's checksum is that of the declared release, and not of the one that a rollback puts back.
+  const pin = versionsDiffer(version, host.k3sVersion?.text ?? '') ? undefined : host.k3sVersion?.pin;
   return { name: host.name, connection, dataDir, pin, program: observeService(machine, role).program ?? 'k3s' };
 }
 
+/** Null unless the step installs a release. */
+function describeReplacement(machine: Machine, step: Restart): Replacement | null {
+  const { role, version, keepsRelease, replacesFailed } = step;
+  const isCrashing = replacesFailed === true || observeService(machine, role).isCrashLooping === true;
+  return version === undefined ? null : { version, keepsRelease, isCrashing };
+}
+
 /** Without a `version`, the operator's command installs the release in a later step. */
-async function upgradeWithBackup(machine: Machine, version: string | undefined): Promise<StepResult> {
-  if (version === undefined) return restartWithBackup(machine, ':');
-  const isCrashLooping = observeService(machine, 'server').isCrashLooping === true;
-  const install = await prepareInstallScript(describeInstallation(machine, 'server'), version, isCrashLooping);
-  return restartWithBackup(machine, install);
+async function upgradeWithBackup(machine: Machine, step: Restart): Promise<StepResult> {
+  const replacement = describeReplacement(machine, step);
+  const install = replacement ? await prepareInstallScript(describeInstallation(machine, step), replacement) : ':';
+  return restartWithBackup(machine, install, step.keepsBackups);
 }
 
 /** The peer from which a host copies its configuration for `role`. Null unless that peer runs under systemd too. */
@@ -134,12 +153,11 @@ async function executeAction(
   switch (step.action) {
     case 'install-guards':
       return installGuards(machine);
-    case 'restart-service':
-      if (step.version !== undefined) {
-        const isCrashLooping = observeService(machine, step.role).isCrashLooping === true;
-        await installBinary(describeInstallation(machine, step.role), step.version, isCrashLooping);
-      }
+    case 'restart-service': {
+      const replacement = describeReplacement(machine, step);
+      if (replacement !== null) await installBinary(describeInstallation(machine, step), replacement);
       return restartService(machine, step.role, observed);
+    }
     case 'clean-agent':
       return cleanAgent(machine, await templateFor('agent'), step.flags);
     case 'purge-keys':

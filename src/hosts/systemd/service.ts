@@ -79,9 +79,9 @@ async function restartUnit(machine: Machine, { unit, properties }: Unit): Promis
 }
 
 /** Restarts a SQLite server. `install` is a script, which runs between the backup and the start. */
-export async function restartWithBackup(machine: Machine, install: string): Promise<StepResult> {
+export async function restartWithBackup(machine: Machine, install: string, keepsEarlier = false): Promise<StepResult> {
   const server = describeSqliteServer(machine);
-  const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`);
+  const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
   const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
   if (!result.ok) return result;
   const started = await watchStart(machine, findUnitToStart(machine, 'server').unit).then(() => OK, asFailure);

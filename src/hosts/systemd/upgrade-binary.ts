@@ -75,6 +75,10 @@ export async function inspectBinary(installation: Installation, request: StartRe
     const why = `${found.path} reports that release already, but does not match ${K3S_SHA256}`;
     return (await violatesPin(installation, version)) ? blocked('pin', why) : found;
   }
+  if (field('kept') !== '' && 'replacesFailed' in request.step) {
+    if (request.builds) await callFunction(installation, version, 'stage_kept');
+    return { ...found, insecureMirror: undefined };
+  }
   const architecture = parseArchitecture(field('machine'));
   if (architecture === null) return blocked('layout', `k3s has no release for ${field('machine')}`);
   const release = valueOr(found.installed, '').replace(/^v|\+.*/g, '');
@@ -147,29 +151,32 @@ async function stage(
   }
 }
 
+/** An upgrade's restart, and whether the installed binary is one on which k3s does not come up. */
+export interface Replacement {
+  readonly version: string;
+  readonly keepsRelease?: string | undefined;
+  readonly isCrashing: boolean;
+}
+
 /** Puts the staged binary in place, unless it already is. The running k3s keeps its own. */
-export async function installBinary(
-  installation: Installation,
-  version: string,
-  isCrashLooping: boolean,
-): Promise<void> {
-  await run(
-    installation.connection,
-    await prepareInstallScript(installation, version, isCrashLooping),
-    [],
-    HASH_SECONDS,
-  );
+export async function installBinary(installation: Installation, replacement: Replacement): Promise<void> {
+  await run(installation.connection, await prepareInstallScript(installation, replacement), [], HASH_SECONDS);
 }
 
 /** Verifies the staged binary against the inventory's checksum, and returns the script that installs it. */
 export async function prepareInstallScript(
   installation: Installation,
-  version: string,
-  isCrashLooping: boolean,
+  { version, keepsRelease = '', isCrashing }: Replacement,
 ): Promise<string> {
   if (await violatesPin(installation, releaseOf(version)))
     throw new HostError(
       `The binary of k3s ${version} is missing or does not match ${K3S_SHA256}. Run the upgrade again.`,
     );
-  return functionScript(installation, releaseOf(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
+  return functionScript(
+    installation,
+    releaseOf(version),
+    'install_staged',
+    isCrashing ? 'crashing' : 'other',
+    keepsRelease,
+  );
 }

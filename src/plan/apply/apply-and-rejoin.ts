@@ -11,6 +11,7 @@ import { needsEtcdMigration } from '../etcd/sqlite-migration.js';
 import { type NextSteps, runSteps, stop } from '../host-plan.js';
 import { planRecoveryFiles } from '../recovery/files.js';
 import { planSuperseded } from '../recovery/old-servers.js';
+import { planRepairInOutage, planRepairOfFailedNode } from '../restart/maintenance/repair.js';
 import { checkRejoinAfterUpgrade } from '../restart/maintenance/unfinished.js';
 import { checkClusterExists, clusterBlockers } from '../rules/blockers.js';
 import { hostBlocker } from '../rules/host-blockers.js';
@@ -31,7 +32,9 @@ import { schedule } from './schedule.js';
 
 export function planApply(facts: Facts, hosts: readonly HostFacts[]): NextSteps {
   const first = planWholeCluster(facts);
-  if (first !== null) return first;
+  if (first !== null) return planRepairInOutage(facts, first) ?? first;
+  const repair = planRepairOfFailedNode(facts);
+  if (repair !== null) return repair;
   const leftDown = listServersLeftDown(facts);
   if (leftDown.length === 0) return conclude(facts, hosts, planHosts(facts, hosts), hosts);
   // An apply that only adds agents may leave a dead server down. A rollout needs every server, so it is left to the

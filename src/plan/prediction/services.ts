@@ -129,7 +129,7 @@ export function afterRestart(facts: Facts, host: HostFacts, step: StepOf<'restar
   // Only one server is asked for the Nodes, and it may be the one that restarts, so the others get a copy.
   let change: Partial<ServerObservation> = members.nodes === null ? {} : { nodes: known(members.nodes) };
 
-  if (state.intent.maintenance === undefined) {
+  if (state.intent.maintenance === undefined && step.version === undefined) {
     // Under systemd, a server's guards become active without a restart, so only a container's rollout stops the API.
     const stopsApi = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;
     return stopsApi ? { onHost, servers: withoutServer(facts, host, changeApiResponses(facts, change)) } : { onHost };

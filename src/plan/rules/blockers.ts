@@ -139,7 +139,7 @@ function refuseOutage(facts: Facts): Refusal {
     hosts: namesOf(hosts),
   };
   // A server that this run has started may be about to respond.
-  return hosts.some((host) => host.did('start-service')) ? { ...refusal, retryable: true } : refusal;
+  return hosts.some((host) => host.wasStarted) ? { ...refusal, retryable: true } : refusal;
 }
 
 /** For a cluster on whose hosts k3s is not installed. A run that only proposes changes is not refused for that. */

@@ -13,7 +13,7 @@ import { RunLock } from './run-lock.js';
 import { RunObserver } from './run-observer.js';
 import { RunOutcome } from './run-outcome.js';
 import { RunView } from './run-view.js';
-import type { StepContext } from './step-context.js';
+import type { Backup, StepContext } from './step-context.js';
 import { StepTracker } from './step-tracker.js';
 
 /** The state of the executor's run on one cluster. Each part owns one concern. */
@@ -33,8 +33,8 @@ export interface ClusterRun {
   readonly preflight: PreflightGate;
   /** What the steps and the cleanup add to the report. */
   readonly notes: Note[];
-  /** `HOST:PATH` of each snapshot that the run has saved. */
-  readonly snapshots: string[];
+  /** The run's etcd snapshots and SQLite backups that the release of the way back can read. */
+  readonly backups: Backup[];
   /** How often a step of each host has been put off, in batches that made no progress. */
   readonly postponements: Map<string, number>;
 }
@@ -60,7 +60,7 @@ export function createRun(first: Assessment, options: ApplyOptions): ClusterRun 
     lock,
     preflight,
     notes: [],
-    snapshots: [],
+    backups: [],
     postponements: new Map(),
   };
 }
@@ -73,8 +73,8 @@ export function createStepContext(run: ClusterRun, observations: Map<string, Hos
     holdsLock: run.lock.isHeld,
     observations,
     notes: run.notes,
-    snapshots: run.snapshots,
-    verifyLock: () => run.lock.verifyOrAbort(),
+    backups: run.backups,
+    verifyLock: (expectsOutage) => run.lock.verifyOrAbort(undefined, { expectsOutage }),
     hasSlept: () => run.observer.hasSlept,
     signal: run.options.signal,
   };

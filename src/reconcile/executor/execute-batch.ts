@@ -119,6 +119,10 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
     const result =
       rejectEndlessRepeat(run, step) ?? (await executeStep(step, createStepContext(run, batch.observations)));
     if (!result.ok && run.observer.hasSlept && (await setAsideIfInterrupted(run, running))) break;
+    if (!result.ok && (await hasAgentGoneOffline(run, step))) {
+      run.steps.discard(running);
+      break;
+    }
     run.steps.finish(running, result);
     reportProgress(run);
 
@@ -161,6 +165,18 @@ async function setAsideIfInterrupted({ options, lock, steps }: ClusterRun, runni
   return true;
 }
 
+/**
+ * The pods of a laptop that falls asleep never terminate, so its drain fails. k3s is untouched there, so a restart or
+ * an upgrade goes on, and leaves that agent to a later run.
+ */
+async function hasAgentGoneOffline({ view, options }: ClusterRun, step: Step): Promise<boolean> {
+  const { host } = view.facts().host(step.host) ?? {};
+  if (step.action !== 'drain' || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null) return false;
+  if (options.signal.aborted) return false;
+  const observed = await options.hosts.observe(host);
+  return observed.kind === 'unreachable' && !observed.answersSsh;
+}
+
 /** The migration to etcd configures the server between its stop and its start, so that step is a part of the start. */
 function isStartAfterStop(step: Step, previous: Step | undefined): boolean {
   if (previous === undefined) return false;
@@ -176,7 +192,7 @@ async function authorizeOrAbort({ view, outcome, options }: ClusterRun, step: St
   const target = { node: facts.host(step.host)?.host.nodeName ?? null, apiServers: facts.members.apiServers };
   // The check gets the declared roles, and not those that a rollback has put in their place.
   const { input, intent, observed } = view.assessment;
-  const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollbackHosts ?? [] }, observed };
+  const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollback?.hosts ?? [] }, observed };
   const result = await authorizeStep(step, target, state, options);
   if (!result.ok) outcome.fail({ kind: 'not-authorized', reason: result.reason });
   return result.ok;
@@ -186,7 +202,7 @@ async function authorizeOrAbort({ view, outcome, options }: ClusterRun, step: St
 function startStep(run: ClusterRun, batch: Batch, step: Step): PlannedStep {
   const { after, voters } = simulateStep(step, batch.predicted);
   batch.predicted = after;
-  const isRollback = run.view.rollbackHosts !== null;
+  const isRollback = run.view.rollback !== null;
   const running = run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
   reportProgress(run);
   return running;

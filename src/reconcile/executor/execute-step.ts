@@ -16,7 +16,9 @@ import { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { recoveryFilesOf } from '../../state/observed/host.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
+import { canGoBackFromNow, recordedWayBack } from '../../state/upgrade/way-back.js';
 import { RETIRED_STORAGE } from '../../state/volumes.js';
+import type { Clients } from '../clients.js';
 import { verifyBeforeJoining } from '../join-urls/certificate-names.js';
 import { reachBeforeWriting } from '../join-urls/reachability.js';
 import { observe } from '../observe/observe-cluster.js';
@@ -83,11 +85,19 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   const verified = await verifyBeforeJoining(facts, step, clients);
   if (!verified.ok) return verified;
 
+  // If this fails, the installation says what the host lacks.
+  if (step.action === 'restart-service' && step.replacesFailed) await stageRelease(step, host.host, clients);
+
   // `like` names the host whose configuration the step takes as its template.
   const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
   if (context.hasSlept()) return failed('This machine slept before the step began. Run this again.');
   observations.delete(step.host);
-  const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+  const result = await clients.hosts.executeStep(
+    host.host,
+    sparingWayBack(facts, step),
+    current,
+    template?.host ?? null,
+  );
   if (result.backup !== undefined) noteBackup(step.host, result.backup, context);
   if (!result.ok) return result;
 
@@ -96,10 +106,29 @@ async function executeOnHost(step: Step & HostAction, host: HostFacts, context: 
   return result;
 }
 
-function noteBackup(host: string, path: string, { snapshots, notes }: StepContext): void {
-  snapshots.push(`${host}:${path}`);
+async function stageRelease(
+  step: Step & { readonly action: 'restart-service' },
+  host: Host,
+  clients: Clients,
+): Promise<void> {
+  const progress = (text: string): void => clients.onWait?.(text);
+  await clients.hosts.inspectStart(host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+}
+
+/** A later attempt at an upgrade must displace neither the release of the way back nor its backup. */
+function sparingWayBack(facts: Facts, step: Step & HostAction): Step & HostAction {
+  if (step.action !== 'restart-service' || !(step.version || step.backsUp)) return step;
+  return { ...step, keepsRelease: recordedWayBack(facts).release, keepsBackups: !canGoBackFromNow(facts) };
+}
+
+function offerAsWayBack(backup: string, { facts, clients, backups }: StepContext): void {
+  if (canGoBackFromNow(facts)) backups.push({ backup, savedAt: clients.clock() });
+}
+
+function noteBackup(host: string, path: string, context: StepContext): void {
+  offerAsWayBack(`${host}:${path}`, context);
   const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
-  notes.push({ code: 'snapshot-saved', message, hosts: [host] });
+  context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
 
 async function verifyKeysAreDeleted(host: Host, { clients }: StepContext): Promise<StepResult> {
@@ -155,9 +184,10 @@ async function findCauseOfTimeout(step: Step, { facts, clients }: StepContext): 
   return explainTimeout(now, facts, names);
 }
 
-async function saveSnapshot(server: Host, { facts, clients, notes, snapshots }: StepContext): Promise<StepResult> {
-  // The oldest snapshot may be the one that a recovery is about to restore, or that the operator will try next.
-  const keepsAll = facts.state.intent.recovery !== undefined;
+async function saveSnapshot(server: Host, context: StepContext): Promise<StepResult> {
+  const { facts, clients, notes } = context;
+  // The oldest snapshot may be the one that a recovery is about to restore, or the only one that the way back can use.
+  const keepsAll = facts.state.intent.recovery !== undefined || !canGoBackFromNow(facts);
   const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAll);
   if (result.kind === 'failed') return failed(result.reason);
   const pruning = result.pruneError === null ? '' : ` Older snapshots were not pruned (${result.pruneError}).`;
@@ -167,7 +197,7 @@ async function saveSnapshot(server: Host, { facts, clients, notes, snapshots }: 
   const message = isAboutToRewind(facts)
     ? describeUndo(facts, server.name, result.location)
     : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
-  snapshots.push(`${server.name}:${result.location}`);
+  offerAsWayBack(`${server.name}:${result.location}`, context);
   notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
   return OK;
 }

@@ -17,6 +17,8 @@
 //   ends        The other hosts continue until they have no permitted step, and then the run ends (e.g. rejoin).
 //   rolls-back  Like `ends`, but unfinished role changes are then rolled back (apply).
 //   waits       Like `ends`, but the run also waits for refusals that may clear by themselves (recover).
+//
+// In any kind of run, a node on which a new k3s release does not come up then gets its previous one back.
 
 import { describeWait } from '../../diagnosis/views/waits.js';
 import type { Refusal } from '../../operations/refusal.js';
@@ -32,7 +34,7 @@ import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import { acquireLock, type ClusterRun, createRun, releaseLock } from './cluster-run.js';
 import { executeBatch } from './execute-batch.js';
-import { listRunningAgents, rollBackRoleChanges, uncordonAbandonedNodes } from './run-cleanup.js';
+import { listRunningAgents, rollBackRoleChanges, rollBackUpgrade, uncordonAbandonedNodes } from './run-cleanup.js';
 import { noteFailureLogs, noteNodeStates, noteRemainingWork } from './run-notes.js';
 import { buildFinalPlan, reportProgress } from './run-progress.js';
 import { recordHaltedUpgrade, recordOutcome, recordRestore } from './run-record.js';
@@ -195,6 +197,7 @@ async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise
   const { outcome, view } = run;
   // The logs come first, because the rollback may delete the unit that failed.
   if (outcome.allowed.diagnoses) await noteFailureLogs(run);
+  if (outcome.allowed.continues && outcome.ending !== 'finished') await rollBackUpgrade(run, converge);
   if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
     await rollBackRoleChanges(run, formerAgents, converge);
   if (outcome.allowed.uncordons) await uncordonAbandonedNodes(run);

@@ -1,13 +1,15 @@
-// How a run that did not finish returns its nodes to service: it rolls back the role changes that it had begun, and
-// lifts the cordons that it no longer needs.
+// How a run that did not finish returns its nodes to service: it rolls back the upgrade or the role changes that it had
+// begun, and lifts the cordons that it no longer needs.
 //
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
 import type { Refusal } from '../../operations/refusal.js';
+import { findUnfinishedUpgrade, needsUpgradeRollback } from '../../plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '../../plan/role-change/rollback.js';
 import { hostLimit } from '../clients.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
+import type { Rollback } from './run-view.js';
 
 /** Read before the first step, this tells a rollback which hosts were agents. */
 export function listRunningAgents({ view }: ClusterRun): readonly string[] {
@@ -15,24 +17,40 @@ export function listRunningAgents({ view }: ClusterRun): readonly string[] {
   return agents.map(({ name }) => name);
 }
 
-/**
- * Rolls back the role changes that a failed step has interrupted. A rollback is just another desired state, so it runs
- * through `converge`, the executor's ordinary loop, with all of its safety rules.
- */
+type Converge = (run: ClusterRun) => Promise<readonly Refusal[]>;
+
+/** Puts the previous release back on a node where the new one has not come up. */
+export async function rollBackUpgrade(run: ClusterRun, converge: Converge): Promise<void> {
+  const { view, outcome, steps } = run;
+  const upgrade = findUnfinishedUpgrade(view.start.facts, view.facts(), steps.started);
+  if (upgrade === null || !needsUpgradeRollback(view.facts(), upgrade)) return;
+  const { host, release } = upgrade;
+  // k3s may have exited only after the waits, which ends the run with a refusal that the rollback would make untrue.
+  const last = steps.started.findLast((step) => step.host === host);
+  if (last !== undefined && !outcome.failedHosts.includes(host))
+    outcome.failAndSkipHost(last, `k3s ${release} did not keep running on ${host}.`);
+  await rollBack(run, { hosts: [host], upgrade }, converge);
+}
+
+/** Rolls back the role changes that a failed step has interrupted. */
 export async function rollBackRoleChanges(
   run: ClusterRun,
   formerAgents: readonly string[],
-  converge: (run: ClusterRun) => Promise<readonly Refusal[]>,
+  converge: Converge,
 ): Promise<void> {
-  const { view, outcome, steps, givenUp } = run;
-  const hosts = hostsToRollBack(view.facts(), givenUp.omitHostSteps(steps.started), formerAgents);
-  if (hosts.length === 0) return;
+  const hosts = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+  if (hosts.length > 0) await rollBack(run, { hosts }, converge);
+}
 
+/** A rollback is just another goal, so it runs through `converge`, the executor's ordinary loop. */
+async function rollBack(run: ClusterRun, rollback: Rollback, converge: Converge): Promise<void> {
+  const { view, outcome } = run;
+  const { hosts } = rollback;
   const earlierFailureCount = outcome.failures.length;
   outcome.clearSkippedHosts();
-  view.rollbackHosts = hosts;
+  view.rollback = rollback;
   const refusals = await converge(run);
-  view.rollbackHosts = null;
+  view.rollback = null;
 
   const failures = outcome.failures.slice(earlierFailureCount);
   const causes = [...failures.map(({ reason }) => reason), ...refusals.map(({ message }) => message)];

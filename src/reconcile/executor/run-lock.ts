@@ -54,11 +54,15 @@ export class RunLock {
 
   /**
    * Like `verify`, but a lost lock is recorded as a failure that ends the run on every host. `nodes` are those on which
-   * the run may stop k3s. With `trustsRenewal`, the API is not asked if the lock was renewed on time.
+   * the run may stop k3s. With `trustsRenewal`, the API is not asked if the lock was renewed on time. With
+   * `expectsOutage`, an API that stays down is left to the caller.
    */
-  async verifyOrAbort(nodes?: readonly string[], { trustsRenewal = false } = {}): Promise<StepResult> {
+  async verifyOrAbort(
+    nodes?: readonly string[],
+    { trustsRenewal = false, expectsOutage = false } = {},
+  ): Promise<StepResult> {
     const result = this.#lock === null ? OK : await this.#lock.verify(nodes, { trustsRenewal });
-    if (!result.ok && !this.#outcome.hasFailure('lock-lost'))
+    if (!result.ok && !(expectsOutage && result.hasTimedOut) && !this.#outcome.hasFailure('lock-lost'))
       this.#outcome.fail({ kind: 'lock-lost', reason: result.reason });
     return result;
   }

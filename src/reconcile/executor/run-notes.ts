@@ -5,10 +5,8 @@ import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
 import { failedMigrationNotes } from '../../plan/notes/sqlite-migration.js';
 import { demotionNotes } from '../../plan/notes/state-notes.js';
-import { manualWayBackNote } from '../../plan/restart/maintenance/go-back.js';
 import { maintenanceNotes } from '../../plan/restart/maintenance/unfinished.js';
 import { findStoppedHosts } from '../../plan/role-change/rollback.js';
-import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
 
@@ -54,11 +52,6 @@ export function noteNodeStates({ view, steps, outcome, lock, notes }: ClusterRun
   const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));
   notes.unshift(...nodeStates, ...memberCountNotes(facts));
 
-  const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
-  const before = view.start.facts.host(upgraded?.host ?? '');
-  const hasBackup =
-    notes.some(({ code }) => code === 'snapshot-saved') || Boolean(currentMaintenance(view.start.facts)?.snapshot);
-  if (before !== undefined && !facts.members.isApiUp) notes.push(manualWayBackNote(before, hasBackup));
   notes.push(...failedMigrationNotes(facts, steps.started));
 
   // The remaining plan predates those steps too, and may say that a node is still cordoned.

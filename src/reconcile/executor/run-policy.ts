@@ -36,6 +36,16 @@ const NODE_OPERATION: RunPolicy = {
   afterFailure: 'halts',
 };
 
+const ROLLBACK: RunPolicy = {
+  runsPreflight: false,
+  needsConfirmation: false,
+  recordsPendingWork: false,
+  reusesAnswers: false,
+  recordsOutcome: false,
+  describesNodes: false,
+  afterFailure: 'ends',
+};
+
 export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
   apply: {
     runsPreflight: true,
@@ -64,15 +74,8 @@ export const RUN_POLICIES: { readonly [K in Run['kind']]: RunPolicy } = {
     describesNodes: true,
     afterFailure: 'ends',
   },
-  rollback: {
-    runsPreflight: false,
-    needsConfirmation: false,
-    recordsPendingWork: false,
-    reusesAnswers: false,
-    recordsOutcome: false,
-    describesNodes: false,
-    afterFailure: 'ends',
-  },
+  rollback: ROLLBACK,
+  'upgrade-rollback': ROLLBACK,
   recovery: {
     runsPreflight: false,
     needsConfirmation: true,

@@ -6,6 +6,7 @@ import { isProvisioningNote, provisioningNotes } from '../../plan/notes/playbook
 import { staleWatchNotes } from '../../plan/notes/sqlite-migration.js';
 import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
+import { withFailedUpgrade } from '../../plan/restart/maintenance/failed-upgrade.js';
 import type { ClusterRun } from './cluster-run.js';
 import type { Outline } from './run-view.js';
 
@@ -24,7 +25,8 @@ export function buildFinalPlan(run: ClusterRun): ClusterPlan {
     hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
   const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
   const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-  return assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
+  const plan = assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
+  return withFailedUpgrade(plan, view.start.facts, view.facts(), run.backups.at(-1));
 }
 
 function assemblePlan(

@@ -10,7 +10,7 @@ import { unguardedServers } from '../../plan/plan.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { findFailedNode } from '../../state/upgrade/progress.js';
+import { findFailedNode, formatHalted } from '../../state/upgrade/progress.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
 import { adviseOnDivergence, verifyReplication } from '../recovery/verify-replication.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';
@@ -55,7 +55,8 @@ export async function recordHaltedUpgrade({ view, lock, outcome, options }: Clus
   const record = currentMaintenance(facts);
   if (!lock.isHeld || record === null || record.active !== null) return;
   if (findFailedNode(facts) === undefined || !(await lock.verifyOrAbort()).ok) return;
-  const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, record.target);
+  const haltedUpgrade = formatHalted(facts, record.target);
+  const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
   if (!result.ok)
     outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
 }

@@ -3,7 +3,7 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/planned-step.js';
 import { predict } from '../../plan/prediction/predict-step.js';
 import { withRollback } from '../../plan/role-change/rollback.js';
-import type { ClusterState } from '../../state/cluster-state.js';
+import type { ClusterState, NodeUpgrade } from '../../state/cluster-state.js';
 import { Facts } from '../../state/facts.js';
 import { runOf } from '../../state/run-kind.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
@@ -21,10 +21,15 @@ interface StartingPoint {
 /** What a report says that the run is for. */
 export type Outline = Pick<ClusterPlan, 'purpose' | 'impact' | 'changes'>;
 
+export interface Rollback {
+  readonly hosts: readonly string[];
+  readonly upgrade?: NodeUpgrade;
+}
+
 /** What a run knows about its cluster: the latest observation and the starting point. It contacts no host. */
 export class RunView {
-  /** The hosts whose role change is being rolled back. Null outside a rollback. */
-  rollbackHosts: readonly string[] | null = null;
+  /** What is being rolled back: the role changes of these hosts, or the upgrade of one. Null outside a rollback. */
+  rollback: Rollback | null = null;
   readonly #steps: StepTracker;
   readonly #outcome: RunOutcome;
   readonly #givenUp: GivenUpHosts;
@@ -56,7 +61,9 @@ export class RunView {
     // Whatever broke one node would probably break the next, so a rollout ends at the first failure.
     if (failures.length > 0) intent = { ...intent, skipsRollout: true, failedHosts };
     const state = { desired: input.desired, intent, observed };
-    return this.rollbackHosts === null ? state : withRollback(state, this.rollbackHosts);
+    if (this.rollback === null) return state;
+    const { hosts, upgrade } = this.rollback;
+    return upgrade ? { ...state, intent: { ...intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
   }
 
   /** How the executor treats this kind of run. A rollback has a policy of its own. */

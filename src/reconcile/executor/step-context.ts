@@ -1,4 +1,5 @@
 import type { Note } from '../../operations/refusal.js';
+import type { WayBack } from '../../operations/restart-record.js';
 import type { StepResult } from '../../operations/step-result.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostObservation } from '../../state/observed/host.js';
@@ -11,8 +12,8 @@ export interface StepContext {
   readonly clients: Clients;
   /** False in an outage, because the lock needs the API. */
   readonly holdsLock: boolean;
-  /** Confirms that the lock is still held, and waits out an API outage to do so. A failure ends the run. */
-  readonly verifyLock: () => Promise<StepResult>;
+  /** Confirms that the lock is still held, and waits out an API outage to do so. See `RunLock.verifyOrAbort`. */
+  readonly verifyLock: (expectsOutage: boolean) => Promise<StepResult>;
   /** Whether this machine has slept since `facts` were observed. */
   readonly hasSlept: () => boolean;
   /** Aborted when the run is cancelled. */
@@ -21,9 +22,11 @@ export interface StepContext {
   readonly observations: Map<string, HostObservation>;
   /** Receives what the step adds to the report. */
   readonly notes: Note[];
-  /** Receives `HOST:PATH` of each snapshot that the run saves. */
-  readonly snapshots: string[];
+  /** Receives each backup that the release of the way back can read. */
+  readonly backups: Backup[];
 }
+
+export type Backup = Omit<WayBack, 'release'>;
 
 /** A signal that is aborted when the run is cancelled or loses the lock. */
 export function createInterruptSignal({ signal, clients }: StepContext): AbortSignal {

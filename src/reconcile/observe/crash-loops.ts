@@ -1,7 +1,9 @@
 import type { Host } from '../../fleet/fleet.js';
 import type { Hosts } from '../../hosts/hosts.js';
+import type { Desired } from '../../state/desired.js';
 import type { HostObservation } from '../../state/observed/host.js';
 import { valueOr } from '../../state/observed/known.js';
+import type { Observation } from '../../state/observed/observation.js';
 import { type WaitOptions, waitFor } from '../../system/wait.js';
 
 interface Watcher extends Pick<WaitOptions, 'sleep' | 'signal'> {
@@ -36,4 +38,22 @@ export async function observeUntilStable(
 function isOnProbation(observed: HostObservation): boolean {
   const services = observed.kind === 'reached' ? valueOr(observed.services, null) : null;
   return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
+}
+
+/** While k3s keeps exiting on the only server, no Node shows its release. So the binary or the image is asked. */
+export async function withInstalledRelease(
+  { cluster }: Desired,
+  observed: Observation['hosts'],
+  hosts: Pick<Hosts, 'inspectStart'>,
+): Promise<Observation['hosts']> {
+  const [server, ...others] = cluster.hosts.filter(({ role }) => role === 'server');
+  const own = observed.get(server?.name ?? '');
+  if (!server?.k3sVersion || others.length > 0 || own?.kind !== 'reached') return observed;
+  if (!valueOr(own.services, null)?.server.isCrashLooping) return observed;
+  const step = { action: 'restart-service', role: 'server', host: server.name, why: '' } as const;
+  const request = { step, versions: [], builds: false, progress(): void {} };
+  const { image, binary } = valueOr(await hosts.inspectStart(server, request, null), null) ?? {};
+  const version = image?.version ?? binary?.installed;
+  if (version?.kind !== 'known') return observed;
+  return new Map(observed).set(server.name, { ...own, installedRelease: version.value });
 }

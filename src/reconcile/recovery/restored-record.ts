@@ -16,7 +16,7 @@ export async function replaceRestoredRecord(facts: Facts, cluster: ClusterApi): 
   const haltedUpgrade = outdated.length > 0 ? formatTarget(outdated.map(({ host }) => host)) : undefined;
   // A restart or an upgrade that was in progress at the time of the snapshot no longer describes the hosts.
   if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
-    const ended = await cluster.recordMaintenance(apiServers, null, haltedUpgrade);
+    const ended = await cluster.recordMaintenance(apiServers, null, { haltedUpgrade });
     if (!ended.ok) return ended;
   }
   // In an outage, nothing keeps a stale clone from restoring a snapshot whose commit is newer than its own.

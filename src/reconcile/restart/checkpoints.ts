@@ -12,6 +12,7 @@
 // For example, before k3s restarts on n2, `active` names n2, its current k3s process and a deadline. If the run is
 // killed, the next one waits for that deadline, and then sees from the process whether n2 has restarted.
 
+import type { UpgradeHistory } from '../../cluster/last-applied-record.js';
 import type { ActiveHost, MaintenanceRecord } from '../../operations/restart-record.js';
 import type { Step } from '../../operations/step.js';
 import { expectsRunningService, restartsService } from '../../operations/step-properties.js';
@@ -20,6 +21,7 @@ import { apiServersFor, watchedServers } from '../../plan/etcd/watched-servers.j
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import { currentMaintenance, ownMaintenance, stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
+import { recordedWayBack } from '../../state/upgrade/way-back.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
 
 /** The time that the step `restart-service` may take. It includes the two minutes that k3s is allowed for stopping. */
@@ -65,11 +67,9 @@ async function restartWithCheckpoints(
   execute: Execute,
 ): Promise<StepResult> {
   const { facts, clients } = context;
-  const checkpoint = (active: ActiveHost | null): Promise<StepResult> => {
-    // SQLite is backed up during the restart, so the record can name that backup only afterwards.
-    const backup = host.isOnSqlite ? context.snapshots.at(-1) : undefined;
-    return storeMaintenance({ ...record, snapshot: backup ?? record.snapshot, active }, host, context);
-  };
+  // SQLite is backed up during the restart, so the record names that backup only from the second checkpoint on.
+  const checkpoint = (active: ActiveHost | null): Promise<StepResult> =>
+    storeMaintenance({ ...record, active }, host, context);
 
   // 1. Store the node's present state, for comparison afterwards, and a deadline. A killed run could not do so later.
   const reachesKubelet = await clients.cluster.reachesKubelet(
@@ -94,8 +94,11 @@ async function restartWithCheckpoints(
 
   // 3. Wait for the API, which is down now if the host is the only server. `verifyLock` blocks until it answers, and
   // confirms that this run still holds the cluster lock. The watch is independent of that, and begins at the same time.
-  const [lockCheck] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
-  if (!lockCheck.ok) return lockCheck;
+  // If the API stays down after an upgrade, only the step fails, so that the run can put the old release back.
+  const isUpgrade = step.action === 'restart-service' && step.version !== undefined;
+  const [lockCheck] = await Promise.all([context.verifyLock(isUpgrade), beginWatch(step, host, context)]);
+  if (!lockCheck.ok)
+    return isUpgrade && lockCheck.hasTimedOut ? failed('The Kubernetes API has not come back.') : lockCheck;
 
   // 4. Clear the deadline, to record that the restart has returned successfully.
   return checkpoint({ ...before, deadline: null });
@@ -142,17 +145,26 @@ async function classifyFailedRestart(
   return { ...before, failed: true };
 }
 
-/** Writes the record to the ConfigMap. Null removes the record, which marks the restart or upgrade as over. */
+/**
+ * Writes the record to the ConfigMap. Null removes the record, which marks the restart or upgrade as over. The planner
+ * cannot know the path of a backup that this run has saved, so it is filled in here.
+ */
 export async function storeMaintenance(
-  record: MaintenanceRecord | null,
+  planned: MaintenanceRecord | null,
   host: HostFacts,
-  { facts, clients }: StepContext,
-  haltedUpgrade?: string | null,
+  { facts, clients, backups }: StepContext,
+  history: UpgradeHistory = {},
 ): Promise<StepResult> {
+  const latest = backups.at(-1);
+  const wayBack = planned?.target ? { ...(history.wayBack ?? recordedWayBack(facts)), ...latest } : undefined;
+  const record = planned && {
+    ...planned,
+    snapshot: wayBack ? wayBack.backup : (planned.snapshot ?? latest?.backup ?? null),
+  };
   // Any API server can write it. The step's host may be restarting, so it is tried last.
   const { apiServers } = facts.members;
   const others = apiServers.filter(({ name }) => name !== host.name);
   const own = apiServers.filter(({ name }) => name === host.name);
-  const result = await clients.cluster.recordMaintenance([...others, ...own], record, haltedUpgrade);
+  const result = await clients.cluster.recordMaintenance([...others, ...own], record, { ...history, wayBack });
   return result.ok ? OK : failed(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
 }

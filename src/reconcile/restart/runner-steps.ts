@@ -6,7 +6,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import { listObjects } from '../../state/pods/workloads.js';
-import { resumesHaltedUpgrade } from '../../state/upgrade/progress.js';
+import { formatHalted, resumesHaltedUpgrade } from '../../state/upgrade/progress.js';
 import { waitFor } from '../../system/wait.js';
 import { hostLimit } from '../clients.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
@@ -25,17 +25,13 @@ export function executeRunnerStep(
     case 'await-deadline':
       return awaitDeadline(step.deadline, context);
     case 'record-maintenance': {
-      // The planner cannot know the path of a snapshot that this run has saved, so it is filled in here.
-      const snapshot = step.record.snapshot ?? context.snapshots[0] ?? null;
-      return storeMaintenance(
-        { ...step.record, snapshot },
-        host,
-        context,
-        resumesHaltedUpgrade(context.facts) ? null : undefined,
-      );
+      const { record, wayBack, halts } = step;
+      const resumed = resumesHaltedUpgrade(context.facts) ? record.target : null;
+      const haltedUpgrade = formatHalted(context.facts, halts, resumed);
+      return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
     }
     case 'end-maintenance':
-      return storeMaintenance(null, host, context, step.halts);
+      return storeMaintenance(null, host, context, { haltedUpgrade: formatHalted(context.facts, step.halts) });
   }
 }
 

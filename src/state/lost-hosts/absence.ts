@@ -3,6 +3,7 @@ import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { memoize } from '../memoize.js';
+import { currentMaintenance } from '../restart/maintenance-progress.js';
 import { isDriftCheck, runOf } from '../run-kind.js';
 import { isDeadVoter } from './dead-voters.js';
 import { storedWork, wasServer } from './deferred-work.js';
@@ -153,9 +154,12 @@ function mayDeferAgent(facts: Facts, host: HostFacts, isLost: boolean): boolean 
   if (wasLeftUnverified(facts, host)) return false;
   // 4. An earlier run gave up a former server. The server labels that remain on its Node are therefore expected.
   if (wasDemotionDeferredEarlier(facts, host)) return true;
-  // 5. Any other half-done change has to be finished, and a drift check has to report a lasting fault.
-  if (showsHalfDoneChange(host) || isFaultForDriftCheck(facts, host)) return false;
-  // 6. An agent that neither the edit nor the run concerns can always wait.
+  // 5. A drift check has to report a lasting fault.
+  if (isFaultForDriftCheck(facts, host)) return false;
+  // 6. A laptop that has fallen asleep during its drain is unchanged. Any other half-done change has to be finished.
+  if (isOnlyCordoned(facts, host)) return true;
+  if (showsHalfDoneChange(host)) return false;
+  // 7. An agent that neither the edit nor the run concerns can always wait.
   return !host.isAffected || mayFinishChangeLater(facts, host);
 }
 
@@ -175,6 +179,20 @@ function wasDemotionDeferredEarlier(facts: Facts, { name, node, entry }: HostFac
   const isDemotedByThisEdit = entry.before?.role === 'server';
   if (!node?.hasServerMetadata || isDemotedByThisEdit) return false;
   return storedWork(facts).deferred.includes(name);
+}
+
+/** fleet-role has cordoned the agent, but neither a restart nor a role change has begun there. */
+function isOnlyCordoned(facts: Facts, host: HostFacts): boolean {
+  const { name, node } = host;
+  if (!host.isCordonedByUs || facts.state.intent.host === name) return false;
+  const isRestarting = node?.beforeRestart !== undefined || currentMaintenance(facts)?.active?.host === name;
+  return (
+    !isRestarting &&
+    !host.wasStarted &&
+    !host.getsNewRole &&
+    !node?.hasServerMetadata &&
+    storedWork(facts).latest === null
+  );
 }
 
 /** fleet-role has left the Node cordoned, or the Node is Ready and still has a server's labels. */

@@ -1,4 +1,4 @@
-import type { MaintenanceRecord } from '../../operations/restart-record.js';
+import type { MaintenanceRecord, WayBack } from '../../operations/restart-record.js';
 
 /** The apply record, which the cluster stores: the last complete apply, and the work that is unfinished. */
 export interface LastAppliedRecord {
@@ -7,8 +7,9 @@ export interface LastAppliedRecord {
   readonly pending?: PendingWork | undefined;
   /** Set while a restart or an upgrade is unfinished. */
   readonly maintenance?: MaintenanceRecord | undefined;
-  /** The `target` of an upgrade that has failed or was abandoned. No apply installs those versions. */
+  /** The versions of the upgrades that have failed or were abandoned, separated by commas. No apply installs them. */
   readonly haltedUpgrade?: string | undefined;
+  readonly wayBack?: WayBack | undefined;
 }
 
 /** What runs have left for a later one. Hosts are given by inventory name. */

@@ -24,13 +24,6 @@ export function ownMaintenance(facts: Facts): MaintenanceRecord | null {
   return record?.mode === request?.mode && record?.host === request?.host ? record : null;
 }
 
-/** `HOST:PATH` of the record's snapshot or SQLite backup. Null if that host has lost its datastore to a role change. */
-export function recordedBackup(facts: Facts): string | null {
-  const snapshot = currentMaintenance(facts)?.snapshot ?? null;
-  const holder = facts.hosts.find(({ name }) => snapshot?.startsWith(`${name}:`));
-  return holder?.isMember || holder?.isOnSqlite ? snapshot : null;
-}
-
 /** The time until which another run's command may be changing the active host; null if none can be. */
 export function openDeadline(facts: Facts): number | null {
   const deadline = currentMaintenance(facts)?.active?.deadline ?? null;

@@ -1,9 +1,10 @@
 import type { Host } from '../../fleet/fleet.js';
-import { isOlderThan, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
+import { isOlderThan, oldestOf, parseK3sVersion, versionsDiffer } from '../../fleet/k3s-version.js';
 import { COMMANDS } from '../../operations/command-properties.js';
 import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { isDeferred } from '../lost-hosts/absence.js';
+import { memoize } from '../memoize.js';
 import { currentMaintenance } from '../restart/maintenance-progress.js';
 
 // How far the nodes are from the declared k3s version, and whether an upgrade to it has gone wrong.
@@ -41,45 +42,77 @@ export function formatTarget(hosts: readonly Host[]): string {
   return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
 
+/** The exact releases among the versions that the cluster has stored. */
+function listReleases(target: string | null | undefined): readonly string[] {
+  return (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
+}
+
 /** Whether a version is one of those that the cluster has stored, however either is spelt. */
 function isAmong(version: string, target: string | null | undefined): boolean {
-  const releases = (target?.split(', ') ?? []).filter((each) => parseK3sVersion(each) !== null);
-  return releases.some((each) => !versionsDiffer(each, version));
+  return listReleases(target).some((each) => !versionsDiffer(each, version));
+}
+
+/**
+ * The halted versions to store, once those of `failed` have joined them and the operator has taken back those of
+ * `resumed`. Earlier ones stay while a node could still get them, because the revert of a failed fix declares the
+ * release that failed before it.
+ */
+export function formatHalted(facts: Facts, failed: string | null = null, resumed: string | null = null): string | null {
+  const oldest = oldestOf(facts.hosts.flatMap(({ node }) => node?.version ?? []));
+  const earlier = listReleases(facts.members.record?.haltedUpgrade).filter(
+    (each) => !isOlderThan(each, oldest) && !isAmong(each, failed),
+  );
+  return [...earlier, ...listReleases(failed)].filter((each) => !isAmong(each, resumed)).join(', ') || null;
 }
 
 /** Whether the unfinished upgrade has stopped at a node, which may have recovered or left the inventory since. */
 export function hasUpgradeFailed(facts: Facts): boolean {
   const record = currentMaintenance(facts);
   if (record === null || record.target === null) return false;
-  const isHalted = facts.members.record?.haltedUpgrade === record.target;
-  return record.active !== null || isHalted || findFailedNode(facts) !== undefined;
+  const isTargetHalted = record.target.split(', ').every((each) => isAmong(each, facts.members.record?.haltedUpgrade));
+  return record.active !== null || isTargetHalted || findFailedNode(facts) !== undefined;
+}
+
+/** Whether an upgrade to this version has failed or was abandoned. */
+export function isHalted(facts: Facts, version: string): boolean {
+  if (isAmong(version, facts.members.record?.haltedUpgrade)) return true;
+  return isAmong(version, currentMaintenance(facts)?.target) && hasUpgradeFailed(facts);
 }
 
 /** The hosts that lack their declared version because the upgrade to it is halted. */
 export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
-  const failedTarget = hasUpgradeFailed(facts) ? currentMaintenance(facts)?.target : null;
-  const targets = [facts.members.record?.haltedUpgrade, failedTarget];
-  return facts.hosts.filter(
-    (host) => runsOlderVersion(host) && targets.some((target) => isAmong(host.host.k3sVersion?.text ?? '', target)),
-  );
+  return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));
+}
+
+/** The releases that an unverified upgrade may have installed on the host. Empty if there is no such upgrade. */
+export function listTriedReleases(facts: Facts, host: HostFacts): readonly string[] {
+  const own = listReleases(host.node?.beforeRestart?.target);
+  if (findFailedNode(facts) === host) return [...listReleases(currentMaintenance(facts)?.target), ...own];
+  // An abandoned upgrade leaves a node cordoned if it does not work.
+  const halted = listReleases(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
+  return [...halted.filter((each) => !isOlderThan(each, host.node?.version ?? '')), ...own];
 }
 
 /** The release of an upgrade since which k3s keeps exiting on this host, if its Node has never shown that release. */
 export function findUnstartedRelease(facts: Facts, host: HostFacts): string | null {
   if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping) return null;
-  const record = currentMaintenance(facts);
-  // An abandoned upgrade leaves a node cordoned if it does not work.
-  const halted = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
-  const abandoned = halted?.split(', ').findLast((each) => isOlderThan(host.node?.version ?? '', each));
-  const target = record?.active?.host === host.name ? record.target : (host.node?.beforeRestart?.target ?? abandoned);
-  return target?.split(', ').findLast((each) => versionsDiffer(each, host.node?.version ?? '')) ?? null;
+  if (currentMaintenance(facts)?.finished.includes(host.name) && !host.isCordonedByUs) return null;
+  return listTriedReleases(facts, host).findLast((each) => versionsDiffer(each, host.node?.version ?? '')) ?? null;
+}
+
+/** Whether k3s is seen not to work on the host. A slow API server, or a broken kubectl, leaves that unknown. */
+export function isDown({ state }: Facts, host: HostFacts): boolean {
+  if (host.current === null || host.unknownState !== null) return false;
+  if (!host.isSteady || host.node?.ready === false) return true;
+  const isUnknown = host.unknownReadiness !== null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
+  return host.runningRole === 'server' && !host.isApiReady && !isUnknown;
 }
 
 /** By upgrading the whole cluster, the operator takes back the halt of an earlier upgrade. */
-export function resumesHaltedUpgrade({ members, state }: Facts): boolean {
-  const request = state.intent.maintenance;
-  const isOwnUpgrade = request?.host === null && COMMANDS[request.mode].upgrades && !request.followsApply;
-  return isOwnUpgrade && members.record?.haltedUpgrade !== undefined;
+export function resumesHaltedUpgrade({ state }: Facts): boolean {
+  const { maintenance: request, revertsUpgrade } = state.intent;
+  if (revertsUpgrade !== undefined) return false;
+  return request?.host === null && COMMANDS[request.mode].upgrades && !request.followsApply;
 }
 
 /**
@@ -87,7 +120,7 @@ export function resumesHaltedUpgrade({ members, state }: Facts): boolean {
  * working or has been given its old release back. Between two runs, an interrupted restart cannot be told from a failed
  * one.
  */
-export function findFailedNode(facts: Facts): HostFacts | undefined {
+export const findFailedNode = memoize((facts: Facts): HostFacts | undefined => {
   const record = currentMaintenance(facts);
   if (record === null || record.target === null) return undefined;
   if (record.active !== null) return facts.host(record.active.host);
@@ -95,4 +128,4 @@ export function findFailedNode(facts: Facts): HostFacts | undefined {
     .flatMap((name) => facts.host(name) ?? [])
     .filter((host) => host.current !== null && !host.isTakenOut && !isDeferred(facts, host))
     .find(({ isInService, node }) => !isInService || !isAmong(node?.version ?? '', record.target));
-}
+});

@@ -14,8 +14,8 @@ import {
   upgradesOnApply,
 } from '../../../state/upgrade/progress.js';
 import { namesOf } from '../../../text/lists.js';
-import { adviseOnHalted } from './go-back.js';
-import { isLeftForLater, listUnfinishedHosts, retargetsRecord } from './select-hosts.js';
+import { adviseOnHalted, findServerPastReturn } from './go-back.js';
+import { isLeftForLater, listUnfinishedHosts, retargetsRecord, targetVersionOf } from './select-hosts.js';
 import { describeUnfinished } from './unfinished.js';
 
 // When an apply ends with an upgrade. That upgrade is the one that `fleet-role upgrade` makes, with one difference: any
@@ -59,13 +59,17 @@ export function checkUnattended(facts: Facts): readonly Refusal[] {
     // A node that failed last has its version already, so it is not among the halted hosts.
     const failed = findFailedNode(facts);
     const isStillFailed = failed !== undefined && (!failed.isInService || !retargetsRecord(facts, record, record));
-    const affected = retargetsRecord(facts, record, record) ? facts.hosts : listUnfinishedHosts(facts, record);
-    const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || affected.some(runsNewerVersion);
+    const isPastReturn = findServerPastReturn(facts, (host) => targetVersionOf(host) ?? '') !== undefined;
+    const needsDowngrade =
+      isPastReturn ||
+      listUnfinishedHosts(facts, record).some(runsNewerVersion) ||
+      (failed !== undefined && runsNewerVersion(failed));
+    const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
     return needsOperator ? [describeUnfinished(facts, record)] : [];
   }
   const [first, ...others] = halted;
   if (first === undefined) return [];
-  const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
+  const cause = `The upgrade to ${formatTarget(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
   const message = `${cause} ${adviseOnHalted(facts, [first, ...others])} To try it again instead, run ${quoteCommands(UPGRADE)}.`;
   return [{ code: 'maintenance-pending', message, hosts: namesOf(halted), remedy: remedyOf(UPGRADE) }];
 }

@@ -10,7 +10,7 @@ import { needsUpgrade, targetVersionOf } from './select-hosts.js';
 
 // The node restart that `restart` or `upgrade` makes on a host, and the backup that precedes it.
 
-export function describeReason(host: HostFacts, { mode }: MaintenanceRequest): string {
+export function describeReason(host: HostFacts, { mode }: Pick<MaintenanceRequest, 'mode'>): string {
   if (!COMMANDS[mode].upgrades) return 'A restart was requested.';
   const target = targetVersionOf(host);
   const running = host.node?.version;
@@ -38,7 +38,11 @@ export function buildRestart(host: HostFacts, request: MaintenanceRequest): Node
  * The etcd snapshot before the restarts of `queue`. Only five snapshots are kept. So that the one from before an upgrade
  * is not displaced, none is saved for agents, or for a server that returns to the last release that ran there.
  */
-export function planSnapshot(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): readonly Step[] {
+export function planSnapshot(
+  facts: Facts,
+  request: Pick<MaintenanceRequest, 'mode'>,
+  queue: readonly HostFacts[],
+): readonly Step[] {
   const { upgrades } = COMMANDS[request.mode];
   const first = queue.find((host) => host.isMember && !(upgrades && runsVersion(host, targetVersionOf(host))));
   if (first === undefined || facts.hosts.some((host) => host.did('snapshot'))) return [];

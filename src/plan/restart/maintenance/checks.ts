@@ -1,8 +1,8 @@
 import { buildRolloutCommand } from '../../../diagnosis/cluster/rollouts.js';
 import { finding, findingToNotice } from '../../../diagnosis/finding.js';
-import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
+import { isOlderThan } from '../../../fleet/k3s-version.js';
 import { declareVersion } from '../../../fleet/tools/advice.js';
-import { commandFor, formatIgnoreOption, optionValue } from '../../../messages/option-names.js';
+import { optionValue } from '../../../messages/option-names.js';
 import { COMMANDS } from '../../../operations/command-properties.js';
 import type { Refusal } from '../../../operations/refusal.js';
 import { APPLY, quoteCommands, remedyOf } from '../../../operations/remedy.js';
@@ -10,20 +10,14 @@ import type { ActiveHost, MaintenanceRecord } from '../../../operations/restart-
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import {
-  currentMaintenance,
-  hasActiveGuards,
-  stateBeforeRestart,
-} from '../../../state/restart/maintenance-progress.js';
-import { ignoresCheck } from '../../../state/restart/overridable-checks.js';
-import { findPeerFaults, findUpgradeFaults } from '../../../state/upgrade/faults.js';
+import { currentMaintenance, hasActiveGuards } from '../../../state/restart/maintenance-progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { runsNewerVersion, runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { runsNewerVersion } from '../../../state/upgrade/progress.js';
 import { planApply } from '../../apply/apply-and-rejoin.js';
 import { checkClusterExists, clusterBlockers } from '../../rules/blockers.js';
 import { requireNotTakenOut } from '../../rules/drain.js';
 import { checkRestartable, refuse, refuseUntilApplied, runsVersion } from '../node-restart-checks.js';
-import { declareAgainFor } from './go-back.js';
+import { checkAgentAheadOfServers } from './failed-node.js';
 import { needsMaintenance, targetVersionOf } from './select-hosts.js';
 import { abandon } from './unfinished.js';
 
@@ -119,30 +113,6 @@ function checkUpgrade(
     return refuse('servers-first', host, message);
   }
   return [];
-}
-
-/** An agent that an upgrade has left down may get a later patch release before the servers, but no minor release. */
-function checkAgentAheadOfServers(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const target = targetVersionOf(host) ?? '';
-  const oldest = oldestOf(serverVersions(facts).values());
-  if (host.isMember || host.isUp('server') || (minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)) return [];
-  const previous = stateBeforeRestart(facts, host).version ?? oldest;
-  const upgrade = host.entry.isOutOfTurn ? commandFor('upgrade', host.name) : commandFor('upgrade');
-  const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${declareAgainFor([host], previous)}, and run ${upgrade}.`;
-  return refuse('servers-first', host, message);
-}
-
-/**
- * The preflight checks never hold back the repair of the node in progress. But if the declared version has changed,
- * that repair installs another release, which may be unable to read the node's datastore, or to work with the servers.
- */
-export function checkPathOfFailedNode(facts: Facts, host: HostFacts): readonly Refusal[] {
-  const ahead = runsOlderVersion(host) ? checkAgentAheadOfServers(facts, host) : [];
-  if (ahead.length > 0 || ignoresCheck(facts.state.intent, 'upgrade-path')) return ahead;
-  const [fault] = [...findUpgradeFaults(facts, host), ...findPeerFaults(facts, host)];
-  if (fault === undefined) return [];
-  const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${formatIgnoreOption('upgrade-path')}.`;
-  return refuse('preflight', host, message);
 }
 
 /** k3s is known to be the same process as before. */

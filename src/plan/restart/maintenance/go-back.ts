@@ -1,7 +1,7 @@
-import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
-import { BACKUPS, mayGoBackInPlace, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
+import { BACKUPS, mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
 import { withIgnoredChecks } from '../../../messages/option-names.js';
 import type { Note } from '../../../operations/refusal.js';
@@ -16,16 +16,24 @@ import {
 import type { MaintenanceRecord } from '../../../operations/restart-record.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
-import { currentMaintenance, recordedBackup } from '../../../state/restart/maintenance-progress.js';
-import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { findFailedNode, findUnstartedRelease, runsNewerVersion } from '../../../state/upgrade/progress.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import {
+  findFailedNode,
+  findUnstartedRelease,
+  isDown,
+  isHalted,
+  listTriedReleases,
+  upgradesOnApply,
+} from '../../../state/upgrade/progress.js';
+import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { formatList, namesOf } from '../../../text/lists.js';
-import { runsVersion } from '../node-restart-checks.js';
-import { isLeftForLater, listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
+import { formatAge } from '../../../text/time.js';
+import { checkRole, runsVersion } from '../node-restart-checks.js';
+import { listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
 
-// The way back from an unfinished upgrade, which loses as little as possible. Once the old version is declared again,
-// the same command installs it, first on the node that failed. If that is an agent, the servers keep the new release. A
-// datastore that a new minor release has used cannot go back in place, and needs its backup.
+// Advice on going back from an unfinished upgrade, which loses as little as possible. If the release has failed on an
+// agent, the servers keep it. A datastore that a new minor release has used cannot go back in place, and needs the
+// backup of the recorded way back.
 
 const GO_BACK = 'docs/upgrade-k3s.md#go-back';
 
@@ -34,28 +42,14 @@ export interface RecordAdvice {
   readonly remedy: Remedy;
 }
 
-/** The version that the nodes ran before the upgrade; null if no node shows it any more. */
-function findPreviousVersion(facts: Facts, record: MaintenanceRecord): string | null {
-  const waiting = listUnfinishedHosts(facts, record).find((host) => !isLeftForLater(facts, host));
-  const version = record.active?.version ?? waiting?.node?.version ?? '';
-  return record.target?.split(', ').some((target) => isOlderThan(version, target)) ? version : null;
+/** The release that the failed node returns to; null if none is on record. An agent may have had one of its own. */
+function findPreviousVersion(facts: Facts, { active, target }: MaintenanceRecord, failed: HostFacts): string | null {
+  const own = isAgent(failed) && active?.host === failed.name ? active.version : undefined;
+  const version = own ?? recordedWayBack(facts).release;
+  return target?.split(', ').some((each) => isOlderThan(version, each)) ? version : null;
 }
 
-/**
- * A new release gets a new snapshot, but the old release cannot read one that was saved after a server's minor
- * upgrade. The record then goes on naming the earlier snapshot, as it does if no server of `queue` gets a new one.
- */
-export function findSnapshotToKeep(facts: Facts, queue: readonly HostFacts[]): string | null {
-  const { active } = currentMaintenance(facts) ?? {};
-  const reverted = queue.filter((host) => !isAgent(host) && runsNewerVersion(host));
-  const versions = [...serverVersions(facts).values(), ...reverted.flatMap((host) => targetVersionOf(host) ?? [])];
-  if (active?.member && active.version && !facts.host(active.host)?.isInService) versions.push(active.version);
-  const isHalfWay = versions.some((each) => !mayGoBackInPlace(each, oldestOf(versions), true));
-  const changesServer = queue.some((host) => !isAgent(host) && !runsVersion(host, targetVersionOf(host)));
-  return isHalfWay || !changesServer ? recordedBackup(facts) : null;
-}
-
-function isAgent(host: HostFacts): boolean {
+export function isAgent(host: HostFacts): boolean {
   return !host.isMember && !host.isUp('server');
 }
 
@@ -68,8 +62,8 @@ export function declareAgainFor(hosts: readonly [HostFacts, ...HostFacts[]], ver
 
 /** The edit and the commands that take back the release which is still declared, as an imperative clause. */
 export function describeWayBack(facts: Facts, record: MaintenanceRecord, upgrade: MaintenanceCommand): string {
-  const previous = findPreviousVersion(facts, record);
   const failed = findFailedNode(facts) ?? listUnfinishedHosts(facts, record)[0];
+  const previous = failed ? findPreviousVersion(facts, record, failed) : null;
   // Only the operator knows whether their command can install an older release.
   if (previous === null || failed === undefined || record.usesCommand) return `see ${manualLink(GO_BACK)}.`;
   // The agents that still wait would get the release next. A server that has failed may have been demoted since.
@@ -109,16 +103,36 @@ export function adviseGoingBack(
     const text =
       restore === null
         ? `${forward} ${describeMissingBackup(server)}`
-        : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
+        : `${restore} That loses every later change. To keep them, ${forward}`;
     return { text, remedy: MANUAL };
   }
+  if (isApplyEnough(facts, previousOf)) return { text: `${edit}run ${quoteCommands(APPLY)}.`, remedy: remedyOf(APPLY) };
   const isDowngrade = facts.hosts.some((host) => isOlderThan(previousOf(host), host.node?.version ?? ''));
   const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: withIgnoredChecks('upgrade-path') } : upgrade;
-  // The apply of the reverted commit is refused while a node is down, and an upgrade records no commit.
+  // An upgrade records no commit.
   return {
     text: `${edit}run ${quoteCommands(downgrade, APPLY)}: see ${manualLink(GO_BACK)}.`,
     remedy: remedyOf(downgrade, APPLY),
   };
+}
+
+/** An upgrade has left the node down, and an apply can give it another release. Nothing else is under way there. */
+export function awaitsRepair(facts: Facts, host: HostFacts): boolean {
+  if (listTriedReleases(facts, host).length === 0 || currentMaintenance(facts)?.usesCommand) return false;
+  if (!isDown(facts, host) || host.isApiReady || host.isTakenOut) return false;
+  return !host.entry.leaving && checkRole(facts, host).length === 0;
+}
+
+/** An apply repairs the node that is down. It downgrades no other, and installs no release that is halted. */
+function isApplyEnough(facts: Facts, previousOf: (host: HostFacts) => string): boolean {
+  const failed = findFailedNode(facts);
+  const repaired = failed !== undefined && awaitsRepair(facts, failed) ? failed : undefined;
+  if (repaired === undefined && !(upgradesOnApply(facts) && currentMaintenance(facts)?.host === null)) return false;
+  return facts.hosts.every((host) => {
+    const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
+    if (isOlderThan(wanted, running)) return host === repaired;
+    return !isOlderThan(running, wanted) || !isHalted(facts, wanted);
+  });
 }
 
 /** A run that ends during the restart of a SQLite server cannot record the backup that it has made. */
@@ -127,11 +141,13 @@ function describeMissingBackup({ name, isOnSqlite }: HostFacts): string {
   return `To go back instead, look for a backup on ${name}, since the cluster has none on record: see ${manualLink(BACKUPS.sqlite.guide)}.`;
 }
 
-/** An imperative clause; null unless the unfinished upgrade has saved a backup. */
-function describeRestore(facts: Facts): string | null {
-  if (recordedBackup(facts) === null) return null;
+/** An imperative clause; null unless the way back has a backup. */
+export function describeRestore(facts: Facts, { release, backup, savedAt } = recordedWayBack(facts)): string | null {
+  if (backup === null) return null;
   const { name, guide } = BACKUPS[facts.members.datastore ?? 'etcd'];
-  return `go back by ${name}: see ${manualLink(guide)}.`;
+  const seconds = Math.max(0, ((facts.state.observed.time ?? 0) - (savedAt ?? 0)) / 1000);
+  const age = savedAt === null ? 'whose age is not on record' : `which is ${formatAge(seconds)} old`;
+  return `go back to ${release} by the ${name} ${backup}, ${age}: see ${manualLink(guide)}.`;
 }
 
 /** The version was reverted, although `server` cannot go back in place. */
@@ -176,20 +192,9 @@ export function strandedReleaseNotes(facts: Facts): readonly (Note & { readonly 
     const declared = targetVersionOf(host) ?? '';
     const isFixDeclared = isOlderThan(release, declared) && minorReleaseOf(release) === minorReleaseOf(declared);
     const edit = runsVersion(host, targetVersionOf(host)) || isFixDeclared ? '' : `${declare}, and `;
-    const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, APPLY] as const;
+    const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name } as const;
+    const commands = awaitsRepair(facts, host) && (edit || !isHalted(facts, declared)) ? [APPLY] : [upgrade, APPLY];
     const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${quoteCommands(...commands)}.`;
     return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? MANUAL : remedyOf(...commands) };
   });
-}
-
-/** For a run whose upgrade of `host` has taken the API down. No command can then reach the record, or the lock. */
-export function manualWayBackNote(host: HostFacts, hasBackup: boolean): Note {
-  const { name, node, isMember } = host;
-  let message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}.`;
-  // The new release may have converted the datastore before it exited.
-  if (hasBackup && !isAgent(host) && !mayGoBackInPlace(targetVersionOf(host) ?? '', node?.version ?? '', isMember)) {
-    const backup = BACKUPS[isMember ? 'etcd' : 'sqlite'];
-    message += ` If that release no longer starts, restore the ${backup.name}: see ${manualLink(backup.guide)}.`;
-  }
-  return { code: 'maintenance-pending', message, hosts: [name], remedy: MANUAL };
 }

@@ -6,7 +6,8 @@ import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
 import { beginRestart, verifyRestart } from '../node-restart.js';
 import { finishRestart } from '../node-restart-finish.js';
 import { buildRestart, planSnapshot } from './build-restart.js';
-import { checkPathOfFailedNode, checkQueue } from './checks.js';
+import { checkQueue } from './checks.js';
+import { checkPathOfFailedNode } from './failed-node.js';
 import { needsUpgrade } from './select-hosts.js';
 import { checkCommandDeadline } from './unfinished.js';
 

@@ -5,13 +5,14 @@ import type { Step, StepAction } from '../../../operations/step.js';
 import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
+import { currentMaintenance, openDeadline, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import {
-  currentMaintenance,
-  openDeadline,
-  recordedBackup,
-  stateBeforeRestart,
-} from '../../../state/restart/maintenance-progress.js';
-import { findFailedNode, runsOlderVersion } from '../../../state/upgrade/progress.js';
+  findFailedNode,
+  hasUnfinishedUpgrade,
+  hasUpgradeFailed,
+  runsOlderVersion,
+} from '../../../state/upgrade/progress.js';
+import { canGoBackFromNow, nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
 import { batch, type NextSteps, runSteps, step, stop } from '../../host-plan.js';
 import { accessBlocker } from '../../rules/host-blockers.js';
@@ -23,14 +24,13 @@ import { buildRestart, describeReason, planSnapshot } from './build-restart.js';
 import {
   checkConverged,
   checkOwnMachine,
-  checkPathOfFailedNode,
   checkPreserved,
   checkQueue,
   checkUnchanged,
   isUnchanged,
   nodeOperationBlockers,
 } from './checks.js';
-import { findSnapshotToKeep } from './go-back.js';
+import { checkPathOfFailedNode } from './failed-node.js';
 import { planOutOfTurn } from './out-of-turn.js';
 import {
   buildInvocation,
@@ -117,9 +117,18 @@ function writeRecord(
   first: HostFacts,
   record: MaintenanceRecord,
 ): readonly Step[] {
-  const snapshot = planSnapshot(facts, request, listUnfinishedHosts(facts, record));
+  const queue = listUnfinishedHosts(facts, record);
+  const snapshot = planSnapshot(facts, request, queue);
   const host = snapshot[0]?.host ?? first.name;
-  return [...snapshot, { action: 'record-maintenance', record, host, why: describeReason(first, request) }];
+  // The edit that takes only the agents back begins no new upgrade of the servers.
+  const keepsServers = hasUnfinishedUpgrade(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+  const wayBack = keepsServers ? recordedWayBack(facts) : nextWayBack(facts);
+  const earlier = currentMaintenance(facts)?.target;
+  const halts = earlier !== record.target && hasUpgradeFailed(facts) ? earlier : null;
+  return [
+    ...snapshot,
+    { action: 'record-maintenance', record, wayBack, halts, host, why: describeReason(first, request) },
+  ];
 }
 
 function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly HostFacts[]): MaintenanceRecord {
@@ -127,7 +136,7 @@ function buildRecord(facts: Facts, request: MaintenanceRequest, queue: readonly 
     ...buildInvocation(facts, request),
     ...(request.allowsUnchanged && { allowsUnchanged: true }),
     clusters: request.clusters,
-    snapshot: findSnapshotToKeep(facts, queue),
+    snapshot: null,
     finished: [],
     pending: queue.map(({ name }) => name),
     active: null,
@@ -202,9 +211,10 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
 
   const refused = recheckQueue(facts, request, host, queue);
   if (refused.length > 0) return stop(refused);
-  // Since the upgrade began, the server with its snapshot may have been replaced, or an outdated agent promoted.
-  if (record.target !== null && planSnapshot(facts, request, [host]).length > 0 && recordedBackup(facts) === null)
-    return runSteps(writeRecord(facts, request, host, { ...record, snapshot: null }));
+  // The upgrade may have begun weeks ago, and the server with its snapshot may have been replaced since.
+  const needsSnapshot = record.target !== null && (canGoBackFromNow(facts) || recordedWayBack(facts).backup === null);
+  if (needsSnapshot && planSnapshot(facts, request, [host]).length > 0)
+    return runSteps(writeRecord(facts, request, host, record));
   return beginRestart(facts, buildRestart(host, request));
 }
 
@@ -319,6 +329,6 @@ function planAbandonment(facts: Facts, record: MaintenanceRecord): NextSteps {
     // This step waits for nothing, and only discards the baseline.
     actions.push({ action: 'await-workloads', ifUnready: 'skips' });
   }
-  actions.push({ action: 'end-maintenance', halts: record.target ?? undefined });
+  actions.push({ action: 'end-maintenance', halts: record.target });
   return batch(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }

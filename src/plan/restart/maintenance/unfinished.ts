@@ -1,5 +1,4 @@
 import { connectionFixOf } from '../../../diagnosis/host/access.js';
-import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
 import { withArticle } from '../../../fleet/fleet.js';
 import { parseK3sVersion } from '../../../fleet/k3s-version.js';
 import { bareOption, optionToChange } from '../../../messages/option-names.js';
@@ -17,7 +16,7 @@ import type { MaintenanceRequest } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { listObjects } from '../../../state/pods/workloads.js';
-import { currentMaintenance, openDeadline, recordedBackup } from '../../../state/restart/maintenance-progress.js';
+import { currentMaintenance, openDeadline } from '../../../state/restart/maintenance-progress.js';
 import { isDriftCheck } from '../../../state/run-kind.js';
 import {
   findFailedNode,
@@ -25,6 +24,7 @@ import {
   hasUpgradeFailed,
   runsNewerVersion,
 } from '../../../state/upgrade/progress.js';
+import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { namesOf } from '../../../text/lists.js';
 import { sentence } from '../../../text/sentences.js';
 import { runsVersion } from '../node-restart-checks.js';
@@ -65,7 +65,7 @@ export function describeUnfinished(
   request?: MaintenanceRequest,
 ): UnfinishedNotice {
   const { target, active } = record;
-  const snapshot = recordedBackup(facts);
+  const snapshot = target === null ? record.snapshot : recordedWayBack(facts).backup;
   // An agent that has caught up out of turn stays in the record until the next run.
   const hasCaughtUp = (host: HostFacts): boolean =>
     host.name !== active?.host && host.isInService && runsVersion(host, parseK3sVersion(target ?? '')?.text ?? null);
@@ -80,8 +80,9 @@ export function describeUnfinished(
   else if (active !== null && target !== null)
     sentences.push(`The new release has not been verified on ${active.host}.`);
   const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
-  if (snapshot !== null) sentences.push(`The ${backup} from before it began is ${snapshot}.`);
   const { text, remedy } = adviseOnRecord(facts, record, request);
+  if (snapshot !== null && !text.includes(snapshot))
+    sentences.push(`The ${backup} from before it began is ${snapshot}.`);
   return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
 
@@ -155,7 +156,7 @@ function mayPredateUpgrade({ members, state: { intent } }: Facts): boolean {
 }
 
 /** The versions that the inventory declares, if they are no longer those of the recorded upgrade; otherwise null. */
-function findNewTarget(facts: Facts, record: MaintenanceRecord): string | null {
+export function findNewTarget(facts: Facts, record: MaintenanceRecord): string | null {
   if (mayPredateUpgrade(facts)) return null;
   const { target } = buildInvocation(facts, record);
   return target === record.target ? null : target;
@@ -209,18 +210,6 @@ function describeUnreachableHosts(record: MaintenanceRecord, hosts: readonly Hos
 export function maintenanceNotes(facts: Facts): readonly (Note & { readonly remedy: Remedy })[] {
   const record = currentMaintenance(facts);
   return [...strandedReleaseNotes(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
-}
-
-/**
- * Refuses to repair a node on which k3s keeps exiting since its upgrade. A restart would load the same release, and a
- * wait would only delay the advice.
- */
-export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | null {
-  const record = currentMaintenance(facts);
-  if (record === null || host.wasStarted || !host.keepsExiting || findFailedNode(facts) !== host) return null;
-  // Once another version is declared, the log of the one that failed no longer matters.
-  if (findNewTarget(facts, record) !== null) return { ...describeUnfinished(facts, record), hosts: [host.name] };
-  return checkHostEndStates(facts, [host])[0] ?? null;
 }
 
 /** A rejoin would remove the server's member, and then fail to start the same release. */

@@ -1,0 +1,87 @@
+import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { spellForInventory } from '../../../fleet/tools/advice.js';
+import { BACKUPS, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
+import { manualLink } from '../../../messages/manual.js';
+import type { Note } from '../../../operations/refusal.js';
+import { APPLY, MANUAL, type MaintenanceCommand, quoteCommands } from '../../../operations/remedy.js';
+import type { WayBack } from '../../../operations/restart-record.js';
+import type { NodeUpgrade } from '../../../state/cluster-state.js';
+import type { Facts } from '../../../state/facts.js';
+import type { HostFacts } from '../../../state/host-facts.js';
+import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
+import { runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { nextWayBack } from '../../../state/upgrade/way-back.js';
+import type { ClusterPlan } from '../../plan.js';
+import { runsVersion } from '../node-restart-checks.js';
+import { declareAgainFor, describeRestore, describeWayBack, isAgent } from './go-back.js';
+import { findUnfinishedUpgrade, isSafeToRollBack } from './roll-back.js';
+
+// The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
+
+/** `start` and `end` are the states before and after the run. `saved` is the run's own backup for the way back. */
+export function withFailedUpgrade(
+  plan: ClusterPlan,
+  start: Facts,
+  end: Facts,
+  saved: Omit<WayBack, 'release'> | undefined,
+): ClusterPlan {
+  const upgrade = findUnfinishedUpgrade(start, end, plan.steps);
+  const host = end.host(upgrade?.host ?? '');
+  const hasFailed = plan.steps.some((step) => step.host === host?.name && (step.state === 'failed' || step.isRollback));
+  if (upgrade === null || host === undefined || !hasFailed) return plan;
+  const isBack = plan.steps.some(
+    (step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done',
+  );
+  const restored = isBack ? (upgrade.before.version ?? null) : null;
+
+  const { host: named, ignorePreflight = [] } = start.state.intent;
+  let command: MaintenanceCommand = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
+  if (ignorePreflight.length > 0) command = { ...command, ignorePreflight };
+  const retry = `To retry, fix that and run ${quoteCommands(command)}.`;
+
+  // A run that has taken the API down cannot read the record again, nor add its backup.
+  const { isApiUp } = end.members;
+  const restore = describeRestore(end, { ...nextWayBack(start), ...saved });
+  const needsHands = !isApiUp && !isSafeToRollBack(host, upgrade) && upgrade.before.version !== undefined;
+  const wayBack = needsHands
+    ? adviseOnOnlyServer(host, upgrade.before.version ?? '', restore)
+    : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
+  const notes: Note[] = isApiUp
+    ? []
+    : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: MANUAL }];
+  const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] as const };
+  return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
+}
+
+/** An imperative clause. */
+function adviseGivingUp(
+  facts: Facts,
+  host: HostFacts,
+  { release, before: { version: previous } }: NodeUpgrade,
+  command: MaintenanceCommand,
+  isRestored: boolean,
+): string {
+  const record = currentMaintenance(facts);
+  if (record?.active?.host === host.name) return describeWayBack(facts, record, command);
+  if (previous === undefined) return 'revert its commit.';
+  const then = isRestored ? '.' : `, and run ${quoteCommands(APPLY)}.`;
+  // After a revert, the next playbook run would downgrade the servers.
+  const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.node?.version ?? ''));
+  if (isAgent(host) && hasNewerServer) {
+    const waiting = facts.hosts.filter(
+      (each) => each !== host && runsOlderVersion(each) && runsVersion(each, previous),
+    );
+    return `${declareAgainFor([host, ...waiting], previous)}${then}`;
+  }
+  // If this release was to fix another, its revert would declare that one again.
+  const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
+  const isOnlyFailure = halted.every((each) => each === release || !isOlderThan(previous, each));
+  return isOnlyFailure ? `revert its commit${then}` : `declare ${spellForInventory(host.host, previous)} again${then}`;
+}
+
+/** A new minor release has taken the API down. `restore` is the advice on the recorded backup, if that is known. */
+export function adviseOnOnlyServer({ name, isOnSqlite }: HostFacts, previous: string, restore: string | null): string {
+  const backup = BACKUPS[isOnSqlite ? 'sqlite' : 'etcd'];
+  const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${manualLink(backup.guide)}.`;
+  return `If the new release is at fault, put ${previous} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}. If that release no longer starts, ${fallback}`;
+}

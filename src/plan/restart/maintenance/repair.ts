@@ -1,0 +1,109 @@
+import { checkHostEndStates } from '../../../diagnosis/views/end-state.js';
+import { isOlderThan, versionsDiffer } from '../../../fleet/k3s-version.js';
+import { mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
+import type { Refusal } from '../../../operations/refusal.js';
+import type { Facts } from '../../../state/facts.js';
+import type { HostFacts } from '../../../state/host-facts.js';
+import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
+import { runOf } from '../../../state/run-kind.js';
+import { findFailedNode, isHalted, listTriedReleases, runsNewerVersion } from '../../../state/upgrade/progress.js';
+import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
+import { hostBlocker } from '../../rules/host-blockers.js';
+import { verifyRestart } from '../node-restart.js';
+import { refuse } from '../node-restart-checks.js';
+import { finishRestart } from '../node-restart-finish.js';
+import { planSnapshot } from './build-restart.js';
+import { checkPathOfFailedNode } from './failed-node.js';
+import { adviseOnOnlyServer } from './failed-upgrade.js';
+import { awaitsRepair, findServerPastReturn } from './go-back.js';
+import { halt, replaceRelease } from './roll-back.js';
+import { targetVersionOf } from './select-hosts.js';
+import { describeUnfinished, findNewTarget } from './unfinished.js';
+
+// If an upgrade has left a node down and another version is declared for it since, an apply installs that version before
+// it does anything else. It does so without `fleet_role_upgrade` too, because the apply could not succeed otherwise.
+//
+// For example, v1.36.2 keeps exiting on the server n2, and the operator merges the revert. Its apply gives n2 v1.35.6,
+// verifies the node, and deletes the record of the upgrade.
+
+/** Null if no node needs such a repair. */
+export function planRepairOfFailedNode(facts: Facts): NextSteps | null {
+  if (runOf(facts.state).kind !== 'apply') return null;
+  const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
+  const host =
+    repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
+  const version = host && targetVersionOf(host);
+  if (!host || !version) return null;
+  const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
+  const action = replaceRelease(host, version);
+  if (repaired === undefined) {
+    // The annotation keeps a later apply from trying this release again.
+    const { version: previous, address } = stateBeforeRestart(facts, host);
+    const record = { action: 'record-node', before: { version: previous, address, target: version } } as const;
+    const failed = listTriedReleases(facts, host).filter((each) => versionsDiffer(each, version));
+    const { steps } = batch(host.name, why, halt(facts, failed.join(', ')), record, action);
+    return runSteps([...planSnapshot(facts, { mode: 'upgrade' }, [host]), ...steps]);
+  }
+  const end = findFailedNode(facts) === host ? [{ action: 'end-maintenance' } as const] : [];
+  const verification = verifyRestart(facts, { host, why, action }, host.node?.beforeRestart ?? {});
+  return verification ?? batch(host.name, why, ...finishRestart(facts, host), ...end);
+}
+
+/** Whether the node is down since an upgrade, and is declared with a release that has not failed. */
+function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
+  const declared = targetVersionOf(host);
+  if (declared === null || host.wasStarted || !awaitsRepair(facts, host)) return false;
+  if (facts.state.intent.failedHosts !== undefined || hostBlocker(facts, host) !== null) return false;
+  const tried = listTriedReleases(facts, host);
+  // A run may be killed on its way back, so the node's previous release can be installed any number of times.
+  const previous = stateBeforeRestart(facts, host).version ?? '';
+  if (!versionsDiffer(declared, previous)) return tried.some((each) => versionsDiffer(each, declared));
+  return !isHalted(facts, declared) && tried.every((each) => versionsDiffer(each, declared));
+}
+
+/** Why the node may not get its declared release. Going back is safe unless a datastore has to be restored. */
+function checkPath(facts: Facts, host: HostFacts): readonly Refusal[] {
+  const record = currentMaintenance(facts);
+  const server = findServerPastReturn(facts, (each) => targetVersionOf(each) ?? '');
+  if (server === undefined) return runsNewerVersion(host) ? [] : checkPathOfFailedNode(facts, host);
+  if (record !== null) return [{ ...describeUnfinished(facts, record), hosts: [host.name] }];
+  return checkHostEndStates(facts, [host]);
+}
+
+/**
+ * Refuses any other repair of a node on which k3s keeps exiting since its upgrade. A restart would load the same
+ * release, and a wait would only delay the advice.
+ */
+export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | null {
+  const record = currentMaintenance(facts);
+  if (record === null || host.wasStarted || !host.keepsExiting || findFailedNode(facts) !== host) return null;
+  const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
+  if (obstacle !== undefined) return obstacle;
+  // Once another version is declared, the log of the one that failed no longer matters.
+  const isTried = listTriedReleases(facts, host).some((each) => !versionsDiffer(each, targetVersionOf(host) ?? ''));
+  if (findNewTarget(facts, record) !== null && !isTried)
+    return { ...describeUnfinished(facts, record), hosts: [host.name] };
+  return checkHostEndStates(facts, [host])[0] ?? null;
+}
+
+/**
+ * While the only server is down, no record shows which releases have failed. It therefore gets an older patch release
+ * than it has, but a newer one only from the edit that declares it. `blocked` is what the apply does otherwise.
+ */
+export function planRepairInOutage(facts: Facts, blocked: NextSteps): NextSteps | null {
+  const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
+  const [installed, version] = [host?.current?.installedRelease, host && targetVersionOf(host)];
+  if (!host || !installed || !version || host.wasStarted || runOf(facts.state).kind !== 'apply') return null;
+  if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore) return null;
+  const isInPlace =
+    mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite);
+  const isOlder = isOlderThan(version, installed);
+  if (isOlder && !isInPlace) {
+    const cause = `k3s ${installed} keeps exiting on ${host.name} and may have converted its datastore, so an apply does not install ${version}.`;
+    return stop(refuse('no-majority', host, `${cause} ${adviseOnOnlyServer(host, version, null)}`));
+  }
+  const isEdited = isOlderThan(installed, version) && isOlderThan(host.entry.before?.k3sVersion?.text ?? '', version);
+  if (!isInPlace || !(isOlder || isEdited)) return null;
+  const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
+  return batch(host.name, why, { ...replaceRelease(host, version), restoresApi: true });
+}

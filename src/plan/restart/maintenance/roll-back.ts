@@ -1,0 +1,78 @@
+import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
+import type { StepAction } from '../../../operations/step.js';
+import type { NodeUpgrade } from '../../../state/cluster-state.js';
+import type { Facts } from '../../../state/facts.js';
+import type { HostFacts } from '../../../state/host-facts.js';
+import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
+import { findFailedNode, isDown } from '../../../state/upgrade/progress.js';
+import { hasVerifiedServer } from '../../../state/upgrade/way-back.js';
+import { batch, type NextSteps, stop } from '../../host-plan.js';
+import type { PlannedStep } from '../../planned-step.js';
+import { clusterBlockers } from '../../rules/blockers.js';
+import { type RestartAction, verifyRestart } from '../node-restart.js';
+import { checkQuorumKept } from '../node-restart-checks.js';
+import { finishRestart } from '../node-restart-finish.js';
+
+// If k3s does not come up on a new release, the same run puts the node's previous release back. The upgrade then ends
+// as an abandoned one does, so no later apply installs that release.
+//
+// For example, v1.35.6 keeps exiting on the only server. The API is down, so the run restarts it with v1.35.5 without
+// the lock. Once the API responds, it verifies the node, halts the release and lifts the cordon.
+
+/** The node at which the run's upgrade has stopped. `start` is the state before the first of `steps`. */
+export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly PlannedStep[]): NodeUpgrade | null {
+  const begun = steps.filter(({ state, isRollback }) => state !== 'to-come' && !isRollback);
+  const index = begun.findLastIndex((step) => 'version' in step && step.version !== undefined);
+  const last = begun[index];
+  const host = start.host(last?.host ?? '');
+  // Only the operator knows whether their command can install an older release.
+  if (!last || !('version' in last) || !last.version || !host || start.state.intent.maintenance?.usesCommand)
+    return null;
+  if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done')) return null;
+  const before = stateBeforeRestart(start, host);
+  return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
+}
+
+export function needsUpgradeRollback(facts: Facts, upgrade: NodeUpgrade): boolean {
+  const host = facts.host(upgrade.host);
+  return host !== undefined && isDown(facts, host) && isSafeToRollBack(host, upgrade);
+}
+
+/** A new minor release of Kubernetes or etcd may have converted a server's datastore before it exited. */
+export function isSafeToRollBack(host: HostFacts, { release, before: { version = '' } }: NodeUpgrade): boolean {
+  if (!isOlderThan(version, release)) return false;
+  return host.host.role === 'agent' || mayGoBackInPlace(release, version, !host.isOnSqlite);
+}
+
+export function planUpgradeRollback(facts: Facts, upgrade: NodeUpgrade): NextSteps {
+  const { release, before } = upgrade;
+  const host = facts.host(upgrade.host);
+  const done = facts.state.observed.done.slice(upgrade.doneCount).map(({ action }) => action);
+  if (host === undefined || done.includes('await-workloads')) return stop([]);
+  const why = `k3s ${release} has not come up, so the node returns to ${before.version}.`;
+  const action = replaceRelease(host, before.version ?? '');
+  if (!done.includes('restart-service')) {
+    const refused = checkQuorumKept(facts, host);
+    return refused.length > 0 ? stop(refused) : batch(host.name, why, action);
+  }
+  const blockers = clusterBlockers(facts);
+  if (blockers.length > 0) return stop(blockers.map((each) => ({ ...each, retryable: true })));
+  // A server may have returned to a release that was never verified either. The record then keeps the way back.
+  const endsRecord = findFailedNode(facts) === host && (host.host.role === 'agent' || hasVerifiedServer(facts));
+  const end = endsRecord ? ({ action: 'end-maintenance', halts: release } as const) : halt(facts, release);
+  return (
+    verifyRestart(facts, { host, why, action }, before) ?? batch(host.name, why, end, ...finishRestart(facts, host))
+  );
+}
+
+/** The restart that replaces a release on which k3s does not come up. Without a kubelet, the node cannot be drained. */
+export function replaceRelease({ host }: HostFacts, version: string): RestartAction & { action: 'restart-service' } {
+  return { action: 'restart-service', role: host.role, version, replacesFailed: true };
+}
+
+/** Halts these versions, and leaves any record as it is. */
+export function halt(facts: Facts, halts: string): StepAction {
+  const record = currentMaintenance(facts);
+  return record === null ? { action: 'end-maintenance', halts } : { action: 'record-maintenance', record, halts };
+}

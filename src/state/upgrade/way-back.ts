@@ -1,0 +1,55 @@
+import { isOlderThan, oldestOf, versionsDiffer } from '../../fleet/k3s-version.js';
+import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
+import type { WayBack } from '../../operations/restart-record.js';
+import type { Facts } from '../facts.js';
+import type { HostFacts } from '../host-facts.js';
+import { currentMaintenance } from '../restart/maintenance-progress.js';
+import { serverVersions } from './out-of-turn.js';
+import { findFailedNode, listTriedReleases } from './progress.js';
+
+// The *way back* of an upgrade is the last release that was verified on all servers, with a backup that this release
+// can read. The cluster stores it when an upgrade begins, and later attempts keep it until a release is verified.
+//
+// For example, v1.36.2 breaks the workloads of the only server, and so does v1.36.3. The way back is still v1.35.6, with
+// the backup from before the first attempt.
+
+/** What is on record for the unfinished upgrade, or else for the last one. */
+export function recordedWayBack(facts: Facts): WayBack {
+  const { snapshot = null, active } = currentMaintenance(facts) ?? {};
+  // Earlier releases of fleet-role stored only the backup, and the release of the node in progress.
+  const releases = [...serverVersions(facts).values(), ...(active?.version ? [active.version] : [])];
+  const stored = facts.members.record?.wayBack ?? { release: oldestOf(releases), backup: snapshot, savedAt: null };
+  // The host of the backup may have lost its datastore to a role change.
+  const holder = facts.host(stored.backup?.slice(0, stored.backup.indexOf(':/')) ?? '');
+  return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
+}
+
+/** The way back of an upgrade that begins now. */
+export function nextWayBack(facts: Facts): WayBack {
+  const recorded = recordedWayBack(facts);
+  if (findFailedServer(facts) !== undefined || hasVerifiedServer(facts)) return recorded;
+  return { release: oldestOf(serverVersions(facts).values()), backup: null, savedAt: null };
+}
+
+/** Whether a server still runs the release of the recorded way back, and none an older one. */
+export function hasVerifiedServer(facts: Facts): boolean {
+  return !versionsDiffer(recordedWayBack(facts).release, oldestOf(serverVersions(facts).values()));
+}
+
+/**
+ * Whether the release of the way back could read a backup that is saved now. A release that has exited at its start
+ * counts too, because it may have converted the datastore first.
+ */
+export function canGoBackFromNow(facts: Facts): boolean {
+  const { release } = nextWayBack(facts);
+  const failed = findFailedServer(facts);
+  const opened = [...serverVersions(facts).values(), ...(failed ? listTriedReleases(facts, failed) : [])];
+  return opened.every(
+    (each) => !isOlderThan(release, each) || mayGoBackInPlace(each, release, !facts.members.isSqlite),
+  );
+}
+
+function findFailedServer(facts: Facts): HostFacts | undefined {
+  const failed = findFailedNode(facts);
+  return failed?.isMember || failed?.isOnSqlite ? failed : undefined;
+}

@@ -65,7 +65,9 @@ describe.each([
       const resumed = await fleet.run(mode, { command });
       expect(resumed, `killed at ${killedAt}`).toMatchObject(APPLIED);
       expect(fleet.summary, `killed at ${killedAt}`).toEqual(end);
-      expect(resumed.log.includes('snapshot n2')).toBe(record === null);
+      const getsRelease =
+        mode === 'upgrade' && resumed.steps.some((step) => step.role === 'server' && /^r/.test(step.action));
+      expect(resumed.log.some((line) => line.startsWith('snapshot'))).toBe(record === null || getsRelease);
       expect(fleet.now).toBeGreaterThanOrEqual(record?.active?.deadline ?? 0);
     }
     expect(killedAt).toBeGreaterThan(30);
@@ -371,8 +373,11 @@ test.each([
   const fleet = new MaintainedFleet(undefined, systemd);
   const beforeStep = (state: State, { action, host }: Step) =>
     action === 'restart-service' ? withMachine(state, host, { crashes: 'server' }) : state;
-  expect(await fleet.run('upgrade', { beforeStep })).toMatchObject({ result: 'failed' });
-  expect(ALL.filter((name) => machineOf(fleet.state, name).k3s.installed !== OLD)).toEqual(['n2']);
+  const { result, log } = await fleet.run('upgrade', { beforeStep });
+  expect([result, log.filter((line) => line.startsWith('restart-service'))]).toEqual([
+    'failed',
+    ['restart-service n2', 'restart-service n2'],
+  ]);
 
   const repair = (state: State, { action, host }: Step) =>
     action === 'restart-service' ? withMachine(state, host, { crashes: null }) : state;
@@ -431,7 +436,8 @@ describe.each([
   async function crashed(declared: string): Promise<MaintainedFleet> {
     const fleet = new MaintainedFleet(undefined, systemd);
     fleet.state = { ...fleet.state, brokenRelease: fleet.declared };
-    expect(await fleet.run('upgrade')).toMatchObject({ result: 'failed' });
+    // The run dies before it can put the old release back.
+    await fleet.run('upgrade', { killedAt: (state) => machineOf(state, 'n2').server === 'loops' });
     fleet.declared = declared;
     return fleet;
   }
@@ -451,7 +457,7 @@ describe.each([
     const fleet = new MaintainedFleet(undefined, systemd);
     const beforeStep = (state: State, { action, host }: Step) =>
       action === 'restart-service' && host === 'n4' ? { ...state, brokenRelease: fleet.declared } : state;
-    expect(await fleet.run('upgrade', { beforeStep })).toMatchObject({ result: 'failed' });
+    await fleet.run('upgrade', { beforeStep, killedAt: (state) => machineOf(state, 'n4').server === 'loops' });
     fleet.declared = OLD;
     expect(await fleet.run('upgrade')).toMatchObject({ failures: [], refusals: [{ message: saying('downgrade') }] });
     expect(machineOf(fleet.state, 'n4')).toMatchObject({ server: 'runs', k3s: { installed: OLD } });
@@ -461,6 +467,7 @@ describe.each([
 
   test('an upgrade that would skip a minor release leaves the node as it is', async () => {
     const fleet = await crashed('v1.36.0+k3s1');
-    expect(await fleet.run('upgrade')).toMatchObject({ log: [], refusals: [{ message: saying('skips a minor') }] });
+    expect(await fleet.run('upgrade')).toMatchObject({ refusals: [{ message: saying('skips a minor') }] });
+    expect(machineOf(fleet.state, 'n2').k3s.installed).toBe(NEW);
   });
 });

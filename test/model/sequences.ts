@@ -505,7 +505,10 @@ async function declareRelease(world: World, { release, crashes }: ValueOf<typeof
 /** Every edit is merged, and so starts an apply. */
 async function playUpgrades(world: World, { events: list }: ValueOf<typeof upgrades>): Promise<void> {
   // An upgrade has more steps than most runs.
-  const trouble = (run: ValueOf<typeof commandEvent>) => troubleOf(world, { ...run, step: run.step + (run.host % 8) });
+  const trouble = (run: ValueOf<typeof commandEvent>) =>
+    run.trouble === 'kill' && run.isForced && world.state.brokenRelease !== undefined
+      ? killedInRollback(run.step % 6)
+      : troubleOf(world, { ...run, step: run.step + (run.host % 8) });
   for (const event of list) {
     if ('release' in event) {
       await declareRelease(world, event);

@@ -8,6 +8,9 @@ import type { Snapshot } from './snapshots.js';
 
 const runningOn = (state: State, name: string): string => k3sOf(machineOf(state, name)).running;
 
+/** Releases with the same minor releases of Kubernetes and etcd can read each other's datastore. */
+const formatOf = (version: string): number => 2 * minorOf(version) + Number(rankOf(version) >= rankOf('v1.33.11'));
+
 /** The working nodes that lack the declared release. */
 export function listOutdated(state: State, inventory: Inventory): readonly string[] {
   return [...inventory.servers, ...inventory.agents]
@@ -32,7 +35,8 @@ export function checkSkew({ step, machine, before, after }: Effect, inventory: I
 /** No run can see a fault that strikes between its observation and the step, which `meetsFault` allows for. */
 export function checkInstallation({ step, machine, before }: Effect, isUnattended: boolean, meetsFault: boolean): void {
   if (step.action !== 'restart-service' || step.version === undefined) return;
-  const costsQuorum = votersOf(before, 0).length > 2 && hasQuorum(before, 0) && !hasQuorum(powerOff(before, machine), 0);
+  const costsQuorum =
+    votersOf(before, 0).length > 2 && hasQuorum(before, 0) && !hasQuorum(powerOff(before, machine), 0);
   if (costsQuorum && !meetsFault) throw new Violation('harm', `the upgrade of ${machine} costs quorum`);
   if (!isUnattended) return;
   if (rankOf(step.version) < rankOf(runningOn(before, machine)) && hasKubelet(before, machine))
@@ -47,8 +51,9 @@ export function checkInstallation({ step, machine, before }: Effect, isUnattende
 
 /** For a run that has met no trouble. An agent has no datastore, so it can go back from a minor release too. */
 export function checkRolledBack({ step, machine }: Effect, start: State, end: State): void {
-  if (step.action !== 'restart-service' || step.version !== start.brokenRelease || !hasKubelet(start, machine)) return;
-  if (step.version === undefined || (step.role === 'server' && minorOf(step.version) !== minorOf(runningOn(start, machine)))) return;
+  const isCrashing = step.version !== undefined && step.version === start.brokenRelease;
+  if (step.action !== 'restart-service' || !isCrashing || !hasKubelet(start, machine)) return;
+  if (step.role === 'server' && formatOf(step.version) !== formatOf(runningOn(start, machine))) return;
   if (!hasKubelet(end, machine) || (end.nodes[machine].cordoned && !end.nodes[machine].isCordonForeign))
     throw new Violation('harm', `a crashing patch leaves ${machine} down after an undisturbed run`);
 }
@@ -56,7 +61,7 @@ export function checkRolledBack({ step, machine }: Effect, start: State, end: St
 /** Throws if a run has given a server an older minor release of its own accord. */
 export function checkNoMinorRollback({ step, machine, before }: Effect, inventory: Inventory): void {
   if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
-  const isOlder = minorOf(step.version) < minorOf(k3sOf(machineOf(before, machine)).installed);
+  const isOlder = formatOf(step.version) < formatOf(k3sOf(machineOf(before, machine)).installed);
   if (isOlder && (step.version !== declaredFor(inventory, step.host) || !hasQuorum(before, 0)))
     throw new Violation('harm', `${machine} goes back from a minor release that may have opened its datastore`);
 }
@@ -65,7 +70,7 @@ export function checkNoMinorRollback({ step, machine, before }: Effect, inventor
 export function checkAdvisedBackup(message: string, snapshotAt: (path: string) => Snapshot | undefined): void {
   const written = snapshotAt(/\bn\d:(\/[\w/-]+)/.exec(message)?.[1] ?? '')?.release;
   const advised = /(?:go back to|put|[Dd]eclare) (v1\.\S+\d)(?! again for)(?: by| back| again)/.exec(message)?.[1];
-  if (written !== undefined && advised !== undefined && minorOf(written) > minorOf(advised))
+  if (written !== undefined && advised !== undefined && formatOf(written) > formatOf(advised))
     throw new Violation('harm', `the advised backup cannot be read by the advised release: ${message}`);
 }
 
@@ -79,7 +84,8 @@ export class Backups {
     if (step.action !== 'restart-service' || step.role !== 'server' || step.version === undefined) return;
     // An only server that is down can save no snapshot, and gets only another patch release.
     if (step.version === runningOn(before, machine) || !hasQuorum(before, 0)) return;
-    if (!this.#releases.includes(step.version))
+    const goesBack = !hasKubelet(before, machine) && rankOf(step.version) < rankOf(runningOn(before, machine));
+    if (!goesBack && !this.#releases.includes(step.version))
       throw new Violation('harm', `a server changed its release without a new backup: ${machine}`);
     this.#releases = this.#releases.filter((each) => declared.includes(each));
   }

@@ -1,52 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import type { Hooks } from './clients.js';
 import { countObservations } from './count-observations.js';
 import { crashLoop, onSqlite, powerOff, reconnect } from './events.js';
-import { machineOf, quiesce, type State, votersOf, withMachine } from './fleet.js';
+import { machineOf, votersOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, playbook } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
-import type { Outcome } from './world.js';
+import { ahead, courseOf, FIX, failsAt, MINOR, NEXT, OLD, PATCH, textOf, upgradingWorld } from './upgrading-world.js';
 
 // Releases that meet faults, reverts and role changes. The oracles of the random sequences judge every run, too.
-
-const [OLD, PATCH, MINOR, FIX, NEXT] = ['34.7', '34.8', '35.4', '35.5', '36.4'].map((each) => `v1.${each}+k3s1`);
-
-const ahead = (action: string, host: string, event: (state: State) => State): Hooks => ({
-  beforeStep: (state, step) => (step.action === action && step.host === host ? event(state) : state),
-});
-const failsAt = (action: string, host: string): Hooks => ({
-  inject: (step) => (step.action === action && step.host === host ? 'fail' : undefined),
-});
-const courseOf = ({ effects }: Outcome) =>
-  effects.flatMap(({ step }) => ({ snapshot: 'snapshot', 'restart-service': step.host })[step.action] ?? []).join(' ');
-const textOf = ({ plan }: Outcome) => [...plan.refusals, ...plan.notes].map(({ message }) => message).join('\n');
 
 describe.each([
   ['Compose', false],
   ['systemd', true],
 ])('under %s', (_, systemd) => {
-  function fleet(roles = 'SSSAA', options = {}) {
-    const world = worldOf(roles, { systemd, version: OLD, ...options });
-    const declare = (version: string) => world.commit({ ...world.inventory, version });
-    const apply = (hooks: Hooks = {}) => world.run({ kind: 'apply' }, hooks);
-    return {
-      world,
-      declare,
-      apply,
-      merge: (version: string, hooks?: Hooks) => declare(version).then(() => apply(hooks)),
-      upgrade: (fields = {}, hooks: Hooks = {}) =>
-        world.run({ kind: 'maintenance', mode: 'upgrade', ...fields }, hooks),
-      running: () => Object.values(world.state.machines).map(({ k3s }) => k3s?.running),
-      happen(event: (state: State, name: string) => State, ...names: string[]) {
-        world.state = quiesce(names.reduce((state, name) => event(state, name), world.state));
-      },
-      breakRelease(brokenRelease: string, breaksOnlyAgents = false) {
-        world.state = { ...world.state, brokenRelease, breaksOnlyAgents };
-      },
-    };
-  }
+  const fleet = (roles?: string, options?: object) => upgradingWorld(systemd, roles, options);
 
   test.each(['apply', 'upgrade'])(
     'after an agent slept in its turn, %s begins the next release anew',
@@ -77,9 +45,9 @@ describe.each([
   });
 
   test('a crashed agent gets no minor release before the servers', async () => {
-    const { world, merge, declare, upgrade, breakRelease, running } = fleet();
+    const { world, strand, declare, upgrade, breakRelease, running } = fleet();
     breakRelease(PATCH, true);
-    await merge(PATCH);
+    await strand(PATCH);
     await declare(MINOR);
     expect((await upgrade()).plan.refusals).toMatchObject([{ code: 'servers-first' }]);
     await followAdvice(world);
@@ -117,9 +85,10 @@ describe.each([
   test.each([MINOR, OLD])(
     'only the agents go back from a release that fails on one, with %s declared',
     async (version) => {
-      const { world, merge, breakRelease, running } = fleet();
+      const { world, merge, strand, breakRelease, running } = fleet();
       breakRelease(MINOR, true);
-      const text = textOf(await merge(MINOR)) + textOf(await merge(version));
+      await strand(MINOR);
+      const text = textOf(await merge(version));
       expect(text).toContain(`declare ${OLD} again for n4 and n5 only`);
       expect(text).not.toMatch(/by.snapshot/);
       await followAdvice(world);
@@ -129,7 +98,7 @@ describe.each([
 
   test('a SQLite server is sent to its backup, but only if the record has one', async () => {
     const saved = await fleet('SA', { sqlite: true }).merge(MINOR, failsAt('await-workloads', 'n1'));
-    expect(textOf(saved)).toMatch(/SQLite backup from before it began is n1:\/backups.*#restore-a-sqlite-backup/);
+    expect(textOf(saved)).toMatch(/by the SQLite backup n1:\/backups.*#restore-a-sqlite-backup/);
     expect(textOf(saved)).not.toContain('snapshot');
 
     const { world, merge } = fleet('SA', { sqlite: true });
@@ -143,7 +112,7 @@ describe.each([
     const { world, merge, breakRelease, running } = fleet('SA', { sqlite });
     breakRelease(MINOR);
     expect(textOf(await merge(MINOR))).toContain(
-      `no longer starts, restore the ${sqlite ? 'SQLite backup' : 'snapshot'}`,
+      `no longer starts, go back to ${OLD} by the ${sqlite ? 'SQLite backup' : 'snapshot'} n1:/`,
     );
     await followAdvice(world);
     expect([running(), world.state.former]).toEqual([[OLD, OLD], undefined]);
@@ -171,9 +140,9 @@ describe.each([
   });
 
   test('after abandon, a crashed agent gets the release that fixes it', async () => {
-    const { world, merge, declare, upgrade, breakRelease, running } = fleet();
+    const { world, strand, declare, upgrade, breakRelease, running } = fleet();
     breakRelease(MINOR, true);
-    await merge(MINOR);
+    await strand(MINOR);
     await upgrade({ abandon: true });
     await declare(FIX);
     await followAdvice(world);
@@ -181,9 +150,9 @@ describe.each([
   });
 
   test('after abandon, a crashed server goes back although a role change is pending', async () => {
-    const { world, merge, upgrade, apply, breakRelease } = fleet();
+    const { world, strand, upgrade, apply, breakRelease } = fleet();
     breakRelease(PATCH);
-    await merge(PATCH);
+    await strand(PATCH);
     await upgrade({ abandon: true });
     await world.commit({ ...withRoles(world.inventory, { n3: 'agent', n4: 'server' }), version: OLD });
     expect([(await upgrade({ host: 'n2' })).succeeded, (await apply()).succeeded]).toEqual([true, true]);

@@ -45,7 +45,15 @@ import {
 } from './oracles.js';
 import { INTENT, maintenanceRequest, recoveryOptions } from './requests.js';
 import { findSnapshot, type Snapshot, type Snapshots, snapshotOf } from './snapshots.js';
-import { Backups, checkAdvisedBackup, checkInstallation, checkNoMinorRollback, checkRolledBack, checkSkew, listOutdated } from './upgrade-oracles.js';
+import {
+  Backups,
+  checkAdvisedBackup,
+  checkInstallation,
+  checkNoMinorRollback,
+  checkRolledBack,
+  checkSkew,
+  listOutdated,
+} from './upgrade-oracles.js';
 
 export type Command = Exclude<FleetRoleCommand, { kind: 'status' | 'move' }>;
 
@@ -88,6 +96,11 @@ export class World {
   /** As before the first apply. */
   forgetRecord(): void {
     this.#configMap = null;
+  }
+
+  /** Long enough for the deadline of a restart that was cut short. */
+  pause(): void {
+    this.#now += 600_000;
   }
 
   /** As k3s does on its schedule. */
@@ -231,7 +244,10 @@ export class World {
       }
       if (slow?.lasts === Infinity && mode !== 'recover') checkSpared(effect, start, slow.machine);
     }
-    this.#checkBackups([...plan.refusals, ...plan.notes].map(({ message }) => message), plan.failedUpgrade?.choices);
+    this.#checkBackups(
+      [...plan.refusals, ...plan.notes].map(({ message }) => message),
+      plan.failedUpgrade?.choices,
+    );
     if (mode === 'apply' && hasData(start)) checkReplaceable(trace, start, this.inventory, plan);
     checkReports(mode, dryRun ?? makePlan(first.input, first.intent, first.observed), plan, wasAdopted);
     if (dryRun !== null) checkAnnounced(dryRun, firstPass);

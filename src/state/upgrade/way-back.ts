@@ -5,7 +5,7 @@ import type { Facts } from '../facts.js';
 import type { HostFacts } from '../host-facts.js';
 import { currentMaintenance } from '../restart/maintenance-progress.js';
 import { serverVersions } from './out-of-turn.js';
-import { findFailedNode, listTriedReleases } from './progress.js';
+import { findFailedNode, isHalted, listTriedReleases } from './progress.js';
 
 // The *way back* of an upgrade is the last release that was verified on all servers, with a backup that this release
 // can read. The cluster stores it when an upgrade begins, and later attempts keep it until a release is verified.
@@ -26,9 +26,12 @@ export function recordedWayBack(facts: Facts): WayBack {
 
 /** The way back of an upgrade that begins now. */
 export function nextWayBack(facts: Facts): WayBack {
-  const recorded = recordedWayBack(facts);
-  if (findFailedServer(facts) !== undefined || hasVerifiedServer(facts)) return recorded;
-  return { release: oldestOf(serverVersions(facts).values()), backup: null, savedAt: null };
+  const oldest = oldestOf(serverVersions(facts).values());
+  // After a failure, the servers may still run that release while they wait for the one that is to fix it.
+  const pending = currentMaintenance(facts)?.pending ?? [];
+  const awaitsFix = isHalted(facts, oldest) && pending.some((name) => serverVersions(facts).has(name));
+  const isUnverified = awaitsFix || findFailedServer(facts) !== undefined || hasVerifiedServer(facts);
+  return isUnverified ? recordedWayBack(facts) : { release: oldest, backup: null, savedAt: null };
 }
 
 /** Whether a server still runs the release of the recorded way back, and none an older one. */

@@ -37,12 +37,13 @@ export function planRepairOfFailedNode(facts: Facts): NextSteps | null {
   const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
   const action = replaceRelease(host, version);
   if (repaired === undefined) {
+    const snapshot = planSnapshot(facts, { mode: 'upgrade' }, [host]);
+    if (snapshot.length > 0) return runSteps(snapshot);
     // The annotation keeps a later apply from trying this release again.
     const { version: previous, address } = stateBeforeRestart(facts, host);
     const record = { action: 'record-node', before: { version: previous, address, target: version } } as const;
     const failed = listTriedReleases(facts, host).filter((each) => versionsDiffer(each, version));
-    const { steps } = batch(host.name, why, halt(facts, failed.join(', ')), record, action);
-    return runSteps([...planSnapshot(facts, { mode: 'upgrade' }, [host]), ...steps]);
+    return batch(host.name, why, halt(facts, failed.join(', ')), record, action);
   }
   const end = findFailedNode(facts) === host ? [{ action: 'end-maintenance' } as const] : [];
   const verification = verifyRestart(facts, { host, why, action }, host.node?.beforeRestart ?? {});

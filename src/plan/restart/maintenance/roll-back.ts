@@ -30,7 +30,10 @@ export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly 
   if (!last || !('version' in last) || !last.version || !host || start.state.intent.maintenance?.usesCommand)
     return null;
   if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done')) return null;
-  const before = stateBeforeRestart(start, host);
+  // If an earlier attempt has left the node down or on this very release, the record has what it ran before that.
+  const running = host.isInService ? host.node?.version : null;
+  const recorded = stateBeforeRestart(start, host);
+  const before = running && isOlderThan(running, last.version) ? { ...recorded, version: running } : recorded;
   return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 

@@ -1,0 +1,254 @@
+import { describe, expect, test } from 'vitest';
+import { crashLoop, powerOff, reconnect } from './events.js';
+import { hasKubelet, machineOf } from './fleet.js';
+import { MaintainedFleet, NEW, playbook } from './maintenance.js';
+import { followAdvice } from './operator.js';
+import { ahead, courseOf, FIX, failsAt, MINOR, OLD, PATCH, textOf, upgradingWorld } from './upgrading-world.js';
+import type { World } from './world.js';
+
+// A release on which k3s does not come up: the rollback in the same run, the merge that repairs a node which is still
+// down, and the way back that outlasts several attempts.
+
+const [LATER_PATCH, LATER_FIX] = ['v1.34.9+k3s1', 'v1.35.6+k3s1'];
+const LAYOUTS = [
+  { name: 'three servers', roles: 'SSSAA', options: {}, first: 'n2' },
+  { name: 'an only server with etcd', roles: 'SA', options: {}, first: 'n1' },
+  { name: 'an only server with SQLite', roles: 'SA', options: { sqlite: true }, first: 'n1' },
+];
+
+const listOutOfService = ({ state }: World) =>
+  Object.keys(state.nodes).filter((name) => !hasKubelet(state, name) || state.nodes[name].cordoned);
+const backupIn = (text: string) => /n\d:\/\w+\/\d+/.exec(text)?.[0];
+
+describe.each([
+  ['Compose', false],
+  ['systemd', true],
+])('under %s', (_, systemd) => {
+  const fleet = (roles?: string, options?: object) => upgradingWorld(systemd, roles, options);
+
+  describe.each(LAYOUTS)('with $name', ({ roles, options, first }) => {
+    test('a crashing patch is rolled back, no merge retries it, and its revert succeeds', async () => {
+      const { world, merge, apply, breakRelease, running } = fleet(roles, options);
+      breakRelease(PATCH);
+      const { succeeded, plan } = await merge(PATCH);
+      expect([succeeded, listOutOfService(world), new Set(running())]).toEqual([false, [], new Set([OLD])]);
+      expect(plan.failedUpgrade).toEqual({
+        host: first,
+        release: PATCH,
+        restored: OLD,
+        choices: ['To retry, fix that and run "fleet-role upgrade".', 'To give this release up, revert its commit.'],
+      });
+      const later = await apply();
+      expect([later.succeeded, courseOf(later)]).toEqual([false, '']);
+      const revert = await merge(OLD);
+      expect([revert.succeeded, courseOf(revert), textOf(revert)]).toEqual([true, '', '']);
+    });
+
+    test('the advised retry installs the release once its fault is fixed', async () => {
+      const { merge, upgrade, breakRelease, running } = fleet(roles, options);
+      breakRelease(PATCH);
+      await merge(PATCH);
+      breakRelease('none');
+      expect([(await upgrade()).succeeded, new Set(running())]).toEqual([true, new Set([PATCH])]);
+    });
+
+    test.each([OLD, LATER_PATCH])('a merge of %s is enough, wherever the rollback is killed', async (version) => {
+      for (let step = 0; step < 6; step++) {
+        const { world, declare, strand, breakRelease, running } = fleet(roles, options);
+        breakRelease(PATCH);
+        await strand(PATCH, step);
+        await declare(version);
+        const { succeeded } = await world.run({ kind: 'apply' }, { isPush: true });
+        const end = [succeeded, listOutOfService(world), new Set(running()), world.isInMaintenance];
+        expect(end, world.story.join('\n')).toEqual([true, [], new Set([version]), false]);
+      }
+    });
+
+    test('a crashing minor release is not rolled back', async () => {
+      const { world, merge, breakRelease } = fleet(roles, options);
+      breakRelease(MINOR);
+      expect((await merge(MINOR)).plan.failedUpgrade).toMatchObject({ host: first, restored: null });
+      expect(machineOf(world.state, first).k3s.installed).toBe(MINOR);
+    });
+  });
+
+  test.each([true, false])('a revert does not take an only server back from a minor release', async (sqlite) => {
+    const { merge, breakRelease } = fleet('SA', { sqlite });
+    breakRelease(MINOR);
+    await merge(MINOR);
+    const revert = await merge(OLD);
+    expect([courseOf(revert), textOf(revert)]).toEqual(['', expect.stringMatching(/by hand.*restore the/)]);
+  });
+
+  test('a patch that brings another minor release of etcd is not rolled back', async () => {
+    const { merge, breakRelease } = fleet('SSS', { version: 'v1.33.10+k3s1' });
+    breakRelease('v1.33.11+k3s1');
+    expect(courseOf(await merge('v1.33.11+k3s1'))).toBe('snapshot n2');
+  });
+
+  test('an agent goes back from a minor release, and the advised host variables make the next merge succeed', async () => {
+    const { world, merge, apply, breakRelease, running } = fleet();
+    breakRelease(MINOR, true);
+    expect(textOf(await merge(MINOR))).toContain(`declare ${OLD} again for n4 and n5 only`);
+    await world.commit({ ...world.inventory, versions: { n4: OLD, n5: OLD } });
+    expect([(await apply()).succeeded, listOutOfService(world)]).toEqual([true, []]);
+    expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, OLD]);
+  });
+
+  test('an agent that catches up out of turn is rolled back too, and no merge retries it', async () => {
+    const { world, merge, apply, upgrade, happen, breakRelease } = fleet();
+    happen(powerOff, 'n4');
+    await merge(PATCH);
+    happen(reconnect, 'n4');
+    breakRelease(PATCH, true);
+    expect((await upgrade({ host: 'n4' })).plan.failedUpgrade).toMatchObject({ host: 'n4', restored: OLD });
+    expect([courseOf(await apply()), listOutOfService(world)]).toEqual(['', []]);
+  });
+
+  test('after two failed patches, neither is advised or retried', async () => {
+    const { merge, breakRelease } = fleet();
+    breakRelease(PATCH);
+    await merge(PATCH);
+    breakRelease(LATER_PATCH);
+    expect(textOf(await merge(LATER_PATCH))).toContain(`To give this release up, declare ${OLD} again.`);
+    expect(courseOf(await merge(PATCH))).toBe('');
+  });
+
+  test('a node that does not answer after its restart is left alone', async () => {
+    const sleep = ahead('await-ready', 'n4', (state) => powerOff(state, 'n4'));
+    const { plan } = await fleet().merge(PATCH, sleep);
+    expect(plan.steps.filter(({ isRollback }) => isRollback)).toEqual([]);
+  });
+
+  test('a rollback that does not help is not reported as a return to service', async () => {
+    const run = await fleet().merge(
+      PATCH,
+      ahead('await-ready', 'n2', (state) => crashLoop(state, 'n2', 'server')),
+    );
+    expect([run.plan.failedUpgrade.restored, textOf(run)]).toEqual([null, expect.stringContaining('did not finish')]);
+  });
+
+  test.each([OLD, FIX])('a merge of %s repairs a server that a minor release has left down', async (version) => {
+    const { world, merge, breakRelease, running } = fleet();
+    breakRelease(MINOR);
+    await merge(MINOR);
+    const { succeeded } = await merge(version);
+    expect([succeeded, listOutOfService(world), new Set(running())]).toEqual([true, [], new Set([version])]);
+  });
+
+  test('a host variable repairs an agent that is still down', async () => {
+    const { world, strand, apply, breakRelease } = fleet();
+    breakRelease(MINOR, true);
+    await strand(MINOR);
+    await world.commit({ ...world.inventory, versions: { n4: OLD, n5: OLD } });
+    expect([(await apply()).succeeded, listOutOfService(world)]).toEqual([true, []]);
+  });
+
+  test('a fix that fails in the repair is not tried by the next merge', async () => {
+    const { merge, apply, breakRelease } = fleet();
+    breakRelease(MINOR);
+    await merge(MINOR);
+    breakRelease(FIX);
+    expect((await merge(FIX)).plan.failedUpgrade).toMatchObject({ host: 'n2', release: FIX });
+    expect([courseOf(await apply()), courseOf(await merge(MINOR))]).toEqual(['', '']);
+    expect((await merge(OLD)).succeeded).toBe(true);
+  });
+
+  test('a revert is refused with the snapshot and its age if another server has the minor release', async () => {
+    const { merge } = fleet();
+    await merge(
+      MINOR,
+      ahead('restart-service', 'n3', (state) => ({ ...state, brokenRelease: MINOR })),
+    );
+    const revert = await merge(OLD);
+    expect(courseOf(revert)).toBe('');
+    expect(textOf(revert)).toMatch(
+      /go back to v1.34.7\+k3s1 by the snapshot n2:\/snapshots\/1, which is \d+ minutes old/,
+    );
+  });
+
+  test.each([...LAYOUTS.slice(1), { ...LAYOUTS[0], first: 'n1' }])(
+    'with $name, three failed releases keep the way back, and prune no backup',
+    async ({ roles, options, first }) => {
+      const { merge, declare, upgrade } = fleet(roles, options);
+      const original = backupIn(textOf(await merge(MINOR, failsAt('await-workloads', first))));
+      for (const version of [FIX, LATER_FIX]) {
+        await declare(version);
+        const run = await upgrade({}, failsAt('await-workloads', first));
+        expect(textOf(run)).toContain(`go back to ${OLD} by the`);
+        expect(backupIn(textOf(run))).toBe(original);
+        const restarts = run.effects.filter(({ step }) => step.action === 'restart-service');
+        for (const { step } of restarts) expect(step).toMatchObject({ keepsRelease: OLD, keepsBackups: true });
+      }
+      expect(backupIn(textOf(await merge(OLD)))).toBe(original);
+    },
+  );
+
+  test('the way back outlasts the rollback of a fix, and a trial on one server', async () => {
+    const only = fleet('SA', { sqlite: true });
+    const original = backupIn(textOf(await only.merge(MINOR, failsAt('await-workloads', 'n1'))));
+    only.breakRelease(FIX);
+    const fix = await only.merge(FIX);
+    expect([fix.plan.failedUpgrade.restored, backupIn(textOf(fix))]).toEqual([MINOR, original]);
+
+    const { declare, upgrade } = fleet();
+    await declare(MINOR);
+    await upgrade({ host: 'n2' });
+    expect(backupIn(textOf(await upgrade({}, failsAt('await-workloads', 'n3'))))).toBe('n2:/snapshots/1');
+  });
+
+  test('a verified release becomes the way back', async () => {
+    const { merge } = fleet('SA');
+    await merge(PATCH);
+    expect(textOf(await merge(MINOR, failsAt('await-workloads', 'n1')))).toContain(
+      `go back to ${PATCH} by the snapshot n1:/snapshots/2`,
+    );
+  });
+
+  test('a continued upgrade replaces its snapshot only while the old release could read the new one', async () => {
+    const { merge, apply } = fleet();
+    await merge(MINOR, failsAt('drain', 'n2'));
+    expect(backupIn(textOf(await apply(failsAt('drain', 'n3'))))).toBe('n2:/snapshots/2');
+    expect(backupIn(textOf(await apply(failsAt('drain', 'n1'))))).toBe('n2:/snapshots/2');
+  });
+
+  test.each([
+    ['fails', failsAt('drain', 'n4')],
+    ['succeeds', {}],
+  ])('a laptop that falls asleep in a drain that %s is skipped, and upgraded later', async (_, trouble) => {
+    const { world, merge, apply, happen, running } = fleet();
+    const run = await merge(PATCH, { ...ahead('drain', 'n4', (state) => powerOff(state, 'n4')), ...trouble });
+    expect([run.succeeded, running()]).toEqual([true, [PATCH, PATCH, PATCH, OLD, PATCH]]);
+    expect((await merge(LATER_PATCH)).succeeded).toBe(true);
+    happen(reconnect, 'n4');
+    expect([courseOf(await apply()), listOutOfService(world)]).toEqual(['n4', []]);
+  });
+
+  test('the advice after a killed rollback ends with a working cluster', async () => {
+    const { world, strand, breakRelease, running } = fleet();
+    breakRelease(PATCH);
+    await strand(PATCH);
+    await followAdvice(world);
+    expect(new Set(running())).toEqual(new Set([OLD]));
+  });
+});
+
+test("a release that the operator's command has installed is not rolled back", async () => {
+  const fleet = new MaintainedFleet();
+  fleet.state = { ...fleet.state, brokenRelease: NEW };
+  const { result, failedUpgrade } = await fleet.run('upgrade', { command: playbook });
+  expect([result, failedUpgrade, machineOf(fleet.state, 'n2').k3s.installed]).toEqual(['failed', undefined, NEW]);
+});
+
+test('without fleet_role_upgrade, the apply of a revert repairs the node too', async () => {
+  const fleet = new MaintainedFleet();
+  const previous = machineOf(fleet.state, 'n2').k3s.running;
+  fleet.state = { ...fleet.state, brokenRelease: NEW };
+  await fleet.run('upgrade', { killedAt: (state) => machineOf(state, 'n2').server === 'loops' });
+  fleet.declared = previous;
+  fleet.now += 600_000;
+  const { result, log, predicted } = await fleet.run('apply');
+  expect([result, fleet.summary]).toMatchObject(['applied', { upgraded: [], cordoned: [], pending: null }]);
+  expect(log).toContain('restart-service n2');
+  expect(predicted.map(({ action }) => action)).toContain('end-maintenance');
+});

@@ -101,7 +101,7 @@ stage(
 
 // With real k3s there is only one next image, and the stage above has installed it.
 if (NEXT_IMAGE === undefined) {
-  stage('a merged release that crashes stops at the first server, and the printed advice leads back', async () => {
+  stage('a merged release that crashes is rolled back on the first server, and its revert passes', async () => {
     const crashing = 'v1.33.6+k3s3';
     await declare(PIN);
     expectResult(await managed.dispatch({}), 'unchanged');

@@ -186,11 +186,12 @@ async function expectUpgraded(from: string, to: string): Promise<void> {
 
 // The crashing release and the old one on the mirror are stand-ins, which cannot replace real k3s.
 if (!real) {
-  stage('a merged release that crashes stops at the first server, and the printed advice leads back', async () => {
+  stage('a merged release that crashes is rolled back on the first server, and its revert passes', async () => {
     const crashing = revision(2);
     mirror.publish(crashing, crashingRelease(crashing));
-    mirror.publish(oldVersion, standInRelease(oldVersion));
+    // The mirror lacks the old release until afterwards, so the rollback has to use the binary that it kept.
     const crashed = await expectWayBackFromCrash(upgrading, crashing);
+    mirror.publish(oldVersion, standInRelease(oldVersion));
     expect(await fleet.machine(crashed).run('journalctl -u k3s -o cat')).toContain(`panic: ${crashing} cannot start`);
     expect(await onAll('/usr/local/bin/k3s --version')).toEqual(Array(4).fill(expect.stringContaining(oldVersion)));
   });

@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
-import { Mirror, standInRelease } from '../helpers/mirror.js';
-import { DIRECTORY, publishBaseImage } from '../test-fleet/tools/collection-compose.js';
+import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
+import { DIRECTORY, publishBaseImage, publishBaseImageWith } from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { nodeStates } from './api-writer.js';
 import { instances, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, stages } from './scenario.js';
 import { expectMergeToBackUp, expectWayBack, readRestoreCommands } from './sqlite-backup.js';
+import { expectCrashToBeRolledBack } from './version-merges.js';
 
 const tool = 'collection-mac';
 
@@ -17,6 +18,7 @@ const DATASTORES = [
 
 /** The real kubelet reports another version only if that differs in nothing but the k3s revision. */
 const nextRevision = (version: string): string => version.replace('+k3s1', '+k3s2');
+const crashingRevision = (version: string): string => version.replace('+k3s1', '+k3s3');
 const asTag = (version: string): string => version.replace('+', '-');
 
 // In the default suite, `mac-faults` adopts and restarts an only server on etcd.
@@ -55,20 +57,30 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });
 
+  const declare = (release: string) =>
+    managed.addFile(
+      'inventory/group_vars/github_runner_cluster.yml',
+      `github_runner_cluster_k3s_version: ${asTag(release)}\nfleet_role_upgrade: true\n`,
+    );
+
+  stage('a merged release that crashes is rolled back while the API is down, without a build', async () => {
+    const [{ version }] = await nodeStates(managed.fleet);
+    const [machine, crashing] = [managed.fleet.machine('mini-1'), crashingRevision(version)];
+    await declare(version);
+    expectResult(await managed.dispatch({}), 'unchanged');
+    await publishBaseImageWith(machine, asTag(crashing), crashingRelease(crashing));
+    const { log } = await expectCrashToBeRolledBack({ managed, inputs: {}, declare }, crashing);
+    expect(log.match(/Building the image/g)).toHaveLength(1);
+    expect(await rejectedOptions([machine])).toEqual([]);
+  });
+
   if (datastore !== 'sqlite') return;
 
   stage('a merge upgrades it, and a deleted object comes back from the backup', async () => {
     const { fleet } = managed;
     const [{ version }] = await nodeStates(fleet);
     for (const each of [version, nextRevision(version)]) await publishBaseImage(fleet.machine('mini-1'), asTag(each));
-    const declare = (release: string) =>
-      managed.addFile(
-        'inventory/group_vars/github_runner_cluster.yml',
-        `github_runner_cluster_k3s_version: ${asTag(release)}\nfleet_role_upgrade: true\n`,
-      );
     const subject = { managed, inputs: {}, declare };
-    await declare(version);
-    expectResult(await managed.dispatch({}), 'unchanged');
     const backup = await expectMergeToBackUp(subject, nextRevision(version));
     expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
 
@@ -90,6 +102,8 @@ test.runIf(inject('isFullSuite'))('under systemd, a server and its agent are upg
   await declare(version);
   expectResult(await managed.dispatch({}), 'applied');
 
+  mirror.publish(crashingRevision(version), crashingRelease(crashingRevision(version)));
+  await expectCrashToBeRolledBack(subject, crashingRevision(version));
   const backup = await expectMergeToBackUp(subject, nextRevision(version));
   const { restore, start } = readRestoreCommands('systemd', backup);
   await expectWayBack(subject, version, restore + start);

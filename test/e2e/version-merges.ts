@@ -1,7 +1,6 @@
 import { expect } from 'vitest';
 import type { ActionResult, RunActionOptions } from '../helpers/action.js';
 import { plainEvent } from '../helpers/events.js';
-import { readDeclaredAgain, readForms } from '../helpers/read-advice.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { servers } from '../test-fleet/tools/tool.js';
 import { listOutagesWhileWriting, nodeStates, whileWriting } from './api-writer.js';
@@ -49,46 +48,49 @@ export async function expectMergeToUpgrade(
 }
 
 /**
- * Merges a release on which k3s exits at start, then an unrelated edit, and goes back as the reports advise. Returns
- * the name of the only server that has been down.
+ * Merges a release on which k3s exits at start, then an unrelated edit, and then the revert that the report advises.
+ * Returns the run that has failed.
  */
-export async function expectWayBackFromCrash(subject: UpgradingFleet, crashing: string): Promise<string> {
-  const { managed } = subject;
+export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'countStarts'>, crashing: string) {
+  const { managed, declare } = subject;
   const { fleet } = managed;
-  const [{ version: working }] = await nodeStates(fleet);
+  const before = await nodeStates(fleet);
+  const [{ version: working }] = before;
+
+  const failed = await merge(subject, await managed.propose(() => declare(crashing)));
+  expect([failed.exitCode, failed.outputs.result], describeRun(failed)).toEqual([1, 'failed']);
+  expect(await nodeStates(fleet), describeRun(failed)).toEqual(before);
+  const { conclusion, title, summary } = managed.lastCheckRun;
+  const [restarted] = stepsOf(failed).filter((step) => step.startsWith('restart-service '));
+  const host = restarted.split(' ')[1];
+  expect
+    .soft([conclusion, title])
+    .toEqual(['failure', expect.stringContaining(`on ${host}, which is back on ${working}`)]);
+  const shown = summary.split('<details')[0].replaceAll('`', '');
+  expect
+    .soft(shown)
+    .toMatch(/logged: panic: \S+ cannot start.*The cluster works.*- To retry.*- To give this release up, revert/s);
+
+  const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
+  const refused = await merge(subject, unrelated);
+  expect([refused.outputs.result, stepsOf(refused)], describeRun(refused)).toEqual(['refused', []]);
+
+  const revert = await managed.propose(() => declare(working));
+  expect([revert.run.exitCode, managed.lastCheckRun.conclusion], describeRun(revert.run)).toEqual([0, 'success']);
+  expectResult(await merge(subject, revert), 'unchanged');
+  expect(managed.lastCheckRun.conclusion).toBe('success');
+  await expectHealthy(subject, working);
+  return failed;
+}
+
+/** Like `expectCrashToBeRolledBack`, while a client writes. Returns the name of the only server that has been down. */
+export async function expectWayBackFromCrash(subject: UpgradingFleet, crashing: string): Promise<string> {
   const listStarts = await watchStarts(subject);
-  const proposal = await proposeUpgrade(subject, crashing);
-
-  const outages = await listOutagesWhileWriting(fleet, async () => {
-    const failed = await merge(subject, proposal);
-    expect([failed.exitCode, failed.outputs.result], describeRun(failed)).toEqual([1, 'failed']);
-    const { conclusion, title, summary: advice } = managed.lastCheckRun;
-    const [crashed] = await listStarts();
-    expect.soft([conclusion, title]).toEqual(['failure', expect.stringContaining(fleet.calls(crashed))]);
-
-    const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
-    // The plan starts from the last applied commit, so it has the upgrade.
-    expectResult(unrelated.run, 'planned');
-    expect.soft(managed.lastCheckRun.summary).toContain('failed on a node is not retried');
-    expectNoStep(await merge(subject, unrelated));
-
-    const revert = await managed.propose(() => subject.declare(readDeclaredAgain(advice)));
-    expect([revert.run.exitCode, managed.lastCheckRun.conclusion], describeRun(revert.run)).toEqual([0, 'success']);
-    expectNoStep(await merge(subject, revert));
-    const forms = readForms(managed.lastCheckRun.summary);
-    expect.soft(readForms(advice.slice(advice.indexOf('If the new release is at fault')))).toEqual(forms);
-    // The server is still down, so only the advised runs can be what brings it back.
-    expect(await fleet.get('/version', crashed)).toBeNull();
-
-    for (const form of forms) {
-      const inputs = Object.fromEntries(Object.entries(form).map(([name, value]) => [name, String(value)]));
-      const run = await dispatch(subject, inputs);
-      expect(run.exitCode, describeRun(run)).toBe(0);
-    }
+  const outages = await listOutagesWhileWriting(subject.managed.fleet, async () => {
+    await expectCrashToBeRolledBack(subject, crashing);
   });
   expect(outages).toHaveLength(1);
   expect([...new Set(await listStarts())]).toEqual(outages);
-  await expectHealthy(subject, working);
   return outages[0];
 }
 
@@ -114,7 +116,7 @@ async function proposeUpgrade({ managed, declare }: UpgradingFleet, version: str
 }
 
 function merge(
-  { managed, inputs }: UpgradingFleet,
+  { managed, inputs }: Workflow,
   proposal: Proposal,
   options: RunActionOptions = {},
 ): Promise<ActionResult> {
@@ -124,11 +126,6 @@ function merge(
 export async function dispatch({ managed, inputs }: Workflow, form: Record<string, string>): Promise<ActionResult> {
   const event = plainEvent('workflow_dispatch', await managed.git('rev-parse', 'main'));
   return managed.run(event, { inputs: { ...REVIEWED, ...inputs, ...form } });
-}
-
-/** A crashing k3s is started again and again, so only the run's own steps show that it left that node alone too. */
-function expectNoStep(run: ActionResult): void {
-  expect([run.outputs.result, run.outputs.changed, stepsOf(run)], describeRun(run)).toEqual(['refused', 'false', []]);
 }
 
 /** Returns a function that lists each host once for every start of its k3s from now on. */

@@ -11,19 +11,6 @@ export function readForm(text: string): Form {
   return Object.fromEntries(fields.map(([, name, value]) => [name, value === 'true' || value]));
 }
 
-/** The fields of each manual run in the first sequence that the text advises, as in "run A, then B". */
-export function readForms(text: string): readonly Form[] {
-  const sequence = /he workflow \([^)]+\)(?:, then the workflow \([^)]+\))*/.exec(text)?.[0] ?? text;
-  return sequence.split(', then ').map(readForm);
-}
-
-/** The k3s version that the text advises going back to. */
-export function readDeclaredAgain(text: string): string {
-  const version = /declare `?([^\s`]+)`? again/.exec(text)?.[1];
-  if (version === undefined) throw new Error(`No earlier version is advised in: ${text}`);
-  return version;
-}
-
 /** Makes the edit of YAML files that the Markdown advises for a move. Returns the new content of each edited file. */
 export function followEdit(markdown: string, read: (file: string) => string): Record<string, string> {
   const edits = /merge a pull request in which \S+ replaces \S+: (.*?)\. To have/.exec(markdown)?.[1];

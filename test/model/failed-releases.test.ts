@@ -252,3 +252,13 @@ test('without fleet_role_upgrade, the apply of a revert repairs the node too', a
   expect(log).toContain('restart-service n2');
   expect(predicted.map(({ action }) => action)).toContain('end-maintenance');
 });
+
+test('a record without a way back, as 056beeb has written it, still leads to its backup', async () => {
+  const fleet = new MaintainedFleet();
+  fleet.declared = MINOR;
+  await fleet.run('upgrade', { failing: 'await-workloads' });
+  const { wayBack: _, ...earlier } = fleet.configMap;
+  fleet.configMap = earlier;
+  const { message } = (await fleet.status()).problems.find(({ code }) => code === 'maintenance-pending');
+  expect(message).toContain('go back to v1.34.1+k3s1 by the snapshot n2:/snapshots/1, whose age is not on record');
+});

@@ -31,10 +31,10 @@ export function upgradingWorld(systemd: boolean, roles = 'SSSAA', options = {}) 
     merge: (version: string, hooks?: Hooks) => declare(version).then(() => apply(hooks)),
     /** The run dies before it can put the old release back. */
     async strand(version: string, step = 0) {
-await declare(version);
-await apply(killedInRollback(step));
-world.pause();
-},
+      await declare(version);
+      await apply(killedInRollback(step));
+      world.pause();
+    },
     upgrade: (fields = {}, hooks: Hooks = {}) => world.run({ kind: 'maintenance', mode: 'upgrade', ...fields }, hooks),
     running: () => Object.values(world.state.machines).map(({ k3s }) => k3s?.running),
     happen(event: (state: State, name: string) => State, ...names: string[]) {

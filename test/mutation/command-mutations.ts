@@ -470,10 +470,31 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
   },
   {
     name: 'upgrade: a crashed agent goes a minor release ahead of the servers',
-    file: 'src/plan/restart/maintenance/checks.ts',
+    file: 'src/plan/restart/maintenance/failed-node.ts',
     from: '(minorReleaseOf(target) ?? 0) <= (minorReleaseOf(oldest) ?? 0)',
     to: 'true',
     test: { file: 'test/model/upgrades.test.ts', name: 'systemd.*a crashed agent gets no minor release' },
+  },
+  {
+    name: 'upgrade: a server is rolled back from a minor release',
+    file: 'src/plan/restart/maintenance/roll-back.ts',
+    from: 'mayGoBackInPlace(release, version, !host.isOnSqlite)',
+    to: 'true',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd with three servers a crashing minor' },
+  },
+  {
+    name: 'upgrade: an only server goes back from a minor release in an outage',
+    file: 'src/plan/restart/maintenance/repair.ts',
+    from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite)',
+    to: 'true',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd a revert does not take an only server back' },
+  },
+  {
+    name: 'upgrade: an unreadable backup becomes the way back',
+    file: 'src/reconcile/executor/execute-step.ts',
+    from: 'if (canGoBackFromNow(facts)) backups',
+    to: 'backups',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd with an only server with SQLite, three failed' },
   },
 ];
 

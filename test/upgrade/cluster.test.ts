@@ -101,3 +101,16 @@ test('a node that 056beeb has begun to upgrade out of turn keeps its target', as
   const { beforeRestart } = (await world.api().observe(N1)).nodes.value.get('mini');
   expect(beforeRestart).toEqual(JSON.parse(OUT_OF_TURN_NODE['fleet-role/before-restart']));
 });
+
+test('the way back is read as it was written, and outlasts the record of its upgrade', async () => {
+  const world = new FakeCluster(1);
+  world.put('configmaps', clusterObjects(2, COMMIT, IDENTITY).configMap);
+  const wayBack = { release: 'v1.34.1+k3s1', backup: 'node1:/snapshots/a', savedAt: 1_772_366_400_000 };
+  await world.api().recordMaintenance([N1], JSON.parse(SQLITE_UPGRADE), { wayBack });
+  await world.api().recordMaintenance([N1], null);
+  expect((await world.api().observe(N1)).record.value).toEqual({
+    commit: COMMIT,
+    repository: expect.any(String),
+    wayBack,
+  });
+});

@@ -38,3 +38,11 @@ test('purge-keys deletes the backups of 056beeb, which contain the token', async
   sh(`sh ${keysArguments(dataDir, paths)}`);
   expect(sh('find disk -type f')).toBe('disk/unrelated\n');
 });
+
+test('no backup of 056beeb is displaced while the way back needs it', async () => {
+  const { dataDir, sh } = await server();
+  const script = `sync() { :; }\n${remoteScript('hosts/data-directory/sqlite-copy.sh')}`;
+  for (const operation of ['check', 'copy', 'publish'])
+    sh(script, `${dataDir}/server`, operation, '20260501T120000Z', 'keep');
+  expect(sh('ls -d disk/fleet-role-backup-*').trim().split('\n')).toHaveLength(4);
+});

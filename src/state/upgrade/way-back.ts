@@ -15,13 +15,17 @@ import { findFailedNode, isHalted, listTriedReleases } from './progress.js';
 
 /** What is on record for the unfinished upgrade, or else for the last one. */
 export function recordedWayBack(facts: Facts): WayBack {
-  const { snapshot = null, active } = currentMaintenance(facts) ?? {};
-  // Earlier releases of fleet-role stored only the backup, and the release of the node in progress.
-  const releases = [...serverVersions(facts).values(), ...(active?.version ? [active.version] : [])];
-  const stored = facts.members.record?.wayBack ?? { release: oldestOf(releases), backup: snapshot, savedAt: null };
+  const stored = facts.members.record?.wayBack ?? readEarlierFormat(facts);
   // The host of the backup may have lost its datastore to a role change.
   const holder = facts.host(stored.backup?.slice(0, stored.backup.indexOf(':/')) ?? '');
   return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
+}
+
+/** Earlier releases of fleet-role stored only the backup. The release is that of a node which the upgrade has not finished. */
+function readEarlierFormat(facts: Facts): WayBack {
+  const { snapshot = null, active, pending = [] } = currentMaintenance(facts) ?? {};
+  const unfinished = active?.version ?? facts.host(pending[0] ?? '')?.node?.version ?? '';
+  return { release: oldestOf([...serverVersions(facts).values(), unfinished]), backup: snapshot, savedAt: null };
 }
 
 /** The way back of an upgrade that begins now. */

@@ -195,7 +195,11 @@ describe('the cluster lock', () => {
 
     cluster.down.add('n1').add('n2');
     await seconds(5);
-    expect(await until(lock.verify())).toEqual(failed(expect.stringContaining('has not responded for 5 min')));
+    const reason = expect.stringContaining('has not responded for 5 min');
+    expect(await until(lock.verify())).toEqual({ ok: false, reason, hasTimedOut: true });
+    // A rollback may still bring the server back.
+    cluster.down.clear();
+    expect(await until(lock.verify())).toEqual(OK);
   });
 
   it('is not acquired during an API outage, but is acquired if only the response was lost', async () => {

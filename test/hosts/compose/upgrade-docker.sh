@@ -22,5 +22,6 @@ case $* in
   'tag '*) if [ -e "images/$2" ]; then cp "images/$2" "images/$3"; else echo "$2" >"images/$3"; fi ;;
   'run --rm -i '*) echo "version k3s version $8 (0abc)" ;;
   'run '*) echo "k3s version $7 (0abc)" ;;
+  'inspect --type container '*) [ ! -e inspection ] || cat inspection ;;
   'inspect --format {{.RestartCount}} '*) echo 0 ;;
 esac

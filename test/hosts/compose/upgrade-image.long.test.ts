@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { compose } from '../../../src/hosts/compose/runtime.js';
 import { checkImages } from '../../../src/preflight/starts.js';
 import { known } from '../../../src/state/observed/known.js';
@@ -57,8 +57,13 @@ async function agent({ env = OLD_ENV, project = BUILT, images = { node: OLD } as
       const evidence = await compose.inspectStart({ connection: { run }, host }, request, null);
       return checkImages(null, [{ host: { name: 'n1' }, role: 'agent', version, evidence }], new Map());
     },
-    restart: (version = NEW) =>
-      compose.executeStep({ connection: { run }, host }, step(version), { services: known({}) }, null),
+    restart: (version = NEW, fields = {}) =>
+      compose.executeStep(
+        { connection: { run }, host },
+        { ...step(version), ...fields },
+        { services: known({}) },
+        null,
+      ),
     state: () => ({
       env: read('.env'),
       images: Object.fromEntries(readdirSync(join(dir, 'images')).map((name) => [name, read(`images/${name}`).trim()])),
@@ -136,6 +141,38 @@ test('the same step puts the old release back', async () => {
   const host = await agent();
   await upgrade(host);
   expect(await upgrade(host, OLD)).toEqual({ env: OLD_ENV, images: { node: OLD }, container: OLD });
+});
+
+describe('the image in use is kept', () => {
+  const PREVIOUS = 'fleet-role-previous:github-runner-agent';
+  const LATER = 'v1.33.8+k3s1';
+
+  async function upgraded() {
+    const host = await agent();
+    const labels = { 'com.docker.compose.project': 'github-runner', 'com.docker.compose.service': 'k3s-agent' };
+    const container = { id: 'c1', name: '/agent', image: 'gone', imageName: 'node', state: 'exited', restarts: 0 };
+    const details = { mounts: [], labels, command: ['k3s', 'agent'], environment: {} };
+    host.write('inspection', `container ${JSON.stringify({ ...container, ...details })}\n`);
+    expect((await upgrade(host)).images).toEqual({ node: NEW, [PREVIOUS]: OLD });
+    return host;
+  }
+
+  test('and brings the old release back without a build', async () => {
+    const host = await upgraded();
+    host.write('offline');
+    expect(await upgrade(host, OLD)).toEqual({ env: OLD_ENV, images: { node: OLD, [PREVIOUS]: OLD }, container: OLD });
+  });
+
+  test.each([
+    { fields: { keepsRelease: OLD }, previous: OLD },
+    { fields: { replacesFailed: true }, previous: OLD },
+    { fields: { keepsRelease: NEW }, previous: NEW },
+  ])('until a later one is verified: $fields', async ({ fields, previous }) => {
+    const host = await upgraded();
+    await host.check({ version: LATER });
+    expect(await host.restart(LATER, fields)).toEqual({ ok: true });
+    expect(host.state().images).toEqual({ node: LATER, [PREVIOUS]: previous });
+  });
 });
 
 test.each([BUILT, 'source=pull name=k3s:$tag release=$tag reads=K3S_VERSION'])(

@@ -47,9 +47,10 @@ function hostWith(tools = '', sha256?: string | null, insecureMirror?: string) {
   const releases = { ...openReleases(mirror.url), insecureMirror };
   const step = (version: string) => ({ action: 'restart-service', role: 'agent', version });
   return {
-    prepare: (builds = true, version = NEW) =>
-      inspectBinary(installation, { step: step(version), builds, releases, progress() {} }),
-    install: (version = NEW, isCrashLooping = false) => installBinary(installation, version, isCrashLooping),
+    prepare: (builds = true, version = NEW, fields = {}) =>
+      inspectBinary(installation, { step: { ...step(version), ...fields }, builds, releases, progress() {} }),
+    install: (version = NEW, isCrashing = false, keepsRelease?: string) =>
+      installBinary(installation, { version, isCrashing, keepsRelease }),
   };
 }
 
@@ -79,14 +80,29 @@ describe.runIf(isLinux)('an upgrade', () => {
     { way: 'back from a release that has stopped', next: OLD, isCrashLooping: false, previous: OLD },
     { way: 'on from a release that crashes', next: 'v1.34.3+k3s1', isCrashLooping: true, previous: OLD },
     { way: 'on from a release that works', next: 'v1.34.3+k3s1', isCrashLooping: false, previous: NEW },
-  ])('keeps the last good binary on the way $way', async ({ next, isCrashLooping, previous }) => {
+    { way: 'on from a release that is not verified', next: 'v1.34.3+k3s1', isCrashLooping: false, previous: OLD },
+  ])('keeps the last good binary on the way $way', async ({ way, next, isCrashLooping, previous }) => {
     mirror.publish(next, binaryOf(next));
     const host = hostWith();
     await host.prepare();
     await host.install();
     expect(await host.prepare(true, next)).toMatchObject({ obstacle: null });
-    await host.install(next, isCrashLooping);
+    await host.install(next, isCrashLooping, way.includes('not verified') ? OLD : NEW);
     expect([versionOf('k3s'), versionOf('k3s.previous')]).toEqual([next, previous]);
+  });
+
+  test.each(['a plain file', '-s', '-f'])('is rolled back without a download: %s', async (layout) => {
+    if (layout.startsWith('-')) sh(`mv k3s k3s-${OLD}; ln ${layout} "$PWD/k3s-${OLD}" k3s`);
+    const host = hostWith();
+    await host.prepare();
+    await host.install();
+    expect(await host.prepare(true, OLD, { replacesFailed: true })).toMatchObject({ obstacle: null });
+    await host.install(OLD, true);
+    expect([versionOf('k3s'), existsSync(bin('.k3s.staged'))]).toEqual([OLD, false]);
+    // The retry keeps the old binary again.
+    await host.prepare();
+    await host.install(NEW, false, OLD);
+    expect(versionOf(layout.startsWith('-') ? `k3s-${OLD}` : 'k3s.previous')).toBe(OLD);
   });
 
   test.each(['-s', '-f'])("moves each of PyratLabs' links, made with ln %s, to k3s-VERSION", async (option) => {

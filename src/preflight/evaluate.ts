@@ -15,7 +15,7 @@ function decideEffect(scope: Scope, result: CheckResult): CheckOutcome['effect']
   if (level === 'advisory' || status === 'pass' || status === 'warning') return 'none';
   if (level === 'mandatory') return 'blocks';
   if (scope.facts.state.intent.ignorePreflight?.includes(code)) return 'ignored';
-  return concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
+  return !result.bindsRepair && concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
 }
 
 /** A result concerns the changing hosts that it names. If it names none of them, it concerns them all. */

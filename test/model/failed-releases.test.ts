@@ -262,3 +262,14 @@ test('a record without a way back, as 056beeb has written it, still leads to its
   const { message } = (await fleet.status()).problems.find(({ code }) => code === 'maintenance-pending');
   expect(message).toContain('go back to v1.34.1+k3s1 by the snapshot n2:/snapshots/1, whose age is not on record');
 });
+
+test('a run that dies before it records its SQLite backup does not leave that of an earlier upgrade in its place', async () => {
+  const { world, merge } = upgradingWorld(true, 'SA', { sqlite: true });
+  await merge(PATCH, failsAt('await-workloads', 'n1'));
+  await world.commit({ ...world.inventory, version: OLD });
+  await world.run({ kind: 'maintenance', mode: 'upgrade', ignorePreflight: ['upgrade-path'] });
+  const verifyLock = (log) => ({ ok: !log.includes('restart-service n1'), reason: 'the lock is lost' });
+  await merge(MINOR, { verifyLock });
+  const { message } = (await world.status()).problems.find(({ code }) => code === 'maintenance-pending');
+  expect(message).toContain('the cluster has none on record');
+});

@@ -52,24 +52,6 @@ test.for(Object.keys(KNOWN_FAULTS))('expected failure: %s', async (name) => {
   expect(findKnownFault(violation, world.image)).toBeUndefined();
 });
 
-// It should name the backup that was made under the old release.
-test.for(['SQLite', 'etcd'])(
-  'expected failure: after two failed releases on %s, the way back names a backup that the old one cannot read',
-  async (datastore) => {
-    const world = worldOf('SA', { version: OLD, sqlite: datastore === 'SQLite' });
-    const inject = ({ action }) => (action === 'await-workloads' ? 'fail' : undefined);
-    const releaseOfNamedBackup = async (version, command, hooks = {}) => {
-      await world.commit({ ...world.inventory, version });
-      const { plan } = await world.run(command, hooks);
-      const text = [...plan.refusals, ...plan.notes].map(({ message }) => message).join('\n');
-      return world.snapshotAt(/n1:(\/\w+\/\d+)/.exec(text)[1]).release;
-    };
-    expect(await releaseOfNamedBackup(MINOR, APPLY, { inject })).toBe(OLD);
-    await releaseOfNamedBackup(FIX, { kind: 'maintenance', mode: 'upgrade' }, { inject });
-    expect(await releaseOfNamedBackup(OLD, APPLY)).toBe(MINOR);
-  },
-);
-
 // The rewind should be refused before it stops a server.
 test('expected failure: a rewind fails half way if two servers on a mesh have exchanged their SSH addresses', async () => {
   const world = worldOf('SSSA', { mesh: true });

@@ -120,6 +120,7 @@ class Operator {
       state.clusters,
       state.nodes,
       state.routes,
+      state.brokenRelease,
       inventory,
       isInMaintenance,
       appliedCommit,
@@ -158,6 +159,10 @@ class Operator {
     const run = await world.run(command);
     for (const name of run.failures.flatMap((each) => stepOf(each)?.host ?? []))
       if (machineOf(world.state, name).crashes) this.#change(`fix ${name}`, repair(world.state, name));
+    // A server's release has to work in both roles, so the operator corrects what has broken it on that agent.
+    const { host, restored } = run.plan.failedUpgrade ?? {};
+    if (restored && world.state.breaksOnlyAgents && world.inventory.servers.includes(host))
+      this.#change('fix the error in the log', { ...world.state, brokenRelease: undefined });
     // A join URL that does not answer makes the operator check the addresses, as the same words in a refusal do.
     if (world.state.routes !== undefined && run.failures.some(({ reason }) => reason.includes('node_address')))
       this.#change('correct the addresses', { ...world.state, routes: undefined });

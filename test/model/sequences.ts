@@ -23,6 +23,7 @@ import { followAdvice } from './operator.js';
 import { hasData, serverDefect, Violation } from './oracles.js';
 import { killedAt } from './recover.js';
 import { fleetOf, nameOf } from './run.js';
+import { killedInRollback } from './support.js';
 import { type Command, type RunOptions, World } from './world.js';
 import * as wrong from './wrong-hosts.js';
 

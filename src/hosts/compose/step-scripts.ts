@@ -94,10 +94,7 @@ export function planWork(step: ProjectStep, context: WorkContext): Work {
     case 'stop-service':
       return refuseIfStartedSince(context, step.role) ?? stopService(context, step);
     case 'restart-service':
-      // In a crash loop, Docker's own next start can look like an operator's.
-      return (
-        (isCrashing(context, step) ? null : refuseIfStartedSince(context, step.role)) ?? restartService(context, step)
-      );
+      return refuseIfStartedSince(context, step.role) ?? restartService(context, step);
     case 'set-datastore-aside':
       return setDatastoreAside(context);
     case 'remove-guards':
@@ -186,8 +183,9 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
   const { role, version, backsUp } = step;
   const edits = role === 'server' ? editsForServerSettings(host, project) : [];
   const upgrade = version === undefined ? null : { host, project, role, version };
+  const isCrashing = step.replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
   const requireImage =
-    upgrade === null ? '' : requireImageScript(upgrade, isCrashing(context, step), step.keepsRelease);
+    upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
   const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
   const recordServers = role === 'server' ? recordServersScript(host) : '';
   let recreate = configure + recordServers + createContainerScript(project, role);
@@ -199,10 +197,6 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
     script: requireImage + recreate + startScript(role === 'agent' || upgrade !== null),
     seconds: BUILD_SECONDS,
   };
-}
-
-function isCrashing(context: WorkContext, { role, replacesFailed }: StepOf<'restart-service'>): boolean {
-  return replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
 }
 
 /** On a Mac, only a container can reach the server's volumes. */

@@ -5,6 +5,7 @@ import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
+import { findUnstartedRelease } from '../../state/upgrade/progress.js';
 import { type CheckResult, createResultBuilder } from '../check.js';
 import type { Scope } from '../scope.js';
 
@@ -39,19 +40,30 @@ function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {
   return { fix: `Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
 }
 
-/** A server keeps its release as an agent, whose kubelet must not be newer than any server. */
-export function checkDemotedVersions(scope: Scope, imageResults: readonly CheckResult[]): readonly CheckResult[] {
+/**
+ * A host keeps its release when it becomes an agent. Its kubelet must not be newer than any server, and a release that
+ * has never started there would not start in that role either. `installedOn` is unknown for a host that was not probed.
+ */
+export function checkNewAgents(scope: Scope, installedOn: (host: HostFacts) => string | null): readonly CheckResult[] {
+  const { facts } = scope;
   const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
   const oldest = oldestOf([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
-  return scope.changing.flatMap((host) => {
-    const { name, node, isMember, desiredRole } = host;
-    const running = node?.version ?? '';
-    const isAhead = (minorReleaseOf(running) ?? 0) > (minorReleaseOf(oldest) ?? Infinity);
-    if (!isAhead || !isMember || desiredRole !== 'agent' || !scope.has(host, 'prepare-service')) return [];
-    const advice = adviseOnSkew(scope.facts, name, running);
-    const isReported = imageResults.some(({ status, hosts }) => status === 'failure' && hosts.includes(name));
-    if (advice === null || isReported) return [];
-    const evidence = `${name} would be an agent with k3s ${running}, while a server runs ${oldest}.`;
-    return { ...createResultBuilder('version-skew')('failure', [name], evidence), ...advice };
+  return scope.changing.flatMap((host): readonly CheckResult[] => {
+    const { name, node, desiredRole } = host;
+    if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service')) return [];
+    const fail = (evidence: string, fix: Fix): readonly CheckResult[] => [
+      { ...createResultBuilder('version-skew')('failure', [name], evidence), ...fix, bindsRepair: true },
+    ];
+    const unstarted = host.isMember ? findUnstartedRelease(facts, host) : null;
+    if (unstarted !== null) {
+      const fix = `Keep ${name} a server until it works: declare ${spellForInventory(host.host, node?.version ?? '')} again, and run ${quoteCommands(APPLY)}.`;
+      const actions = [{ kind: 'declare', host: name, role: 'server' }, APPLY] as const;
+      return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
+    }
+    const installed = installedOn(host) ?? node?.version ?? '';
+    if ((minorReleaseOf(installed) ?? 0) <= (minorReleaseOf(oldest) ?? Infinity)) return [];
+    const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
+    const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
+    return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
   });
 }

@@ -11,15 +11,17 @@ import { decideOutcomes } from '../../preflight/evaluate.js';
 import { checkClockSkew, checkConfiguration, checkDiskSpace, checkVersionSkew } from '../../preflight/hosts.js';
 import { checkWorkloads } from '../../preflight/pods/workloads.js';
 import { checkPorts, listRoutes } from '../../preflight/ports.js';
+import { measured } from '../../state/observed/preflight-evidence.js';
 import { checkNodeOperation } from '../../preflight/restart/node-operations.js';
 import { Scope } from '../../preflight/scope.js';
 import { checkImages, checkInspections } from '../../preflight/starts.js';
 import { checkTokens } from '../../preflight/tokens.js';
 import { checkBinaries } from '../../preflight/upgrade/binary.js';
 import { checkCgroups } from '../../preflight/upgrade/known-issues.js';
-import { checkDemotedVersions } from '../../preflight/upgrade/skew.js';
+import { checkNewAgents } from '../../preflight/upgrade/skew.js';
 import { listContainerChanges } from '../../preflight/volumes.js';
-import { valueOr } from '../../state/observed/known.js';
+import type { HostFacts } from '../../state/host-facts.js';
+import { known, valueOr } from '../../state/observed/known.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
@@ -122,7 +124,16 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
   // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
-  const imageResults = checkImages(scope, starts, probes);
+  const installedOn = (host: HostFacts): string | null => {
+    const image = valueOr(starts.findLast((each) => each.host === host)?.evidence ?? known(null), null)?.image;
+    if (image) return image.state === 'ready' ? valueOr(image.version, null) : '';
+    return valueOr(measured(probes, host.name, ({ version }) => version), null);
+  };
+  const agentResults = checkNewAgents(scope, installedOn);
+  // For a container, the check of its image finds the same skew.
+  const imageResults = checkImages(scope, starts, probes).filter(
+    ({ code, hosts }) => code !== 'version-skew' || !agentResults.some((each) => each.hosts[0] === hosts[0]),
+  );
   return [
     ...checkEtcdAlarms(scope, probes),
     ...checkUpgradeController(scope, cluster),
@@ -134,7 +145,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
     ...checkCgroups(scope, probes),
     ...checkTokens(scope, starts, probes),
     ...checkVersionSkew(scope, probes, joiningWithoutImage),
-    ...checkDemotedVersions(scope, imageResults),
+    ...agentResults,
     ...checkClockSkew(scope, probes),
     ...checkConfiguration(scope, configs),
   ];

@@ -58,7 +58,7 @@ function isAmong(version: string, target: string | null | undefined): boolean {
  * release that failed before it.
  */
 export function formatHalted(facts: Facts, failed: string | null = null, resumed: string | null = null): string | null {
-  const oldest = oldestOf(facts.hosts.flatMap(({ node }) => node?.version ?? []));
+  const oldest = oldestOf(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
   const earlier = listReleases(facts.members.record?.haltedUpgrade).filter(
     (each) => !isOlderThan(each, oldest) && !isAmong(each, failed),
   );

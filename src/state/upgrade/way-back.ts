@@ -1,4 +1,4 @@
-import { isOlderThan, oldestOf, versionsDiffer } from '../../fleet/k3s-version.js';
+import { isOlderThan, oldestOf } from '../../fleet/k3s-version.js';
 import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
 import type { WayBack } from '../../operations/restart-record.js';
 import type { Facts } from '../facts.js';
@@ -28,32 +28,33 @@ function readEarlierFormat(facts: Facts): WayBack {
   return { release: oldestOf([...serverVersions(facts).values(), unfinished]), backup: snapshot, savedAt: null };
 }
 
-/** The way back of an upgrade that begins now. */
+/**
+ * The way back of an upgrade that begins now. It has no backup yet if it can use a new one, because a run that is killed
+ * before it records a SQLite backup must not leave one from months ago in its place.
+ */
 export function nextWayBack(facts: Facts): WayBack {
-  const oldest = oldestOf(serverVersions(facts).values());
-  // After a failure, the servers may still run that release while they wait for the one that is to fix it.
-  const pending = currentMaintenance(facts)?.pending ?? [];
-  const awaitsFix = isHalted(facts, oldest) && pending.some((name) => serverVersions(facts).has(name));
-  const isUnverified = awaitsFix || findFailedServer(facts) !== undefined || hasVerifiedServer(facts);
-  return isUnverified ? recordedWayBack(facts) : { release: oldest, backup: null, savedAt: null };
-}
-
-/** Whether a server still runs the release of the recorded way back, and none an older one. */
-export function hasVerifiedServer(facts: Facts): boolean {
-  return !versionsDiffer(recordedWayBack(facts).release, oldestOf(serverVersions(facts).values()));
+  const [release, recorded] = [findVerifiedRelease(facts), recordedWayBack(facts)];
+  const keepsBackup = !canGoBackFromNow(facts) && recorded.release === release;
+  return keepsBackup ? recorded : { release, backup: null, savedAt: null };
 }
 
 /**
- * Whether the release of the way back could read a backup that is saved now. A release that has exited at its start
+ * Whether the last verified release could read a backup that is saved now. A release that has exited at its start
  * counts too, because it may have converted the datastore first.
  */
 export function canGoBackFromNow(facts: Facts): boolean {
-  const { release } = nextWayBack(facts);
+  const release = findVerifiedRelease(facts);
   const failed = findFailedServer(facts);
   const opened = [...serverVersions(facts).values(), ...(failed ? listTriedReleases(facts, failed) : [])];
-  return opened.every(
-    (each) => !isOlderThan(release, each) || mayGoBackInPlace(each, release, !facts.members.isSqlite),
-  );
+  return opened.every((each) => !isOlderThan(release, each) || mayGoBackInPlace(each, release, !facts.members.isSqlite));
+}
+
+/** The oldest release that a server runs. After a failure on a server, that one may never have been verified. */
+function findVerifiedRelease(facts: Facts): string {
+  const versions = serverVersions(facts);
+  const oldest = oldestOf(versions.values());
+  const awaitsFix = isHalted(facts, oldest) && currentMaintenance(facts)?.pending.some((name) => versions.has(name));
+  return awaitsFix || findFailedServer(facts) !== undefined ? recordedWayBack(facts).release : oldest;
 }
 
 function findFailedServer(facts: Facts): HostFacts | undefined {

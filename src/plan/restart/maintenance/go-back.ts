@@ -127,7 +127,8 @@ export function awaitsRepair(facts: Facts, host: HostFacts): boolean {
 function isApplyEnough(facts: Facts, previousOf: (host: HostFacts) => string): boolean {
   const failed = findFailedNode(facts);
   const repaired = failed !== undefined && awaitsRepair(facts, failed) ? failed : undefined;
-  if (repaired === undefined && !(upgradesOnApply(facts) && currentMaintenance(facts)?.host === null)) return false;
+  const continues = upgradesOnApply(facts) && currentMaintenance(facts)?.host === null && failed?.isInService !== false;
+  if (repaired === undefined && !continues) return false;
   return facts.hosts.every((host) => {
     const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
     if (isOlderThan(wanted, running)) return host === repaired;

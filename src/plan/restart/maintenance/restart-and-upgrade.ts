@@ -212,8 +212,8 @@ function planContinuation(facts: Facts, request: MaintenanceRequest, record: Mai
   const refused = recheckQueue(facts, request, host, queue);
   if (refused.length > 0) return stop(refused);
   // The upgrade may have begun weeks ago, and the server with its snapshot may have been replaced since.
-  const needsSnapshot = record.target !== null && (canGoBackFromNow(facts) || recordedWayBack(facts).backup === null);
-  if (needsSnapshot && planSnapshot(facts, request, [host]).length > 0)
+  const mayNeedSnapshot = record.target !== null && planSnapshot(facts, request, [host]).length > 0;
+  if (mayNeedSnapshot && (canGoBackFromNow(facts) || recordedWayBack(facts).backup === null))
     return runSteps(writeRecord(facts, request, host, record));
   return beginRestart(facts, buildRestart(host, request));
 }

@@ -165,7 +165,10 @@ export type NoteCode = (typeof NOTE_CODES)[number];
 export interface Note extends Notice, Pick<Diagnostic<NoteCode>, 'code'> {
   /** Set in a drift check on the note that explains the other findings. The report shows it before everything else. */
   readonly isSituation?: true;
-  /** For `node-state`: the short form, with which a report begins. Null if the note only says that all is well. */
+  /**
+   * The form for a summary. Null for a `node-state` that only says that all is well, and for each line of a `k3s-log`
+   * but the likeliest.
+   */
   readonly brief?: string | null;
   /** For `node-state`: what a title says of the host. Absent if it needs no repair. */
   readonly condition?: NodeCondition;

@@ -56,6 +56,8 @@ export interface ClusterPlan {
   readonly drift?: DriftRating;
   /** Set only by `fleet-role drift`, if one circumstance explains or qualifies its findings, such as a slow API. */
   readonly situation?: Situation;
+  /** The servers as a finished run has last observed them. Absent if another run may have changed them since. */
+  readonly health?: ClusterHealth | undefined;
   /** Set if this plan joins an apply and the upgrade that ends it. */
   readonly parts?: PlanParts;
   /** Set if the run has failed on a node after it began to install a k3s release there. */
@@ -69,6 +71,14 @@ export interface FailedUpgrade {
   readonly restored: string | null;
   /** How to try the release again, and how to give it up, each in whole sentences. */
   readonly choices: readonly [retry: string, wayBack: string];
+}
+
+export interface ClusterHealth {
+  readonly isApiUp: boolean;
+  readonly servers: number;
+  readonly healthy: number;
+  /** The servers that are known to be neither healthy nor broken. */
+  readonly unknown: readonly string[];
 }
 
 export interface PlanParts {

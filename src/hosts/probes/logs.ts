@@ -63,6 +63,11 @@ export function relevantLines(log: string, options: LogOptions = {}): readonly s
   return relevant.map(shortenLine);
 }
 
+/** The one of the `relevantLines` that most likely holds the cause. */
+export function findLikeliestLine(lines: readonly string[]): string | undefined {
+  return takeTurns(lines)[0] ?? lines.at(-1);
+}
+
 /** Keeps the last of the lines that differ only in their numbers, such as a time, a process ID or a port. */
 function withoutRepetitions(lines: readonly string[]): readonly string[] {
   const shapes = lines.map((line) => line.replace(/ *\d+/g, '0'));

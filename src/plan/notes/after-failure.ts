@@ -5,6 +5,7 @@ import { quoteCommands, uncordon } from '../../operations/remedy.js';
 import { type MemberState, quorumOf } from '../../state/etcd/members.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import type { ClusterHealth } from '../plan.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
   voter: 'It is an etcd voter.',
@@ -78,6 +79,27 @@ function describeBriefly(host: HostFacts, works: Works): string {
   // A node that works and is not cordoned needs a repair only because it is fenced.
   if (faults.length === 0) faults.push('k3s cannot start again');
   return `On ${host.name}, ${faults.join(' and ')}.`;
+}
+
+/** The servers are the etcd voters. Without a member list, they are the hosts that run a server or may do so. */
+export function assessHealth({ members, hosts, state }: Facts): ClusterHealth {
+  const hasList = members.voters.length > 0;
+  const servers = hosts.filter((host) => {
+    if (hasList) return host.member === 'voter' || host.isApiReady;
+    return host.service('server') === null ? host.desiredRole === 'server' : host.isOnSqlite || host.isUp('server');
+  });
+  // A server that SSH or kubectl cannot reach may work nevertheless, unless its Node shows the contrary.
+  const isSilent = (host: HostFacts): boolean =>
+    host.service('server') === null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
+  const unknown = servers.filter(
+    (host) => host.unknownReadiness !== null || (isSilent(host) && host.node?.ready !== false),
+  );
+  return {
+    isApiUp: members.isApiUp,
+    servers: Math.max(members.voters.length, servers.length),
+    healthy: servers.filter(({ isApiReady }) => isApiReady).length,
+    unknown: unknown.map(({ name }) => name),
+  };
 }
 
 /** The members that a failed run leaves, if it was changing them, and they are too few or some are down. */

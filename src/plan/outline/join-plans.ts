@@ -18,6 +18,7 @@ export function joinPlans(apply: ClusterPlan, planned: ClusterPlan | null): Clus
   return {
     ...apply,
     cluster,
+    health: upgrade.health,
     parts: { apply, upgrade },
     failedUpgrade: upgrade.failedUpgrade,
     purpose: [...apply.purpose, ...upgrade.purpose],

@@ -1,5 +1,6 @@
 // The notes that the executor adds to the report when a run ends.
 
+import { findLikeliestLine } from '../../hosts/probes/logs.js';
 import type { Note } from '../../operations/refusal.js';
 import { expectsRunningService } from '../../operations/step-properties.js';
 import { memberCountNotes, nodeStateNote } from '../../plan/notes/after-failure.js';
@@ -13,9 +14,13 @@ import { checkForUnschedulablePods } from '../unschedulable-pods.js';
 import type { ClusterRun } from './cluster-run.js';
 
 /** Quotes the log of each k3s service that failed to start or to join. */
-export async function noteFailureLogs({ view, steps, notes, options }: ClusterRun): Promise<void> {
+export async function noteFailureLogs({ view, steps, outcome, notes, options }: ClusterRun): Promise<void> {
   const facts = view.facts();
   const failedStarts = steps.started.filter((step) => step.state === 'failed' && expectsRunningService(step));
+  // A server that exits after its start can take the API down, and with it the lock, before any step has failed.
+  const lastStart = steps.started.findLast(expectsRunningService);
+  const hasExited = !facts.members.isApiUp && facts.host(lastStart?.host ?? '')?.keepsExiting;
+  if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited) failedStarts.push(lastStart);
   for (const step of failedStarts) {
     const host = facts.hosts.find(({ name }) => name === step.host);
     const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
@@ -23,8 +28,11 @@ export async function noteFailureLogs({ view, steps, notes, options }: ClusterRu
     if (host === undefined || !service) continue;
     // If the operator's command fails while its node is in service, the cause is in the command's own output.
     if (step.action === 'run-command' && host.isInService) continue;
-    for (const line of await options.hosts.log(host.host, service)) {
-      notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name] });
+    const lines = await options.hosts.log(host.host, service);
+    const likeliest = findLikeliestLine(lines);
+    for (const line of lines) {
+      const brief = line === likeliest ? `k3s on ${host.name} logged: ${line}` : null;
+      notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name], brief });
     }
   }
 }

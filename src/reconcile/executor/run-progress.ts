@@ -2,6 +2,7 @@
 
 import type { Note, Refusal } from '../../operations/refusal.js';
 import { withFixesOfRefusedApply } from '../../plan/next-apply/plan-next-apply.js';
+import { assessHealth } from '../../plan/notes/after-failure.js';
 import { isProvisioningNote, provisioningNotes } from '../../plan/notes/playbooks.js';
 import { staleWatchNotes } from '../../plan/notes/sqlite-migration.js';
 import { type ClusterPlan, withPreflight } from '../../plan/plan.js';
@@ -24,7 +25,10 @@ export function buildFinalPlan(run: ClusterRun): ClusterPlan {
     hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
   const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
   const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-  return assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
+  const plan = assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
+  // The run that holds the lock has gone on since this one observed the cluster.
+  const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
+  return { ...plan, health };
 }
 
 function assemblePlan(

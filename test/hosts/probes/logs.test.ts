@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { relevantLines } from '../../../src/hosts/probes/logs.js';
+import { findLikeliestLine, relevantLines } from '../../../src/hosts/probes/logs.js';
 import { redactSecrets } from '../../../src/hosts/remote/redact-secrets.js';
 
 test.each([
@@ -76,4 +76,10 @@ test.each([
   const error = 'level=error msg="the lease was lost"';
   const log = [error, 'node-entrypoint: k3s exited with status 1', refusal, '2026/03/01 12:00:00 wgengine: started'];
   expect(relevantLines(log.join('\n'), { isK3sLog: true })).toEqual([error, refusal]);
+});
+
+test('the likeliest line is chosen by its kind, or else is the last', () => {
+  const fatal = 'level=fatal msg="no space left on device"';
+  expect(findLikeliestLine(['level=error msg="earlier"', fatal, 'level=warning msg="later"'])).toBe(fatal);
+  expect(findLikeliestLine(['one', 'two'])).toBe('two');
 });

@@ -12,7 +12,6 @@ import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RETRY_COMMIT } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { applyAndUpgrade, upgradesAnyCluster } from './shared/upgrade-after-apply.js';
 
@@ -21,6 +20,6 @@ export async function apply(context: CommandContext): Promise<RunReport> {
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
     if (upgradesAnyCluster(context)) return applyAndUpgrade(context, access, assessments);
-    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
+    return reconcileFleet(context, access, assessments);
   });
 }

@@ -11,7 +11,6 @@ import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RETRY_COMMAND } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { selectForNodeOperation } from './shared/select-clusters.js';
 
@@ -20,6 +19,6 @@ export async function drain(request: CommandContext): Promise<RunReport> {
   await checkSource(context);
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
-    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMAND });
+    return reconcileFleet(context, access, assessments);
   });
 }

@@ -18,7 +18,7 @@ import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
 import { type CommandContext, createPreview, createReport } from './shared/context.js';
-import { describeRepeat, RETRY_COMMAND, toFailure } from './shared/failures.js';
+import { adviseRetry, describeRepeat, toFailure } from './shared/failures.js';
 import { findClusterOfHost } from './shared/select-clusters.js';
 
 export async function purgeKeys(context: CommandContext): Promise<RunReport> {
@@ -47,7 +47,7 @@ export async function purgeKeys(context: CommandContext): Promise<RunReport> {
     const { plan, failures } = await io.during('Checking the cluster', () => executePurge(purge, options));
     return {
       ...createReport(context, [plan]),
-      failures: failures.map((failure) => toFailure(failure, RETRY_COMMAND(describeRepeat(context)))),
+      failures: failures.map((failure) => toFailure(failure, adviseRetry(describeRepeat(context)))),
       repeat: describeRepeat(context),
       isFinished: true,
       cancelled: io.signal.aborted,

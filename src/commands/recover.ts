@@ -30,12 +30,13 @@ import { EXPERIMENTAL_RECOVERY_NOTICE } from '../report/commands/recover.js';
 import { buildDocument } from '../report/document.js';
 import { toTerminal } from '../report/formats/terminal.js';
 import type { Failure, RunReport } from '../report/run-report.js';
+import { SAME_COMMAND } from '../report/summary/unfinished-run.js';
 import type { Settings } from '../settings/settings.js';
 import { withClients } from './shared/clients.js';
 import { checkSource, describeRiskOfRecording } from './shared/commit-checks.js';
 import { askForName, refuseAsUnconfirmed, requireManagedAndNamed } from './shared/confirm-destructive.js';
 import { type CommandContext, createPreview, createReport } from './shared/context.js';
-import { toFailure } from './shared/failures.js';
+import { adviseRetry, toFailure } from './shared/failures.js';
 import { findClusterOfHost } from './shared/select-clusters.js';
 
 export async function recover(context: CommandContext): Promise<RunReport> {
@@ -133,9 +134,7 @@ async function verifyVoters(
 function describeFailure(failure: RunFailure, assessment: RecoveryAssessment): Failure {
   const { request } = assessment;
   const advice = failure.kind === 'step' ? adviseAfterFailure(factsOf(assessment), request, failure.step) : null;
-  if (advice !== null) return { ...toFailure(failure, advice), isFinal: true };
-  const effect = request.abandons
-    ? ''
-    : `, which continues the recovery. To give it up, add ${optionValue('abandon', true)}`;
-  return toFailure(failure, `Fix the cause and run the same command again${effect}.`);
+  if (advice !== null) return { ...toFailure(failure, advice[0]), alternative: advice[1], isFinal: true };
+  const alternative = request.abandons ? undefined : `To give the recovery up, add ${optionValue('abandon', true)}.`;
+  return { ...toFailure(failure, adviseRetry(SAME_COMMAND)), alternative };
 }

@@ -13,7 +13,6 @@ import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RETRY_COMMIT } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { listClustersOfHost, requireHost } from './shared/select-clusters.js';
 
@@ -24,7 +23,7 @@ export async function rejoin(request: CommandContext): Promise<RunReport> {
   await checkSource(context);
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
-    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
+    return reconcileFleet(context, access, assessments);
   });
 }
 

@@ -15,8 +15,7 @@ import { currentMaintenance } from '../state/restart/maintenance-progress.js';
 import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RESUME_MAINTENANCE } from './shared/failures.js';
-import { type FleetOptions, reconcileFleet } from './shared/reconcile-fleet.js';
+import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
 import { selectForNodeOperation } from './shared/select-clusters.js';
 
@@ -29,7 +28,7 @@ export async function restart(request: CommandContext): Promise<RunReport> {
     const observed = await access.assessAll();
     const assessments = abandon ? observed : omitFinishedClusters(observed);
     return reconcileFleet(context, access, assessments, {
-      ...chooseAdvice(context),
+      advice: chooseAdvice(context),
       runCommand,
       isAllOrNothing: !abandon,
     });
@@ -53,8 +52,7 @@ function omitFinishedClusters(assessments: readonly Assessment[]): readonly Asse
 /**
  * With several clusters, the same command could restart the finished ones again, so the operator has to name the rest.
  */
-function chooseAdvice({ inputs }: CommandContext): Pick<FleetOptions, 'advice' | 'needsOtherOptions'> {
-  if (inputs.length === 1) return { advice: RESUME_MAINTENANCE };
-  const advice = `Fix the cause and run the command again, with the ${optionNamed('cluster-groups')} set to the clusters that have not finished.`;
-  return { advice: () => advice, needsOtherOptions: true };
+function chooseAdvice({ inputs }: CommandContext): string | undefined {
+  if (inputs.length === 1) return undefined;
+  return `To retry, fix that and run the command again, with the ${optionNamed('cluster-groups')} set to the clusters that have not finished.`;
 }

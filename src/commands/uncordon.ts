@@ -13,7 +13,6 @@ import type { RunReport } from '../report/run-report.js';
 import { type FleetAccess, withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RETRY_COMMAND } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { selectForNodeOperation } from './shared/select-clusters.js';
 
@@ -23,7 +22,7 @@ export async function uncordon(request: CommandContext): Promise<RunReport> {
   return withClients(context, async (access) => {
     let assessments = await access.assessAll();
     if (!context.settings.dryRun) assessments = await assessAfterBoot(context, access, assessments);
-    return reconcileFleet(context, access, assessments, { advice: RETRY_COMMAND });
+    return reconcileFleet(context, access, assessments);
   });
 }
 

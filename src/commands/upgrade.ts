@@ -12,7 +12,6 @@ import type { RunReport } from '../report/run-report.js';
 import { withClients } from './shared/clients.js';
 import { checkSource } from './shared/commit-checks.js';
 import type { CommandContext } from './shared/context.js';
-import { RESUME_MAINTENANCE } from './shared/failures.js';
 import { reconcileFleet } from './shared/reconcile-fleet.js';
 import { prepareOperatorCommand, withMaintenanceRequest } from './shared/restart-and-upgrade.js';
 import { selectForNodeOperation } from './shared/select-clusters.js';
@@ -24,7 +23,6 @@ export async function upgrade(request: CommandContext): Promise<RunReport> {
   return withClients(context, async (access) => {
     const assessments = await access.assessAll();
     return reconcileFleet(context, access, assessments, {
-      advice: RESUME_MAINTENANCE,
       runCommand,
       isAllOrNothing: !context.settings.abandon,
       // The versions show which nodes are finished, so the next upgrade repeats nothing in the later clusters. A

@@ -62,6 +62,10 @@ export interface Item extends Pick<Diagnostic<string | null>, 'code'> {
   readonly text: string;
   /** The commands that get lines of their own, below the text. */
   readonly commands?: readonly FixCommand[];
+  /** The commands have the operator's options already. */
+  readonly hasOptions?: boolean;
+  /** One of the operator's choices, which end a text block as a list. */
+  readonly isChoice?: boolean;
   /** Set if `text` quotes `commands` too. It is the text without them, which is shown wherever they follow it. */
   readonly lead?: string;
   /** Tells a terminal which of the commands that the text quotes are ours. */
@@ -94,7 +98,11 @@ export function listBlocks(title: string, items: readonly Item[]): readonly Bloc
 }
 
 /** The command with which a run continues. `lead` starts the sentence above it, such as `To continue,`. */
-export function retryBlock(lead: string, command: string, retry: Retry = { options: '', withheld: [] }): Block {
+export function retryBlock(
+  lead: string,
+  command: string,
+  retry: Retry = { options: '', withheld: [] },
+): PreformattedBlock {
   const { options, withheld } = retry;
   const title = withheld.length === 0 ? `${lead} run:` : `${lead} run this with your ${withheld.join(' and ')}:`;
   return { kind: 'preformatted', isCommand: true, title, lines: [`${command} ${options}`.trimEnd()] };

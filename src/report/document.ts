@@ -3,7 +3,7 @@
 
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
-import { count, firstSentence, sentence } from '../text/sentences.js';
+import { count } from '../text/sentences.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
@@ -19,14 +19,15 @@ import { nodeDiffBlocks } from './sections/node-diff.js';
 import { preflightBlocks } from './sections/preflight.js';
 import { stepTableBlocks } from './sections/step-table.js';
 import { timelineBlocks } from './sections/timeline.js';
-import { isUnchanged, listReportedFailures, selectFindings } from './select-findings.js';
+import { isUnchanged, selectFindings } from './select-findings.js';
+import { describeInterruption } from './summary/interruption.js';
 import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { listNodeDetails, nameNodesOutOfService } from './summary/node-states.js';
 import { describePurpose } from './summary/purpose.js';
 import { nameChangesDespiteRefusals } from './summary/steps-despite-refusals.js';
 import { describeResult, listSummaryLines } from './summary/summary.js';
-import { describeStop, hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
+import { hasStoppedShort, isInterrupted } from './summary/unfinished-run.js';
 import { executesSteps } from './verdict.js';
 
 /** The whole report, with the summary first and the details last. */
@@ -39,17 +40,9 @@ export function formatTitle(report: RunReport): string {
   const { plan, explanation } = report;
   if (report.status !== undefined) return statusTitle(report.status);
   if (explanation !== null) return describeHostRole(explanation)[0] ?? '';
+  if (isInterrupted(report)) return describeInterruption(report).title;
   const nodeStates = nameNodesOutOfService(plan.clusters);
-  if (isInterrupted(report)) return describeInterruption(report, nodeStates);
   return [...nodeStates, ...nameChangesDespiteRefusals(report), describeMainCluster(report)].join(' ');
-}
-
-/** Such as `Failed: n4 is out of service. Start the k3s server on n4: the disk is full.` */
-function describeInterruption(report: RunReport, nodeStates: readonly string[]): string {
-  const [failure] = listReportedFailures(report);
-  const sentences = failure === undefined ? nodeStates : [...nodeStates, firstSentence(failure.cause)];
-  if (sentences.length === 0) return describeStop(report, report.plan.clusters);
-  return `${report.cancelled ? 'Cancelled' : 'Failed'}: ${sentences.join(' ')}`;
 }
 
 function describeMainCluster(report: RunReport): string {
@@ -94,17 +87,13 @@ export function buildClusterSections(
 function buildContent(report: RunReport): readonly Block[] {
   if (report.status !== undefined) return statusBlocks(report.status);
   if (report.explanation !== null) return explanationBlocks(report.explanation);
-  const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
+  const interruption = isInterrupted(report) ? describeInterruption(report) : undefined;
+  const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
+  const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
   const notices = listMergeNotices(report).map((lines): Block => ({ kind: 'text', lines, hasHeadline: true }));
   // The first section may be that of a cluster which was refused and left alone.
   const changes = textBlocks(report.plan.clusters.length > 1 ? nameChangesDespiteRefusals(report) : []);
-  return [
-    ...changes,
-    ...notices,
-    ...sections,
-    ...remainingFailureBlocks(report, sections),
-    buildFooter(report, unchanged),
-  ];
+  return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
@@ -127,8 +116,7 @@ function buildSection(report: RunReport, plan: ClusterPlan): readonly Block[] {
 /** If the summary of a plan opens with its purpose, that line becomes a bold headline. */
 function summaryBlocks(report: RunReport, plan: ClusterPlan, summary: readonly Line[]): readonly Block[] {
   if (summary.length === 0) return [];
-  // After a failure, the purpose in bold would draw the eye away from the result.
-  const showsPlan = !executesSteps(report) && report.failures.length === 0 && plan.steps.length > 0;
+  const showsPlan = !executesSteps(report) && plan.steps.length > 0;
   const opensWithPurpose = summary[0] === describePurpose(plan);
   return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || lacksReview(plan) }];
 }
@@ -155,13 +143,6 @@ function listCausesOfPlan({ cluster, base, changes, refusals }: ClusterPlan): re
   if (refusals.length > 0) return listCauses(changes, base);
   const withoutRenames = changes.filter(({ kind }) => kind !== 'renamed');
   return listCauses(withoutRenames, base);
-}
-
-/** A summary shows at most the first failure, so this lists those that no section has shown. */
-function remainingFailureBlocks(report: RunReport, sections: readonly Block[]): readonly Block[] {
-  const shown = sections.flatMap((block) => (block.kind === 'text' ? block.lines : []));
-  const failures = listReportedFailures(report).map(({ cause }) => ({ code: null, text: sentence(cause) }));
-  return listBlocks('Failures', omitShownItems(failures, shown));
 }
 
 function buildFooter(report: RunReport, unchanged: readonly ClusterPlan[]): Block {

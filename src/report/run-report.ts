@@ -78,6 +78,14 @@ export interface UnappliedChange {
 export interface Failure extends Pick<Diagnostic, 'cause' | 'fix'> {
   /** `ACTION HOST`; null for a failure outside a step, such as bad input or an internal error. */
   readonly step: string | null;
+  /** The name of the cluster, if the command can cover several. */
+  readonly cluster?: string;
+  /** The host of the failed step. */
+  readonly host?: string;
+  /** Why the step failed. Unlike `cause`, it does not name the step. */
+  readonly reason?: string;
+  /** The operator's other choice besides `fix`. */
+  readonly alternative?: string | undefined;
   /** Running the command again is not the fix, or not all of it, so a terminal prints `fix` in its place. */
   readonly isFinal?: boolean;
   /** The step failed before any cancellation, and thus for a cause of its own. A cancelled run reports only these. */

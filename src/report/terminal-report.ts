@@ -15,7 +15,7 @@ import type { ClusterPlan } from '../plan/plan.js';
 import { isBlocked } from '../preflight/check.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
-import { type Block, type Item, type Line, listBlocks, omitShownItems, type Retry, textBlocks } from './block.js';
+import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { purgedPathBlocks } from './commands/purge-keys.js';
 import { statusBlocks } from './commands/status.js';
 import { buildClusterSections, buildDocument } from './document.js';
@@ -27,20 +27,16 @@ import { listPreflightWarnings } from './sections/preflight.js';
 import { timelineBlocks } from './sections/timeline.js';
 import { selectFindings } from './select-findings.js';
 import { formatTypicalDuration } from './summary/impact.js';
+import { describeInterruption, type Invocation } from './summary/interruption.js';
 import { listMergeNotices } from './summary/merge-notices.js';
 import { describeUnchangedClusters } from './summary/no-steps.js';
 import { describeNodesOutOfService } from './summary/node-states.js';
 import { joinSummary, type Summary } from './summary/parts.js';
 import { describeInvalidInventory, summarizeWithoutFindings } from './summary/summary.js';
 import { isInterrupted } from './summary/unfinished-run.js';
-import { interruptionBlocks } from './terminal-interruption.js';
 import { executesSteps } from './verdict.js';
 
-export interface TerminalReportOptions {
-  /** The HOST argument, which the command that resumes an interrupted run repeats. */
-  readonly host: string | null;
-  /** The operator's options, which that command repeats too. */
-  readonly retry?: Retry;
+export interface TerminalReportOptions extends Invocation {
   /** Records that a text has been shown, and returns whether it had been before. Both reports of a run share it. */
   readonly checkAndMarkShown: (text: string) => boolean;
   /** Set for the plan that precedes a prompt or the run's steps. It omits the advice on what to do next. */
@@ -62,17 +58,17 @@ const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because
 
 /** Builds the report of a run that has ended, or the plan that precedes a run. */
 export function buildTerminalReport(report: RunReport, options: TerminalReportOptions): readonly Block[] {
-  const { clusters } = report.plan;
   if (report.status !== undefined) return withLegend(statusBlocks(report.status, false), report.legend);
-  if (report.explanation !== null || clusters.length === 0) return buildDocument(report);
+  if (report.explanation !== null || report.plan.clusters.length === 0) return buildDocument(report);
+  const interruption = isInterrupted(report) ? describeInterruption(report, options) : undefined;
+  const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
   const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan, options));
   const introduction = textBlocks([
     ...listMergeNotices(report).flat(),
     ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
     ...describeUnchangedClusters(report, unchanged),
   ]);
-  const ending = isInterrupted(report) ? interruptionBlocks(report, options.host, options.retry) : [];
-  return withLegend([...introduction, ...sections, ...ending], report.legend);
+  return withLegend([...introduction, ...sections, ...details, ...summary], report.legend);
 }
 
 function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalReportOptions): readonly Block[] {
@@ -80,9 +76,9 @@ function buildSection(report: RunReport, plan: ClusterPlan, options: TerminalRep
     return [...textBlocks([describeInvalidInventory(plan)]), ...listBlocks('Errors', selectFindings(plan).errors)];
   }
   if (isInterrupted(report)) {
-    // The plan is not printed again. The report's ending says how far the run has come.
-    const { warningsAndNotes, toDo, refusals } = takeFindingBlocks(report, plan, [], options);
-    return [...warningsAndNotes, ...toDo, ...refusals];
+    // The plan is not printed again. The report's ending has the choices, so no list is titled "To do".
+    const { warningsAndNotes, refusals } = takeFindingBlocks(report, plan, [], options);
+    return [...warningsAndNotes, ...refusals];
   }
   const summary = summarizeWithoutFindings(report, plan);
   const lines = joinSummary(summary);
@@ -112,9 +108,11 @@ function takeFindingBlocks(
   // The summary of a recovery includes its risks, such as lost writes, so the list does not repeat them.
   const risks = omitShownItems(takeUnshownItems(findings.risks, options), summary);
   const warnings = takeUnshownItems([...findings.warnings, ...listPreflightWarnings(plan.preflight)], options);
-  const informativeNotes = takeUnshownItems(findings.remarks, options);
-  const hasCompleted = executesSteps(report) && !isInterrupted(report);
-  const toDoTitle = hasCompleted ? 'Next' : 'To do';
+  const informativeNotes = [
+    ...takeUnshownItems(findings.remarks, options),
+    ...(isInterrupted(report) ? findings.remedies : []),
+  ];
+  const toDoTitle = executesSteps(report) ? 'Next' : 'To do';
   return {
     warningsAndNotes: [...listBlocks('Warnings', [...risks, ...warnings]), ...listBlocks('Notes', informativeNotes)],
     toDo: options.precedesRun ? [] : listBlocks(toDoTitle, findings.remedies),

@@ -34,7 +34,7 @@ test.each(['confirm-removed n3', 'set-datastore-aside n3'])(
   'a move that is resumed after %s says what is left',
   async (last) => {
     const session = await committedMove();
-    expect(await applyUntil(session, last)).not.toMatch(/Refused|Fix the cause/);
+    expect(await applyUntil(session, last)).not.toMatch(/Refused|To retry/);
     const plan = flat(await session.run('apply --dry-run'));
     expect(plan).toContain('Finish demoting n3 to agent. k3s is already stopped on n3');
     expect(plan).toContain('The CA keys stay on n3');
@@ -89,13 +89,15 @@ test('a restart gives the fault tolerance only for a server', async () => {
 test('a failed apply still names the host that it refused', async () => {
   const session = await committedMove();
   session.state = withMachine(hangEngine(session.state, 'n5'), 'n4', { crashes: 'server' });
-  expect(flat(await session.run('apply --yes', { exitCode: 1 }))).toMatch(/✖.*Refused .*n5.*Failed after/);
+  expect(flat(await session.run('apply --yes', { exitCode: 1 }))).toMatch(
+    /✖.*Refused .*n5.*The promotion failed on n4/,
+  );
 });
 
 test('a run that is cancelled at the end of its rollback gives the failure', async () => {
   const session = await committedMove();
   session.state = withMachine(session.state, 'n4', { crashes: 'server' });
-  expect(await applyUntil(session, 'uncordon n4')).toMatch(/Cancelled after \d+ steps\. .* n4.*Fix the cause/);
+  expect(await applyUntil(session, 'uncordon n4')).toMatch(/Cancelled after \d+ steps\. .* n4.*To retry/);
 });
 
 test('a plan of a clean tree says that it compared no hosts', async () => {

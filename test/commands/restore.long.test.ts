@@ -112,7 +112,11 @@ test('while the servers are stopped, a clone from before the move cannot restore
 
 test.each([
   ['reset-cluster', /--abandon.*fleet-role status/, 'keep the data that they had before'],
-  ['await-voter', /Fix the cause, then run: .* --allow-rollback$/, 'The recovered data stays'],
+  [
+    'await-voter',
+    /To retry, fix that and run: .* --allow-rollback - To give the recovery up, add --abandon\.$/,
+    'The recovered data stays',
+  ],
 ] as const)('after a failed %s, abandoning says which data the cluster has', async (failing, advice, data) => {
   const session = await adopted();
   expect(flat(await session.run(REWIND, { failing, exitCode: 1 }))).toMatch(advice);

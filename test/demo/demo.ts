@@ -47,7 +47,7 @@ test('the demo', async () => {
   operator.happen(crashLoop, 'mini5', 'server');
   operator.declare('agent', 'mini4');
   operator.declare('server', 'mini5');
-  show(await push(), { conclusion: 'failure' });
+  show(await push(), { conclusion: 'failure', paragraphs: 2 });
   showHosts(session.state, start);
   console.log('\n  The commit is reverted, and that job verifies the rollback.');
   operator.revert();

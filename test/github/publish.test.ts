@@ -113,7 +113,10 @@ function applyOf(state: 'to-come' | 'running' | 'done', more: Partial<RunReport>
 describe("the job's log", () => {
   test.each([
     { report: applyOf('done'), ending: /^info: Applied: Promote node4 to server\.[^\n]*$/ },
-    { report: applyOf('to-come', { cancelled: true }), ending: /To continue, run .*commit\.\nerror: Cancelled\.$/ },
+    {
+      report: applyOf('to-come', { cancelled: true }),
+      ending: /- To continue, run .*\n- .*commit\.\nerror: Cancelled\.$/,
+    },
     { report: invalid(), ending: /\[unknown-role\] .*\nerror: inventory\.yml:7: boss is not a role\.$/ },
   ])('folds the report, and ends with $ending', async ({ report, ending }) => {
     vi.spyOn(logger, 'group').mockImplementation((name) => void logger.lines.push(`<${name}>`));

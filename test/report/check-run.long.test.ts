@@ -6,7 +6,6 @@ import { buildDocument } from '../../src/report/document.js';
 import { buildAnnotations } from '../../src/report/formats/annotations.js';
 import { toMarkdown } from '../../src/report/formats/markdown.js';
 import { toTerminal } from '../../src/report/formats/terminal.js';
-import { listSummaryLines } from '../../src/report/summary/summary.js';
 import { Facts } from '../../src/state/facts.js';
 import { withEdit } from '../helpers/edits.js';
 import { runHere } from '../helpers/run-here.js';
@@ -144,7 +143,7 @@ test('any file name links into the repository and nowhere else', () => {
 test('a restart that is cancelled during its last step is not to be repeated', () => {
   const cluster = clusterPlanOf({ steps: [stepOf(1, 'n1', { action: 'end-maintenance', state: 'done' })] });
   const report = reportOf(planOf({ mode: 'restart', clusters: [cluster] }), { isFinished: true, cancelled: true });
-  expect(JSON.stringify(listSummaryLines(report, cluster))).toContain('Nothing is left to resume');
+  expect(checkRunOutput(report, null).summary).toContain('Nothing is left to resume');
 });
 
 test('an agent that is added beside a move gets a pull request of its own, with any tool', async () => {

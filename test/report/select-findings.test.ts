@@ -56,8 +56,11 @@ describe.each<[string, Partial<RunReport>]>([
       // Only a run that has taken steps describes its nodes.
       const own = notes.filter(({ code }) => code !== 'node-state' || !ending.dryRun);
       const clusters = [clusterPlanOf({ purpose: [{ ...goal, hosts: ['node4'] }], steps, refusals, notes: own })];
+      // The choices of a failed restart take the place of its note.
+      const isCovered = mode === 'restart' && ending.failures !== undefined && !ending.cancelled;
+      const shown = own.filter(({ code }) => code !== 'maintenance-pending' || !isCovered);
       expectInBoth(reportOf(planOf({ mode, observed: true, clusters }), ending), [
-        ...[...refusals, ...own].map(({ message }) => message),
+        ...[...refusals, ...shown].map(({ message }) => message),
         ...(ending.failures ?? []).map(({ cause }) => cause),
       ]);
     }

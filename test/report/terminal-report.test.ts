@@ -47,23 +47,23 @@ test('a whole move takes at most 70 lines, and ends with its result', async () =
   expect(lines.at(-1)).toBe('Applied: Promote n4 to server and demote n3 to agent.');
 });
 
-test('a cancelled move names the node that it left stopped, and ends with the next command', async () => {
+test('a cancelled move names the node that it left stopped, and ends with its choices', async () => {
   const controller = new AbortController();
   const inject: Scenario['inject'] = ({ action, host }) =>
     void (action === 'stop-service' && host === 'n3' && controller.abort());
   const { ending } = await move({ inject }, controller.signal);
   expect(ending).toMatch(
-    /Cancelled after \d+ of \d+ steps\.\nOn n3, k3s is stopped and the node is cordoned\.\n\n.*\n {2}fleet-role apply$/,
+    /Cancelled after \d+ of \d+ steps\.\nOn n3, k3s is stopped and the node is cordoned\.\n- To continue, run:\n {4}fleet-role apply\n- .*revert its commit\.$/,
   );
   expect(ending).not.toContain('promote');
 });
 
-test('a failed move gives the cause, and says nothing of a node that its rollback repaired', async () => {
+test('a failed move gives the cause, and says that its rollback has repaired the node', async () => {
   const { ending } = await move({
     inject: (step) => (step.action === 'start-service' && step.role === 'server' ? 'fail' : undefined),
   });
   expect(ending).toMatch(
-    /Failed after \d+ steps\.\nStart the k3s server on n4: injected failure\.\n\n.*\n {2}fleet-role apply$/,
+    /injected failure\.\n\nThe promotion failed on n4, which is back in service\.\n.*\n.*healthy\. No other node was changed\.\n- To retry/,
   );
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RETRY_COMMIT, toFailure } from '../../src/commands/shared/failures.js';
+import { adviseRetry, toFailure } from '../../src/commands/shared/failures.js';
 import { checkRunOutput } from '../../src/github/publish.js';
 import type { ClusterPlan } from '../../src/plan/plan.js';
 import { describePurpose } from '../../src/report/summary/purpose.js';
@@ -25,7 +25,7 @@ async function interrupt(start: State, at: number, fault: 'cancel' | 'cancel-and
     return fails ? 'fail' : undefined;
   };
   const { state, plan, failures } = await applyToModel(MOVE, { start, onWait: advance, signal: cancel.signal, inject });
-  const reported = failures.map((each) => toFailure(each, RETRY_COMMIT('it again')));
+  const reported = failures.map((each) => toFailure(each, adviseRetry('it again')));
   return { state, ...outputOf(plan, { failures: reported, cancelled: cancel.signal.aborted }) };
 }
 
@@ -44,14 +44,15 @@ test.each([
         return roleFile === 'nobody' || (server !== 'runs' && agent !== 'runs');
       });
       expect(cordoned, context).toEqual(expect.arrayContaining(down.map(([name]) => name)));
-      expect(/: (.*) (?:is|are) out of service\./.exec(title)?.[1].split(' and ') ?? [], context).toEqual(cordoned);
-      for (const name of cordoned) expect(summary, context).toMatch(new RegExp(`^On ${name}, `));
-      expect(summary, context).not.toContain(CHART);
       const isCancelled = fault.startsWith('cancel');
-      expect([title.startsWith('Cancelled'), /fix the cause/i.test(summary)], context).toEqual([
-        isCancelled,
-        !isCancelled,
-      ]);
+      if (isCancelled)
+        expect(/: (.*) (?:is|are) out of service\./.exec(title)?.[1].split(' and ') ?? [], context).toEqual(cordoned);
+      else expect(title, context).toMatch(new RegExp(`^The (?:promotion|demotion).* failed on ${step.host}\\b`));
+      if (cordoned.includes(step.host)) expect(title, context).not.toContain('back in service');
+      const named = [...summary.split('\n\n')[0].matchAll(/On (n\d), (?!only files)/g)].map(([, name]) => name);
+      expect(named, context).toEqual(cordoned);
+      expect(summary, context).not.toContain(CHART);
+      expect([title.startsWith('Cancelled'), /fix that/.test(summary)], context).toEqual([isCancelled, !isCancelled]);
     }
   }
 });

@@ -6,17 +6,10 @@ import { describeStep } from '../../report/step-descriptions.js';
 import { SAME_COMMAND } from '../../report/summary/unfinished-run.js';
 import type { CommandContext } from './context.js';
 
-// What to do after a failure. Each command chooses the advice that fits how it resumes.
-
 /** `repeat` is what the operator has to run, as `describeRepeat` words it. */
-export type RetryAdvice = (repeat: string) => string;
-
-/** For drain, uncordon and purge-keys. */
-export const RETRY_COMMAND: RetryAdvice = (repeat) => `Fix the cause, then run ${repeat}.`;
-/** For apply and rejoin. */
-export const RETRY_COMMIT: RetryAdvice = (repeat) => `${RETRY_COMMAND(repeat)} It takes only the remaining steps.`;
-/** For restart and upgrade. */
-export const RESUME_MAINTENANCE: RetryAdvice = (repeat) => `${RETRY_COMMAND(repeat)} It skips the finished nodes.`;
+export function adviseRetry(repeat: string): string {
+  return `To retry, fix that and run ${repeat}.`;
+}
 
 /** What continues this run. A job may have been started by a push, so its operator is told the command. */
 export function describeRepeat(context: CommandContext): string {
@@ -57,7 +50,10 @@ export function toFailure(failure: RunFailure, advice: string): Failure {
   const { step, reason, precedesCancellation = false } = failure;
   return {
     step: `${step.action} ${step.host}`,
-    cause: `${describeStep(step)}: ${reason}`,
+    host: step.host,
+    reason,
+    // A step's name is an imperative, which would read as advice if it began the sentence.
+    cause: `The step "${describeStep(step)}" failed: ${reason}`,
     fix: advice,
     precedesCancellation,
   };

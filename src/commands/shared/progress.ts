@@ -160,7 +160,7 @@ export class Progress {
     this.#wait = null;
     this.#lastStepEnd = Date.now();
     // A step that succeeds gets a line only if it is the last of a phase.
-    const text = step.state === 'failed' ? describeStep(step) : phaseEndedBy(step);
+    const text = step.state === 'failed' ? `Failed step: ${describeStep(step)}` : phaseEndedBy(step);
     if (text !== null) this.#endPhase(`${step.isRollback ? 'Rollback: ' : ''}${text}`, step.state === 'done');
   }
 

@@ -20,14 +20,12 @@ import { currentMaintenance } from '../../state/restart/maintenance-progress.js'
 import type { FleetAccess } from './clients.js';
 import { confirmPlans, limitToConfirmed } from './confirmation.js';
 import { type CommandContext, createReport } from './context.js';
-import { describeRepeat, type RetryAdvice, toFailure } from './failures.js';
+import { adviseRetry, describeRepeat, toFailure } from './failures.js';
 
 /** How the commands differ in going through the clusters. */
 export interface FleetOptions extends Pick<Clients, 'runCommand'> {
-  /** What to do after a failure. */
-  readonly advice: RetryAdvice;
-  /** Set if the advice is to run the command with other options. The report then does not offer the same command. */
-  readonly needsOtherOptions?: boolean;
+  /** What to do after a failure, if that is not to run the same command again. */
+  readonly advice?: string | undefined;
   /**
    * Set by restart and upgrade: no cluster is changed if the plan of any is refused. That does not apply to a run that
    * resumes an unfinished one, or to a refusal that only `defers` some hosts, which means leaving them for a later run.
@@ -51,7 +49,7 @@ interface FleetRun {
   readonly assessments: readonly Assessment[];
   /** The current plan of each cluster, in the order of `assessments`. Each phase may replace a plan. */
   readonly plans: ClusterPlan[];
-  readonly failures: RunFailure[];
+  readonly failures: (RunFailure & { readonly cluster: string })[];
 }
 
 /** Plans every observed cluster, and then executes the plans unless this is a dry run. */
@@ -59,7 +57,7 @@ export async function reconcileFleet(
   context: CommandContext,
   access: FleetAccess,
   assessments: readonly Assessment[],
-  options: FleetOptions,
+  options: FleetOptions = {},
 ): Promise<RunReport> {
   const plans = assessments.map(planAssessed);
   const run: FleetRun = { context, access, options, assessments, plans, failures: [] };
@@ -117,7 +115,7 @@ async function executeInSequence(run: FleetRun): Promise<void> {
   for (const [index, assessment] of run.assessments.entries()) {
     const result = await executeCluster(run, assessment, index);
     run.plans[index] = result.plan;
-    run.failures.push(...result.failures);
+    run.failures.push(...result.failures.map((each) => ({ ...each, cluster: result.plan.cluster.name })));
     if (stopsLaterClusters(run, assessment, result)) {
       holdBackOthers(run, result.plan, index + 1);
       return;
@@ -187,8 +185,8 @@ function buildReport(run: FleetRun): RunReport {
   const { context, options, failures } = run;
   const repeat = options.repeat ?? describeRepeat(context);
   const reported = failures.map((each) => {
-    const failure = toFailure(each, options.advice(repeat));
-    return options.needsOtherOptions ? { ...failure, isFinal: true } : failure;
+    const failure = { ...toFailure(each, options.advice ?? adviseRetry(repeat)), cluster: each.cluster };
+    return options.advice === undefined ? failure : { ...failure, isFinal: true };
   });
   return { ...createReport(context, presentPlans(run)), failures: reported, repeat };
 }

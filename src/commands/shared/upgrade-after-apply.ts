@@ -15,7 +15,6 @@ import type { RunReport } from '../../report/run-report.js';
 import { isInterrupted } from '../../report/summary/unfinished-run.js';
 import type { FleetAccess } from './clients.js';
 import type { CommandContext } from './context.js';
-import { RESUME_MAINTENANCE, RETRY_COMMIT } from './failures.js';
 import { holdBack, reconcileFleet } from './reconcile-fleet.js';
 
 /** The plan of each cluster's upgrade, by the cluster's name. Null if a refusal of the apply leaves it unknown. */
@@ -32,7 +31,6 @@ export async function applyAndUpgrade(
 ): Promise<RunReport> {
   const forecasts = await forecastUpgrades(context, access, assessments);
   const applied = await reconcileFleet(context, access, assessments, {
-    advice: RETRY_COMMIT,
     present: (plans) => join(plans, forecasts),
   });
   if (context.settings.dryRun) return applied;
@@ -119,7 +117,6 @@ async function upgrade(
   const shown = due.map(({ input }) => forecasts.get(input.desired.cluster.name));
   const wasConfirmed = shown.every((plan) => plan != null && plan.steps.length > 0 && !isFullyBlocked(plan));
   return reconcileFleet(context, access, due, {
-    advice: RESUME_MAINTENANCE,
     repeat,
     isAllOrNothing: true,
     continuesAfterDeferral: true,

@@ -13,17 +13,10 @@ import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
-import { selectFindings } from '../select-findings.js';
 import { describeAvailability, describeDisruption } from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
-import {
-  countDoneSteps,
-  describeUnfinishedRun,
-  hasBegunUpgrade,
-  isInterrupted,
-  isUnfinished,
-} from '../summary/unfinished-run.js';
+import { countDoneSteps, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 import { affectsNodes, summarizeApply, summarizePlanned } from './apply.js';
 
@@ -36,23 +29,12 @@ export function summarizeApplyAndUpgrade(
   findings: FindingLines,
 ): Summary {
   const { apply, upgrade } = parts;
-  if (isInterrupted(report) && hasBegunUpgrade(plan)) {
-    // The apply has finished, so the report neither lists its changes as unfinished nor advises reverting them.
-    // The note on the upgrade names the nodes that it has not finished.
-    const note = findWayOnAndBack(plan);
-    const unfinished = describeUnfinishedRun(report, { ...plan, purpose: note ? [] : upgrade.purpose }, note);
-    return { body: [...unfinished, ...describeOtherChanges(report, apply), ...findings.firstFinding] };
-  }
   if (upgrade.refusals.length > 0 && !isUnfinished(report)) {
     const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
     return { body };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
   return summarizePlanned(report, plan, findings, describeImpact(report, parts));
-}
-
-function findWayOnAndBack(plan: ClusterPlan): Line | undefined {
-  return selectFindings(plan).remedies.find(({ code }) => code === 'maintenance-pending');
 }
 
 function describeRefused(upgrade: ClusterPlan): string {

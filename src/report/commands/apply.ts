@@ -1,8 +1,8 @@
 // The summary of the commands that bring the hosts in line with the inventory, or say how they would: plan, apply,
 // rejoin and drift.
 //
-// Several descriptions can be true of one run. For example, an apply can refuse one host and then fail on another, and
-// its summary must report the failure. `RULES` lists the descriptions in their order of precedence.
+// Several descriptions can be true of one run. For example, an apply can refuse one host while it changes another,
+// and its summary must report the progress. `RULES` lists the descriptions in their order of precedence.
 
 import { COMMANDS } from '../../operations/command-properties.js';
 import { hasGoal } from '../../plan/outline/goals.js';
@@ -19,7 +19,7 @@ import { comparesNothing, explainNoSteps, suggestDryRun } from '../summary/no-st
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose, describeUnfinishedAdoption } from '../summary/purpose.js';
 import { describeCourseOfRefusedRun, listChangedHosts } from '../summary/steps-despite-refusals.js';
-import { countDoneSteps, describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { countDoneSteps, describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
 const PREVIEW_NOTICE =
@@ -35,7 +35,7 @@ interface Rule {
 
 /** The first rule that applies gives the summary. */
 const RULES: readonly Rule[] = [
-  // A run that has begun its steps reports its progress or its failure, whatever it has refused.
+  // A run that has begun its steps reports its progress, whatever it has refused.
   { when: (report, plan) => isUnfinished(report) && hasBegunSteps(plan), summarize: summarizeUnfinished },
   { when: (report, plan) => !isUnfinished(report) && lacksReview(plan), summarize: summarizeUnreviewed },
   // A blocked plan has refusals too, but its summary also names the change that is blocked.
@@ -77,7 +77,7 @@ function hasOnlyRefusalsToReport(report: RunReport, plan: ClusterPlan): boolean 
 }
 
 function summarizeUnfinished(report: RunReport, plan: ClusterPlan, { firstFinding }: FindingLines): Summary {
-  return { body: [...describeUnfinishedRun(report, plan), ...firstFinding] };
+  return { body: [...describeProgress(report, plan), ...firstFinding] };
 }
 
 /** The operator has to decide on a plan that no pull request showed, so it is described in the same detail. */

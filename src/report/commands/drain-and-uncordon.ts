@@ -9,7 +9,7 @@ import { quoteWords } from '../../text/quoting.js';
 import type { RunReport } from '../run-report.js';
 import { type FindingLines, NOTHING_CHANGED, type Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
-import { describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
 export function summarizeDrainOrUncordon(
@@ -21,7 +21,7 @@ export function summarizeDrainOrUncordon(
   const [host = ''] = goal.hosts;
   const isDrain = goal.kind === 'drain';
   if (isUnfinished(report)) {
-    const progress = describeUnfinishedRun(report, plan);
+    const progress = describeProgress(report, plan);
     return { body: isDrain ? [...progress, describeIncompleteDrain(goal)] : progress };
   }
   if (plan.refusals.length > 0) {

@@ -6,11 +6,11 @@ import type { Block } from '../block.js';
 import type { RunReport } from '../run-report.js';
 import { type FindingLines, NOTHING_CHANGED, type Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
-import { describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
 export function summarizePurge(report: RunReport, goal: PurgeGoal, plan: ClusterPlan, findings: FindingLines): Summary {
-  if (isUnfinished(report)) return { body: describeUnfinishedRun(report, plan) };
+  if (isUnfinished(report)) return { body: describeProgress(report, plan) };
   const [host] = goal.hosts;
   const isRefused = plan.refusals.length > 0;
   const refusal = isRefused ? findings.firstFinding : [];

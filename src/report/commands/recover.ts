@@ -11,7 +11,7 @@ import type { RunReport } from '../run-report.js';
 import { selectFindings } from '../select-findings.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
-import { describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
 export const EXPERIMENTAL_RECOVERY_NOTICE = 'Recovery is experimental: it has not been run against real k3s.';
@@ -22,7 +22,7 @@ export function summarizeRecovery(
   plan: ClusterPlan,
   findings: FindingLines,
 ): Summary {
-  if (isUnfinished(report)) return { body: describeUnfinishedRun(report, plan) };
+  if (isUnfinished(report)) return { body: describeProgress(report, plan) };
   const { cluster, steps } = plan;
   const isRefused = plan.refusals.length > 0;
   const refusal = isRefused ? findings.firstFinding : [];

@@ -9,7 +9,7 @@ import { describeAvailability, describeDisruption, formatTypicalDuration } from 
 import { type FindingLines, NOTHING_CHANGED, type Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
 import { describeCourseOfRefusedRun } from '../summary/steps-despite-refusals.js';
-import { countDoneSteps, describeUnfinishedRun, isUnfinished } from '../summary/unfinished-run.js';
+import { countDoneSteps, describeProgress, isUnfinished } from '../summary/unfinished-run.js';
 import { executesSteps } from '../verdict.js';
 
 export function summarizeMaintenance(
@@ -21,7 +21,7 @@ export function summarizeMaintenance(
   const { steps, refusals } = plan;
   const { firstFinding } = findings;
   const outcome = describeRestartedHosts(goal);
-  if (isUnfinished(report)) return { body: [...describeUnfinishedRun(report, plan), ...outcome] };
+  if (isUnfinished(report)) return { body: [...describeProgress(report, plan), ...outcome] };
 
   // If every refusal only leaves its hosts for a later run, the other hosts are restarted regardless.
   const isPartial = refusals.length > 0 && steps.length > 0 && refusals.every(({ defers }) => defers);

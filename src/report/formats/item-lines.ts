@@ -26,7 +26,7 @@ export function renderItem(
     ...layOutParagraph(isInList ? `- ${text}` : text, columns, indent, remedy),
     ...commands.flatMap(({ command }, index) => [
       ...describeWhereToRun(commands, index).map((comment) => commandIndent + escapeInvisible(comment)),
-      ...wrapCommand(withGivenOptions(command), columns, commandIndent),
+      ...wrapCommand(item.hasOptions ? command : withGivenOptions(command), columns, commandIndent),
     ]),
   ];
 }

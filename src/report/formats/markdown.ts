@@ -88,9 +88,11 @@ function renderBlock(block: Block, maxRows: number, targets: LinkTargets): strin
 }
 
 function renderText(block: TextBlock, targets: LinkTargets): string {
-  const lines = block.lines.map((line) => renderSummaryLine(line, targets));
+  const isChoice = (line: Line): line is Item => typeof line !== 'string' && line.isChoice === true;
+  const lines = block.lines.flatMap((line) => (isChoice(line) ? [] : renderSummaryLine(line, targets)));
+  const choices = block.lines.filter(isChoice).map((item) => renderListItem(item, targets));
   // Two spaces at the end of a line are a line break.
-  if (!block.hasHeadline) return lines.join('  \n');
+  if (!block.hasHeadline) return [lines.join('  \n'), '', ...choices].join('\n').trimEnd();
   const [headline, ...others] = lines;
   return [`**${headline}**`, '', ...others.map((line) => `- ${line}`)].join('\n').trimEnd();
 }
@@ -111,12 +113,14 @@ function renderPreformatted({ lines, isDiff }: PreformattedBlock, maxRows: numbe
   return [openingFence, ...escaped, '```', ...describeOmittedRows(lines.length - shown.length)].join('\n');
 }
 
-function renderList({ title, items }: ListBlock, maxRows: number, { docs, source }: LinkTargets): string {
-  const lines = items.slice(0, maxRows).map((item) => {
-    const prefix = item.code === null ? '' : `${renderMessageCode(item.code, docs)}: `;
-    const text = renderWithLocationLinks(item, item.lead ?? item.text, source);
-    return `- ${prefix}${text}${renderCommands(item)}`;
-  });
+function renderListItem(item: Item, { docs, source }: LinkTargets): string {
+  const prefix = item.code === null ? '' : `${renderMessageCode(item.code, docs)}: `;
+  const text = renderWithLocationLinks(item, item.lead ?? item.text, source);
+  return `- ${prefix}${text}${renderCommands(item)}`;
+}
+
+function renderList({ title, items }: ListBlock, maxRows: number, targets: LinkTargets): string {
+  const lines = items.slice(0, maxRows).map((item) => renderListItem(item, targets));
   return [`**${title}**`, '', ...lines, ...describeOmittedRows(items.length - maxRows)].join('\n');
 }
 

@@ -54,7 +54,9 @@ function renderText(block: TextBlock, isFirstBlock: boolean, options: TerminalOp
   const { columns } = options;
   return block.lines.flatMap((line, index) => {
     const wrapped =
-      typeof line === 'string' ? layOutParagraph(line, columns, '') : renderItem(line, columns, { isInList: false });
+      typeof line === 'string'
+        ? layOutParagraph(line, columns, '')
+        : renderItem(line, columns, { isInList: line.isChoice === true });
     return isFirstBlock && index === 0 ? wrapped.map((each) => applyStyle(each, BOLD, options)) : wrapped;
   });
 }

@@ -30,9 +30,12 @@ import { explainNoSteps } from './no-steps.js';
 import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
 import { describeChangesDespiteRefusals } from './steps-despite-refusals.js';
+import { describeWork, isInterrupted } from './unfinished-run.js';
 
 /** The whole summary as lines, including the first refusal or warning. Nodes that need a repair come first. */
 export function listSummaryLines(report: RunReport, plan: ClusterPlan): readonly Line[] {
+  // `describeInterruption` sums up such a run for all of its clusters.
+  if (isInterrupted(report) && plan.cluster.valid) return describeWork(report, plan);
   return [...describeNodesOutOfService(plan), ...joinSummary(summarizeWithFindings(report, plan))];
 }
 

@@ -101,7 +101,7 @@ test('a server that is back is not given up after a failed step', async () => {
   // Only a step on the host itself can give it up. Its drain goes through the API.
   const inject = ({ action, host }) => (action === 'write-role' && host === 'n3' ? 'fail' : undefined);
   const screen = await session.run('apply', { exitCode: 1, inject });
-  expect(screen).toMatch(/Drained n3\n✖ Fence n3.*\n✔ Rollback: n3 is back in service/);
+  expect(screen).toMatch(/Drained n3\n✖ Failed step: Fence n3.*\n✔ Rollback: n3 is back in service/);
   expect(voters(session)).toContain('n3');
 });
 

@@ -40,7 +40,9 @@ test('a failed promotion keeps one total, marks its rollback and names the faile
   const prefixes = lines.map((line) => line.replace(/^\d+| .*/g, ''));
   expect([...new Set(prefixes)]).toEqual([expect.stringMatching(/^\/\d+$/), 'Rollback:']);
   expect(lines).toContain('Rollback: Start the k3s agent on n4');
-  expect(failures.map((each) => toFailure(each, '').cause)).toEqual(['Start the k3s server on n4: injected failure']);
+  expect(failures.map((each) => toFailure(each, '').cause)).toEqual([
+    'The step "Start the k3s server on n4" failed: injected failure',
+  ]);
 });
 
 test('a phase leaves one line with its duration, and only the failed step leaves a cross', async () => {
@@ -48,7 +50,7 @@ test('a phase leaves one line with its duration, and only the failed step leaves
   await failPromotion(phaseView(logger, PIPE));
   expect(lines.filter((line) => !/^[✔✖] .* \d+s$/.test(line))).toEqual([]);
   const phases = lines.map((line) => line.replace(/ +\d+s$/, ''));
-  expect(phases.filter((line) => line.startsWith('✖'))).toEqual(['✖ Start the k3s server on n4']);
+  expect(phases.filter((line) => line.startsWith('✖'))).toEqual(['✖ Failed step: Start the k3s server on n4']);
   expect(phases).toEqual(expect.arrayContaining(['✔ Drained n4', '✔ Rollback: The k3s agent on n4 is ready']));
 });
 

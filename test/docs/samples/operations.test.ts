@@ -60,7 +60,7 @@ testTask('after a failed migration, the way back is all that the report advises'
   operator.replace('inventory.yml', 'sqlite', 'etcd');
   const report = await operator.commitAndApply({ fails: true });
   expect(report.match(/mv etcd/g)).toHaveLength(1);
-  expect(report).not.toMatch(/Fix the cause|revert its commit/);
+  expect(report).not.toMatch(/To retry|revert its commit/);
 });
 
 testTask('after the way back from a failed migration, a revert keeps the cluster on SQLite', async (operator) => {

@@ -8,7 +8,7 @@ testPage('docs/troubleshooting.md', async (operator) => {
   operator.happen(crashLoop, 'mini4', 'server');
   await operator.run('move mini3 mini4');
   const failure = await operator.commitAndApply({ fails: true });
-  operator.show('rollback', failure, ['✔ Observed', '✔ Stopped the k3s agent'], ['Notes']);
+  operator.show('rollback', failure, ['✔ Observed', '✔ Stopped the k3s agent'], ['Notes', 'The promotion failed']);
   operator.revert();
   await operator.commitAndApply();
   await operator.expectRoles([1, 2, 3], [4, 5]);

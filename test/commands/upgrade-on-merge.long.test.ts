@@ -50,18 +50,10 @@ async function fleet(layout = MACS, { version = OLD, setting = SETTING, servers 
   };
 }
 
+/** The old release cannot be put back, so the node stays down. */
+const NO_ROLLBACK: Hooks = { inject: (step) => (step.replacesFailed ? 'fail' : undefined) };
 const all = <T>(value: T): T[] => Array(5).fill(value);
 const summaryOf = ({ check }: Job) => check.summary.replaceAll('`', '');
-
-/** Fills in the form as the last piece of advice says, and returns the conclusions of those jobs. */
-async function followForms(on: OnGitHub, advice: string) {
-  const conclusions: unknown[] = [];
-  for (const [, fields = ''] of advice.matchAll(/the workflow \((mode: [^)]*)\)/g)) {
-    const form = Object.fromEntries(fields.split(', ').map((field) => field.split(': ')));
-    conclusions.push((await on.manual(form)).check.conclusion);
-  }
-  return conclusions;
-}
 
 describe.each([
   ['Macs', MACS],
@@ -93,34 +85,44 @@ describe.each([
     expect((await on.nightly()).check.conclusion).toBe('success');
   });
 
-  test('a release that crashes stops at the first node, no merge spreads it, and the advice leads back', async () => {
+  test('a release that crashes is rolled back on the first node, no merge retries it, and its revert passes', async () => {
     const { session, declare, editSomethingElse, breakRelease, installed, starts, run } = await fleet(layout);
     const on = await OnGitHub.of(session);
     breakRelease(NEW);
     await on.propose('bump', () => declare(OLD, NEW));
     const failed = await on.merge('bump');
     expect(failed.check.conclusion).toBe('failure');
-    expect(summaryOf(failed)).toContain(
-      `continue with the workflow (mode: upgrade). If the new release is at fault, declare ${spell(layout, OLD)} again`,
-    );
-    const afterFailure = [
-      [OLD, NEW, OLD, OLD, OLD],
-      [0, 1, 0, 0, 0],
-    ];
+    expect(summaryOf(failed).split(/ *\n+/).slice(0, 5)).toEqual([
+      `The upgrade to ${NEW} failed on ${names(2)}, which is back on ${OLD}.`,
+      `k3s on ${names(2)} logged: no space left on device`,
+      'The cluster works: 3 of 3 servers are healthy. No other node was changed.',
+      '- To retry, fix that and run the workflow (mode: upgrade).',
+      '- To give this release up, revert its commit.',
+    ]);
+    expect(summaryOf(failed)).not.toContain('rejoin');
+    const afterFailure = [all(OLD), [0, 2, 0, 0, 0]];
     expect([installed(), starts()]).toEqual(afterFailure);
 
     expect(summaryOf(await on.propose('other', editSomethingElse))).toContain('failed on a node is not retried');
     expect((await on.merge('other')).check.conclusion).toBe('failure');
     expect((await on.propose('revert', () => declare(NEW, OLD))).check).toMatchObject({
       conclusion: 'success',
-      title: expect.stringContaining('downgrades no node. It drains and upgrades any node that runs an older'),
+      title: expect.stringContaining('downgrades no working node. It drains and upgrades any node that runs an older'),
     });
-    const reverted = await on.merge('revert');
+    expect((await on.merge('revert')).check.conclusion).toBe('success');
     expect([installed(), starts()]).toEqual(afterFailure);
-
-    expect(await followForms(on, summaryOf(reverted))).toEqual(['success', 'success']);
-    expect([installed(), starts()]).toEqual([all(OLD), [0, 2, 0, 0, 0]]);
     expect(await run('status')).toMatch(/is healthy\..*\(the current commit\)/);
+  });
+
+  test('the advised merge brings a server back that a minor release has left down', async () => {
+    const { session, declare, breakRelease, installed } = await fleet(layout);
+    const on = await OnGitHub.of(session);
+    breakRelease(MINOR);
+    await on.propose('bump', () => declare(OLD, MINOR));
+    expect(summaryOf(await on.merge('bump'))).toContain(`declare ${spell(layout, OLD)} again, and merge that.`);
+    await on.propose('revert', () => declare(MINOR, OLD));
+    const { check } = await on.merge('revert');
+    expect([check.title, installed()]).toEqual([`Applied: Repair ${names(2)} with k3s ${OLD}.`, all(OLD)]);
   });
 });
 
@@ -176,7 +178,7 @@ describe('a pull request', { timeout: 120_000 }, () => {
       for (const name of ['node4', 'node5']) session.edit(`-${name}:\n+${name}: { k3s_version: ${OLD} }\n`);
     });
     expect(back.check.title).toMatch(/^No role changes.*on 2 hosts/);
-    expect(await followForms(on, summaryOf(await on.merge('back')))).toEqual(['success', 'success']);
+    expect((await on.merge('back')).check.conclusion).toBe('success');
     expect(running()).toEqual([NEW, NEW, NEW, OLD, OLD]);
   });
 
@@ -325,11 +327,11 @@ describe('an apply', { timeout: 120_000 }, () => {
     breakRelease(NEW);
     declare(OLD, NEW);
     session.commit();
-    expect(await run('apply', 1)).toContain('Fix the cause, then run "fleet-role upgrade".');
+    expect(await run('apply', 1, NO_ROLLBACK)).toContain('To retry, fix that and run "fleet-role upgrade".');
     session.state = putBack(session.state, 'mini2', OLD);
     expect(await run('apply', 1)).toContain('The apply upgrades no node.');
     await run('upgrade --abandon');
-    expect(await run('apply', 1)).toContain(`The upgrade to ${NEW} was given up`);
+    expect(await run('apply', 1)).toContain(`The upgrade to ${NEW} has failed or was abandoned`);
     expect(await run('status')).toContain('try again with "fleet-role upgrade"');
     expect(installed()).toEqual(all(OLD));
 
@@ -406,11 +408,13 @@ describe('an apply', { timeout: 120_000 }, () => {
     declare(OLD, MINOR);
     session.commit();
     const screen = await run('apply', 1, { failing: 'await-workloads' });
-    expect(screen).toMatch(/If the new release is at fault, go back by snapshot: see \S+#go-back-by-snapshot/);
+    expect(screen).toMatch(
+      /go back to v1.34.0\+k3s1 by the snapshot node2:\S+, which is \d+ \w+ old: see \S+#go-back-by-snapshot/,
+    );
     session.state = putBack(session.state, 'node2', OLD);
     const snapshot = /fleet-role-node2-\d+/.exec(screen)?.[0];
     await session.run(`recover node2 --snapshot ${snapshot} --allow-rollback`, { answer: () => 'k3s_cluster' });
-    expect(await run('apply', 1)).toContain(`The upgrade to ${MINOR} was given up`);
+    expect(await run('apply', 1)).toContain(`The upgrade to ${MINOR} has failed or was abandoned`);
     expect(running()).toEqual(all(OLD));
   });
 });
@@ -424,7 +428,7 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     cluster.session.commit();
     const beforeStep: Hooks['beforeStep'] = (state, { action, host }) =>
       action === 'restart-service' && host === victim ? { ...state, brokenRelease: NEW } : state;
-    await cluster.run(setting === '' ? 'upgrade' : 'apply', 1, { beforeStep });
+    await cluster.run(setting === '' ? 'upgrade' : 'apply', 1, { beforeStep, ...NO_ROLLBACK });
     return cluster;
   }
 
@@ -456,12 +460,9 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
   test('an abandoned upgrade can still go back, and stays halted when the variable is set later', async () => {
     const { session, declare, installed, run } = await failedAt('node2', { setting: '' });
     await run('upgrade --abandon');
-    expect(await run('apply', 1)).toContain(
-      `declare ${OLD} again, and run "fleet-role upgrade node2", then "fleet-role apply"`,
-    );
+    expect(await run('apply', 1)).toContain(`declare ${OLD} again, and run "fleet-role apply"`);
     declare(NEW, OLD);
     session.commit();
-    await run('upgrade node2');
     await run('apply');
     expect(await run('status')).toContain('is healthy.');
 
@@ -482,8 +483,6 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
   test('the revert of a commit that also moved a server leads back', async () => {
     const { session, installed, run } = await failedAt('mini2', { layout: MACS, move: 'mini3 mini4' });
     session.revert();
-    expect(await run('apply', 1)).toContain('run "fleet-role upgrade", then "fleet-role apply"');
-    expect(await run('upgrade', 1)).toContain('mini2 is back in service');
     await run('apply');
     expect(installed()).toEqual(all(OLD));
     expect(await run('status')).toMatch(/is healthy.*mini3 server server/);
@@ -500,16 +499,15 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     expect(installed()).toEqual(all(OLD));
   });
 
-  test('on an only server, the report leads to the way back by hand', async () => {
+  test('on an only server, the report of a minor release leads to the way back by hand', async () => {
     const inventory = INVENTORY.replace(/( +node2:\n +node3:\n)(.*?)( +node4:)/s, '$2$1$3');
     const { session, declare, breakRelease, installed, run } = await fleet({ ...SYSTEMD, inventory }, { servers: 1 });
-    breakRelease(NEW);
-    declare(OLD, NEW);
+    breakRelease(MINOR);
+    declare(OLD, MINOR);
     session.commit();
     expect(await run('apply', 1)).toContain(`put ${OLD} back on node1 by hand`);
     session.state = putBack(session.state, 'node1', OLD);
     session.revert();
-    await run('upgrade');
     await run('apply');
     expect(installed()).toEqual(all(OLD));
     expect(await run('status')).toContain('is healthy');

@@ -184,8 +184,7 @@ function restartService(context: WorkContext, step: StepOf<'restart-service'>): 
   const edits = role === 'server' ? editsForServerSettings(host, project) : [];
   const upgrade = version === undefined ? null : { host, project, role, version };
   const isCrashing = step.replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
-  const requireImage =
-    upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
+  const requireImage = upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
   const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
   const recordServers = role === 'server' ? recordServersScript(host) : '';
   let recreate = configure + recordServers + createContainerScript(project, role);

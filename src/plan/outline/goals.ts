@@ -15,6 +15,8 @@ interface GoalOf<K extends string> {
   readonly isResumed?: boolean;
   /** Set on the demotion of lost hosts, which only removes their etcd members. */
   readonly isLost?: boolean;
+  /** Set on a repair that replaces a release on which k3s does not come up: the release that it installs. */
+  readonly release?: string | undefined;
 }
 
 const ROLE_GOALS = ['promote', 'demote', 'add-server', 'add-agent', 'remove', 'rejoin'] as const;
@@ -106,7 +108,9 @@ export function withoutIncidentalGoals(goals: readonly ApplyGoal[]): readonly Ap
 
 /** Combines the goals that differ only in their hosts. */
 export function mergeGoals(goals: readonly ApplyGoal[]): readonly ApplyGoal[] {
-  const groups = Map.groupBy(goals, ({ kind, isResumed = false, isLost }) => `${kind} ${isResumed} ${isLost}`);
+  const groups = Map.groupBy(goals, ({ kind, isResumed = false, isLost, release }) =>
+    [kind, isResumed, isLost, release].join(),
+  );
   return [...groups.values()].map((group) => {
     const hosts = new Set(group.flatMap((goal) => goal.hosts));
     return { ...(group[0] as ApplyGoal), hosts: [...hosts] };

@@ -156,7 +156,8 @@ function observedGoal(facts: Facts, change: Change, steps: readonly PlannedStep[
   const hasLeftEtcd = kind === 'demotion' && host.member === 'none';
   const hasBegun = hasLeftEtcd || host.hasFenceFile || host.runningRole === host.desiredRole;
   const isResumed = hasBegun && ['promotion', 'demotion', 'removed'].includes(kind);
-  return declaredGoal({ ...change, kind }).map((goal) => ({ ...goal, isResumed }));
+  const release = steps.map(releaseOf).find(Boolean);
+  return declaredGoal({ ...change, kind }).map((goal) => ({ ...goal, isResumed, release }));
 }
 
 /**
@@ -182,5 +183,9 @@ function classifyUpkeep(steps: readonly PlannedStep[]): HostGoalKind {
 
 /** One goal for the hosts of these steps, or none if there are no steps. */
 function goalOfSteps(kind: ApplyGoal['kind'], steps: readonly PlannedStep[]): readonly ApplyGoal[] {
-  return mergeGoals(steps.map(({ host }) => ({ kind, hosts: [host] })));
+  return mergeGoals(steps.map((step) => ({ kind, hosts: [step.host], release: releaseOf(step) })));
+}
+
+function releaseOf(step: PlannedStep): string | undefined {
+  return step.action === 'restart-service' && !step.isRollback ? step.version : undefined;
 }

@@ -98,10 +98,13 @@ export class PreflightGate {
     if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;
 
     // Such a host may still have to be fenced and stopped, but it neither leaves etcd nor starts in its new role.
-    const bound = this.latest.results.flatMap(({ effect, bindsRepair, hosts }) => (effect === 'blocks' && bindsRepair ? hosts : []));
+    const bound = this.latest.results.flatMap(({ effect, bindsRepair, hosts }) =>
+      effect === 'blocks' && bindsRepair ? hosts : [],
+    );
     const isHeld = (name: string): boolean =>
       bound.includes(name) &&
-      (scope.facts.host(name)?.isMember || next.steps.some(({ host, action }) => host === name && action === 'prepare-service')) === true;
+      (scope.facts.host(name)?.isMember ||
+        next.steps.some(({ host, action }) => host === name && action === 'prepare-service')) === true;
     const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !isHeld(name));
     return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
   }

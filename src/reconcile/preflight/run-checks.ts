@@ -11,7 +11,6 @@ import { decideOutcomes } from '../../preflight/evaluate.js';
 import { checkClockSkew, checkConfiguration, checkDiskSpace, checkVersionSkew } from '../../preflight/hosts.js';
 import { checkWorkloads } from '../../preflight/pods/workloads.js';
 import { checkPorts, listRoutes } from '../../preflight/ports.js';
-import { measured } from '../../state/observed/preflight-evidence.js';
 import { checkNodeOperation } from '../../preflight/restart/node-operations.js';
 import { Scope } from '../../preflight/scope.js';
 import { checkImages, checkInspections } from '../../preflight/starts.js';
@@ -22,6 +21,7 @@ import { checkNewAgents } from '../../preflight/upgrade/skew.js';
 import { listContainerChanges } from '../../preflight/volumes.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { known, valueOr } from '../../state/observed/known.js';
+import { measured } from '../../state/observed/preflight-evidence.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
@@ -127,7 +127,10 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
   const installedOn = (host: HostFacts): string | null => {
     const image = valueOr(starts.findLast((each) => each.host === host)?.evidence ?? known(null), null)?.image;
     if (image) return image.state === 'ready' ? valueOr(image.version, null) : '';
-    return valueOr(measured(probes, host.name, ({ version }) => version), null);
+    return valueOr(
+      measured(probes, host.name, ({ version }) => version),
+      null,
+    );
   };
   const agentResults = checkNewAgents(scope, installedOn);
   // For a container, the check of its image finds the same skew.

@@ -88,7 +88,10 @@ function listDetails(failures: readonly Failure[], shown: number, clusters: read
   const isNew = (text: string): boolean =>
     text !== firstSentence(text) && !failures.some(({ reason }) => reason !== undefined && text.endsWith(reason));
   const rollbacks = clusters.flatMap(describeNodesOutOfService).filter(isNew);
-  const texts = [...failures.slice(shown).map(({ cause }) => cause), ...rollbacks];
+  // A wait that has timed out advises on a server with a damaged datastore, which would mislead after a new release.
+  const isUpgrade = shown === 0 && clusters.some(({ failedUpgrade }) => failedUpgrade);
+  const causes = failures.map(({ cause }, index) => (isUpgrade && index === 0 ? firstSentence(cause) : cause));
+  const texts = [...causes.slice(shown), ...rollbacks];
   return [...new Set(texts)].map((text) => ({ code: null, text: sentence(text) }));
 }
 

@@ -105,7 +105,7 @@ function describeVersionChanges(
     // The nodes may not have reached the release before the reverted one, as when two were merged in a row.
     const others =
       settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
-    return `The declared k3s version goes back (${versions}), but an apply downgrades no node.${others}`;
+    return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
   }
   if (changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
     return `The k3s version (${versions}) is left to your playbook.`;

@@ -24,7 +24,7 @@ const CLAUSES: Readonly<Record<HostGoalKind, Clause>> = {
   'add-server': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'servers' : 'a server'}`,
   'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
   rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
-  repair: (hosts) => `correct the drift on ${hosts}`,
+  repair: (hosts, { release }) => (release ? `repair ${hosts} with k3s ${release}` : `correct the drift on ${hosts}`),
   verify: (hosts) => `verify the earlier change to ${hosts}`,
   'update-guards': (hosts) => `update the start-up guards on ${hosts}`,
   'update-join-url': (hosts) => `update the join URL on ${hosts}`,
@@ -44,7 +44,7 @@ function describeGoal(goal: Goal, plan: PlanOutline): string {
   const hosts = formatList(goal.hosts);
   switch (goal.kind) {
     case 'restore-quorum':
-      return `Start k3s on ${hosts} to restore the API.`;
+      return `Start k3s ${goal.release ? `${goal.release} ` : ''}on ${hosts} to restore the API.`;
     case 'adopt':
       return describeAdoption(goal, plan);
     case 'stop-managing':

@@ -46,7 +46,9 @@ export function canGoBackFromNow(facts: Facts): boolean {
   const release = findVerifiedRelease(facts);
   const failed = findFailedServer(facts);
   const opened = [...serverVersions(facts).values(), ...(failed ? listTriedReleases(facts, failed) : [])];
-  return opened.every((each) => !isOlderThan(release, each) || mayGoBackInPlace(each, release, !facts.members.isSqlite));
+  return opened.every(
+    (each) => !isOlderThan(release, each) || mayGoBackInPlace(each, release, !facts.members.isSqlite),
+  );
 }
 
 /** The oldest release that a server runs. After a failure on a server, that one may never have been verified. */

@@ -3,7 +3,7 @@ import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { BACKUPS, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
 import type { Note } from '../../../operations/refusal.js';
-import { APPLY, MANUAL, type MaintenanceCommand, quoteCommands } from '../../../operations/remedy.js';
+import { MANUAL, type MaintenanceCommand, quoteCommands } from '../../../operations/remedy.js';
 import type { WayBack } from '../../../operations/restart-record.js';
 import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
@@ -13,7 +13,7 @@ import { runsOlderVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
 import { runsVersion } from '../node-restart-checks.js';
-import { declareAgainFor, describeRestore, describeWayBack, isAgent } from './go-back.js';
+import { declareAgainFor, describeApply, describeRestore, describeWayBack, isAgent } from './go-back.js';
 import { findUnfinishedUpgrade, isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
@@ -64,7 +64,7 @@ function adviseGivingUp(
   const record = currentMaintenance(facts);
   if (record?.active?.host === host.name) return describeWayBack(facts, record, command);
   if (previous === undefined) return 'revert its commit.';
-  const then = isRestored ? '.' : `, and run ${quoteCommands(APPLY)}.`;
+  const then = isRestored ? '.' : `, and ${describeApply(true)}`;
   // After a revert, the next playbook run would downgrade the servers.
   const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.node?.version ?? ''));
   if (isAgent(host) && hasNewerServer) {

@@ -3,7 +3,7 @@ import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { BACKUPS, mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
-import { withIgnoredChecks } from '../../../messages/option-names.js';
+import { byFrontEnd, withIgnoredChecks } from '../../../messages/option-names.js';
 import type { Note } from '../../../operations/refusal.js';
 import {
   APPLY,
@@ -106,7 +106,8 @@ export function adviseGoingBack(
         : `${restore} That loses every later change. To keep them, ${forward}`;
     return { text, remedy: MANUAL };
   }
-  if (isApplyEnough(facts, previousOf)) return { text: `${edit}run ${quoteCommands(APPLY)}.`, remedy: remedyOf(APPLY) };
+  if (isApplyEnough(facts, previousOf))
+    return { text: `${edit}${describeApply(edit !== '')}`, remedy: remedyOf(APPLY) };
   const isDowngrade = facts.hosts.some((host) => isOlderThan(previousOf(host), host.node?.version ?? ''));
   const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: withIgnoredChecks('upgrade-path') } : upgrade;
   // An upgrade records no commit.
@@ -114,6 +115,12 @@ export function adviseGoingBack(
     text: `${edit}run ${quoteCommands(downgrade, APPLY)}: see ${manualLink(GO_BACK)}.`,
     remedy: remedyOf(downgrade, APPLY),
   };
+}
+
+/** An imperative clause. On GitHub, the merge of an edit starts the apply. */
+export function describeApply(followsEdit: boolean): string {
+  const run = `run ${quoteCommands(APPLY)}.`;
+  return followsEdit ? byFrontEnd({ action: 'merge that.', cli: run }) : run;
 }
 
 /** An upgrade has left the node down, and an apply can give it another release. Nothing else is under way there. */

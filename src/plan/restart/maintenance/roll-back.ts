@@ -5,8 +5,8 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
-import { findFailedNode, isDown } from '../../../state/upgrade/progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
+import { findFailedNode, isDown } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import type { PlannedStep } from '../../planned-step.js';
@@ -63,7 +63,8 @@ export function planUpgradeRollback(facts: Facts, upgrade: NodeUpgrade): NextSte
   const blockers = clusterBlockers(facts);
   if (blockers.length > 0) return stop(blockers.map((each) => ({ ...each, retryable: true })));
   // A server may have returned to a release that was never verified either. The record then keeps the way back.
-  const isVerified = host.host.role === 'agent' || [...serverVersions(facts).values()].includes(recordedWayBack(facts).release);
+  const isVerified =
+    host.host.role === 'agent' || [...serverVersions(facts).values()].includes(recordedWayBack(facts).release);
   const endsRecord = findFailedNode(facts) === host && isVerified;
   const end = endsRecord ? ({ action: 'end-maintenance', halts: release } as const) : halt(facts, release);
   return (

@@ -37,7 +37,7 @@ function listCoveredHosts(hosts: readonly HostFacts[], named: string | null): re
   return ROLES.flatMap((role) => covered.filter(({ desiredRole }) => desiredRole === role));
 }
 
-/** The hosts to restart, in order. An apply downgrades no node. */
+/** The hosts to restart, in order. The upgrade that ends an apply downgrades no node. */
 export function selectHosts(facts: Facts, request: MaintenanceRequest): readonly HostFacts[] {
   // Each restart of the etcd leader costs an election, so it is the last server.
   const leaderRank = ({ name }: HostFacts): number => Number(name === facts.state.observed.leader);

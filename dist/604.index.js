@@ -294,7 +294,7 @@ function formatLiveText({ text, time }, columns) {
 
 /***/ }),
 
-/***/ 59176:
+/***/ 70769:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -347,6 +347,8 @@ var sections_timeline = __webpack_require__(32588);
 var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/impact.js
 var impact = __webpack_require__(55975);
+// EXTERNAL MODULE: ./lib/report/summary/interruption.js + 1 modules
+var summary_interruption = __webpack_require__(47835);
 // EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
 var merge_notices = __webpack_require__(75409);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
@@ -359,54 +361,8 @@ var parts = __webpack_require__(11951);
 var summary_summary = __webpack_require__(71517);
 // EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
 var unfinished_run = __webpack_require__(91268);
-// EXTERNAL MODULE: ./lib/operations/remedy.js
-var remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/report/commands/drain-and-uncordon.js
-var drain_and_uncordon = __webpack_require__(68674);
-// EXTERNAL MODULE: ./lib/report/commands/restart-and-upgrade.js
-var restart_and_upgrade = __webpack_require__(24715);
 // EXTERNAL MODULE: ./lib/report/verdict.js
 var verdict = __webpack_require__(60975);
-;// CONCATENATED MODULE: ./lib/report/terminal-interruption.js
-
-
-
-
-
-
-
-
-
-function interruptionBlocks(report, host, retry) {
-    const { mode, clusters } = report.plan;
-    const failures = (0,select_findings/* listReportedFailures */.h0)(report);
-    const hasFailed = failures.length > 0;
-    const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
-    const lines = [
-        (0,unfinished_run/* describeStop */.Cw)(report, clusters),
-        ...failures.map(({ cause }) => (0,sentences/* sentence */.em)(cause)),
-        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? (0,restart_and_upgrade/* describeRestartedHosts */.f)(goal) : [])),
-        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? (0,drain_and_uncordon/* describeIncompleteDrain */.I)(goal) : [])),
-        ...clusters.flatMap(node_states/* describeNodesOutOfService */.xg),
-    ];
-    if (!(0,verdict/* executesSteps */.g)(report))
-        return (0,block/* textBlocks */.IH)(lines);
-    if (clusters.some(unfinished_run/* findWayBackToSqlite */.f4))
-        return (0,block/* textBlocks */.IH)([...lines, 'Follow the advice on the migration above.']);
-    if ((0,unfinished_run/* hasEndedMaintenance */.YJ)(steps))
-        return (0,block/* textBlocks */.IH)([...lines, (0,unfinished_run/* describeNothingToResume */.Jt)()]);
-    if (clusters.some(unfinished_run/* hasBegunUpgrade */.IJ))
-        return (0,block/* textBlocks */.IH)([...lines, failures[0]?.fix ?? `To continue, run ${report.repeat}.`]);
-    const finalFailure = failures.find(({ isFinal }) => isFinal);
-    if (finalFailure !== undefined) {
-        if (finalFailure.fix !== null)
-            lines.push(finalFailure.fix);
-        return (0,block/* textBlocks */.IH)(lines);
-    }
-    const command = (0,remedy/* shellWords */.CH)(host === null ? ['fleet-role', mode] : ['fleet-role', mode, host]);
-    return [...(0,block/* textBlocks */.IH)(lines), (0,block/* retryBlock */.c0)(hasFailed ? 'Fix the cause, then' : 'To continue,', command, retry)];
-}
-
 ;// CONCATENATED MODULE: ./lib/report/terminal-report.js
 
 
@@ -435,27 +391,27 @@ function interruptionBlocks(report, host, retry) {
 const MAX_NAMED_HOSTS = 10;
 const UNKNOWN_BASE = 'This plan assumes that the last merge was applied, because gh could not read its check run.';
 function buildTerminalReport(report, options) {
-    const { clusters } = report.plan;
     if (report.status !== undefined)
         return (0,legend/* withLegend */.m)((0,commands_status/* statusBlocks */.Vc)(report.status, false), report.legend);
-    if (report.explanation !== null || clusters.length === 0)
+    if (report.explanation !== null || report.plan.clusters.length === 0)
         return (0,report_document/* buildDocument */.a7)(report);
+    const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report, options) : undefined;
+    const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
     const { sections, unchanged } = (0,report_document/* buildClusterSections */.FH)(clusters, (plan) => buildSection(report, plan, options));
     const introduction = (0,block/* textBlocks */.IH)([
         ...(0,merge_notices/* listMergeNotices */.Q)(report).flat(),
         ...(report.unapplied === 'unknown' ? [UNKNOWN_BASE] : []),
         ...(0,no_steps/* describeUnchangedClusters */.GZ)(report, unchanged),
     ]);
-    const ending = (0,unfinished_run/* isInterrupted */.fT)(report) ? interruptionBlocks(report, options.host, options.retry) : [];
-    return (0,legend/* withLegend */.m)([...introduction, ...sections, ...ending], report.legend);
+    return (0,legend/* withLegend */.m)([...introduction, ...sections, ...details, ...summary], report.legend);
 }
 function buildSection(report, plan, options) {
     if (!plan.cluster.valid) {
         return [...(0,block/* textBlocks */.IH)([(0,summary_summary/* describeInvalidInventory */.z9)(plan)]), ...(0,block/* listBlocks */.ZV)('Errors', (0,select_findings/* selectFindings */.RN)(plan).errors)];
     }
     if ((0,unfinished_run/* isInterrupted */.fT)(report)) {
-        const { warningsAndNotes, toDo, refusals } = takeFindingBlocks(report, plan, [], options);
-        return [...warningsAndNotes, ...toDo, ...refusals];
+        const { warningsAndNotes, refusals } = takeFindingBlocks(report, plan, [], options);
+        return [...warningsAndNotes, ...refusals];
     }
     const summary = (0,summary_summary/* summarizeWithoutFindings */.g$)(report, plan);
     const lines = (0,parts/* joinSummary */.$)(summary);
@@ -474,9 +430,11 @@ function takeFindingBlocks(report, plan, summary, options) {
     const findings = (0,select_findings/* selectFindings */.RN)(plan);
     const risks = (0,block/* omitShownItems */.TE)(takeUnshownItems(findings.risks, options), summary);
     const warnings = takeUnshownItems([...findings.warnings, ...(0,preflight/* listPreflightWarnings */.Bc)(plan.preflight)], options);
-    const informativeNotes = takeUnshownItems(findings.remarks, options);
-    const hasCompleted = (0,verdict/* executesSteps */.g)(report) && !(0,unfinished_run/* isInterrupted */.fT)(report);
-    const toDoTitle = hasCompleted ? 'Next' : 'To do';
+    const informativeNotes = [
+        ...takeUnshownItems(findings.remarks, options),
+        ...((0,unfinished_run/* isInterrupted */.fT)(report) ? findings.remedies : []),
+    ];
+    const toDoTitle = (0,verdict/* executesSteps */.g)(report) ? 'Next' : 'To do';
     return {
         warningsAndNotes: [...(0,block/* listBlocks */.ZV)('Warnings', [...risks, ...warnings]), ...(0,block/* listBlocks */.ZV)('Notes', informativeNotes)],
         toDo: options.precedesRun ? [] : (0,block/* listBlocks */.ZV)(toDoTitle, findings.remedies),
@@ -913,8 +871,8 @@ function mayLogIn(options, readInput) {
     return (0,command_properties/* needsHosts */.TB)(command, /^true$/i.test(readInput('observe')));
 }
 
-// EXTERNAL MODULE: ./lib/cli/output.js + 2 modules
-var output = __webpack_require__(59176);
+// EXTERNAL MODULE: ./lib/cli/output.js + 1 modules
+var output = __webpack_require__(70769);
 ;// CONCATENATED MODULE: ./lib/cli/run-command.js
 
 

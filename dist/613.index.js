@@ -946,7 +946,7 @@ function withWorkTree(repository, files) {
 /* harmony export */   cv: () => (/* binding */ say),
 /* harmony export */   yy: () => (/* binding */ print)
 /* harmony export */ });
-/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59176);
+/* harmony import */ var _output_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(70769);
 
 function print(text) {
     process.stdout.write(`${text}\n\n`);

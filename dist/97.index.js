@@ -410,7 +410,6 @@ function hold(servers, holder, acquired, renewedAt, options) {
     let isReleased = false;
     let pendingCheck = null;
     let written = acquired;
-    let failingSince = null;
     const isRenewalDue = () => renewedAt.hasSleptSince() || (0,running_time/* runningTime */.XX)(options) - renewedAt.running >= RENEW_SECONDS * 1000;
     const renew = async (leases, now) => {
         const nodes = wantedNodes;
@@ -437,29 +436,13 @@ function hold(servers, holder, acquired, renewedAt, options) {
             lostReason ??= `The cluster lock (Lease kube-system/${taken.name}) was lost: ${cause}.`;
             onLost?.(lostReason);
         }
-        if (lostReason !== null)
+        if (lostReason !== null || leases.kind === 'unknown')
             return false;
-        if (leases.kind === 'known') {
-            const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue();
-            if (isUpToDate)
-                return true;
-            if (await renew(leases.value, now))
-                return true;
-        }
-        failingSince ??= now.running;
-        if (now.running - failingSince >= LOST_SECONDS * 1000) {
-            lostReason = `The Kubernetes API has not responded for ${(0,poll/* formatMinutes */.dp)(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
-        }
-        return false;
+        const isUpToDate = added === undefined && areNodesWritten() && !isRenewalDue();
+        return isUpToDate || renew(leases.value, now);
     };
     const confirm = (check) => {
-        pendingCheck ??= (0,running_time/* readAwake */.Wo)(options, check)
-            .then((isConfirmed) => {
-            if (isConfirmed)
-                failingSince = null;
-            return isConfirmed;
-        })
-            .finally(() => {
+        pendingCheck ??= (0,running_time/* readAwake */.Wo)(options, check).finally(() => {
             pendingCheck = null;
         });
         return pendingCheck;
@@ -475,13 +458,19 @@ function hold(servers, holder, acquired, renewedAt, options) {
             if (trustsRenewal && isCurrent)
                 return step_result.OK;
             const check = trustsRenewal ? renewOrCheck : checkAndRenew;
+            const deadline = (0,running_time/* runningTime */.XX)(options) + LOST_SECONDS * 1000;
             const isHeld = await (0,wait/* waitFor */.f)(async () => (await confirm(check)) && areNodesWritten(), {
                 sleep,
                 signal,
                 pauseSeconds: LOCK_POLL_SECONDS,
-                until: (isConfirmed) => isConfirmed || lostReason !== null,
+                until: (isConfirmed) => isConfirmed || lostReason !== null || (0,running_time/* runningTime */.XX)(options) >= deadline,
             });
-            return isHeld ? step_result.OK : (0,step_result/* failed */.g)(lostReason ?? 'The run was cancelled.');
+            if (isHeld)
+                return step_result.OK;
+            if (lostReason !== null || signal.aborted)
+                return (0,step_result/* failed */.g)(lostReason ?? 'The run was cancelled.');
+            const reason = `The Kubernetes API has not responded for ${(0,poll/* formatMinutes */.dp)(LOST_SECONDS)}, so the cluster lock could not be renewed. Check k3s on the servers, then retry.`;
+            return { ok: false, reason, hasTimedOut: true };
         },
         async confirmAfterSleep() {
             if (isReleased || !renewedAt.hasSleptSince() || (await confirm(renewOrCheck)))
@@ -525,7 +514,7 @@ function withoutUuid(holder) {
 
 /***/ }),
 
-/***/ 1036:
+/***/ 54300:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -1926,9 +1915,12 @@ function record(servers, isManaged, options, pending = last_applied_record/* NO_
 function recordPending(servers, pending, options) {
     return (0,api_outage/* despiteOutage */.E1)(options, () => patchOrCreate(servers, { pending: formatPending(pending) }));
 }
-function recordMaintenance(servers, maintenance, options, haltedUpgrade) {
-    const progress = { maintenance: maintenance && JSON.stringify(maintenance) };
-    const data = haltedUpgrade === undefined ? progress : { ...progress, haltedUpgrade };
+function recordMaintenance(servers, maintenance, options, { haltedUpgrade, wayBack } = {}) {
+    const data = {
+        maintenance: maintenance && JSON.stringify(maintenance),
+        ...(haltedUpgrade !== undefined && { haltedUpgrade }),
+        ...(wayBack !== undefined && { wayBack: JSON.stringify(wayBack) }),
+    };
     return (0,api_outage/* despiteOutage */.E1)(options, () => patch(servers, data));
 }
 async function patchOrCreate(servers, data) {
@@ -1945,12 +1937,13 @@ function patch(servers, data) {
 function formatPending(pending) {
     return (0,last_applied_record/* isSameWork */.c)(pending, last_applied_record/* NO_PENDING_WORK */.M) ? null : JSON.stringify(pending);
 }
-function parseRecord(commit = '', repository = '', pendingText = '', maintenanceText = '', haltedUpgrade = '') {
+function parseRecord(commit = '', repository = '', pendingText = '', maintenanceText = '', haltedUpgrade = '', wayBackText = '') {
     if (commit === '')
         return (0,known/* known */.eO)(null);
     const pending = pendingText === '' ? undefined : parsePending(pendingText);
     const maintenance = maintenanceText === '' ? undefined : parseMaintenance(maintenanceText);
-    if (!isCommit(commit) || repository === '' || pending === null || maintenance === null) {
+    const wayBack = wayBackText === '' ? undefined : parseWayBack(wayBackText);
+    if (!isCommit(commit) || repository === '' || pending === null || maintenance === null || wayBack === null) {
         return (0,known/* unknown */.L5)('the last-applied record (ConfigMap kube-system/fleet-role) is damaged. Delete it, and the next apply will recreate it');
     }
     let parsed = { commit, repository };
@@ -1960,7 +1953,19 @@ function parseRecord(commit = '', repository = '', pendingText = '', maintenance
         parsed = { ...parsed, maintenance };
     if (haltedUpgrade !== '')
         parsed = { ...parsed, haltedUpgrade };
+    if (wayBack !== undefined)
+        parsed = { ...parsed, wayBack };
     return (0,known/* known */.eO)(parsed);
+}
+function parseWayBack(text) {
+    try {
+        const { release, backup, savedAt } = JSON.parse(text);
+        const isValid = isText(release) && (backup === null || isText(backup)) && Number.isFinite(savedAt ?? 0);
+        return isValid ? { release, backup, savedAt } : null;
+    }
+    catch {
+        return null;
+    }
 }
 function parsePending(text) {
     try {
@@ -2187,7 +2192,8 @@ function readValue(flag, next = '-', afterNext) {
 
 
 const PASSWORD_FIELDS = ['.metadata.name', '.data.hash'];
-const RECORD_FIELDS = ['.data.commit', '.data.repository', '.data.pending', '.data.maintenance', '.data.haltedUpgrade'];
+const RECORD_KEYS = ['commit', 'repository', 'pending', 'maintenance', 'haltedUpgrade', 'wayBack'];
+const RECORD_FIELDS = RECORD_KEYS.map((key) => `.data.${key}`);
 const OBJECT_FIELDS = ['.kind', '.metadata.uid', ...RECORD_FIELDS];
 const QUERIES = {
     nodes: ['get', 'nodes', (0,table/* table */.tp)(NODE_FIELDS)],
@@ -2794,7 +2800,7 @@ function createClusterApi(connect, options) {
         beginWatch: (through, host, node, voters) => watches.begin(host, serversOf(through), node, voters.map(kubectlOf)),
         record: (through, isManaged, pending) => record(serversOf(through), isManaged, options, pending),
         recordPending: (through, pending) => recordPending(serversOf(through), pending, options),
-        recordMaintenance: (through, maintenance, haltedUpgrade) => recordMaintenance(serversOf(through), maintenance, options, haltedUpgrade),
+        recordMaintenance: (through, maintenance, history) => recordMaintenance(serversOf(through), maintenance, options, history),
         recordBaseline: (through, node) => recordBaseline(serversOf(through), node, stepOptions),
         reachesKubelet: async (through, node) => (await reachKubelet(serversOf(through), node)).ok,
         lockLoss: lockLoss.signal,
@@ -4390,12 +4396,12 @@ function withEntrypointDifference(observed, project) {
 
 
 const BACKUP_SECONDS = 900;
-function backUpScript(server, afterCopy = '') {
+function backUpScript(server, afterCopy = '', keepsEarlier = false) {
     const copy = (0,quoting/* quote */.hD)((0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-copy.sh'));
     return `datastore() { ${server.shell} -c ${copy} sh ${(0,quoting/* quote */.hD)(`${server.dataDir}/server`)} "$@"; }
 stop_k3s() { ${server.stop}; }
 is_stopped() { ${server.isStopped}; }
-${(0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-backup.sh', { START: server.start })}${afterCopy}
+${(0,remote_script/* remoteScript */.m)('hosts/data-directory/sqlite-backup.sh', { START: server.start, EARLIER: keepsEarlier ? 'keep' : 'prune' })}${afterCopy}
 trap - EXIT\n`;
 }
 function toStepResult(result) {
@@ -4547,7 +4553,10 @@ function spellVersion(env, version) {
 }
 function selectImageScript(upgrade) {
     const { host, project, role, version } = upgrade;
-    const args = [host.composeProject, serviceOf(upgrade), stagedName(host, role), version].map(quoting/* quote */.hD).join(' ');
+    const previous = `fleet-role-previous:${host.composeProject}-${role}`;
+    const args = [host.composeProject, serviceOf(upgrade), stagedName(host, role), previous, version]
+        .map(quoting/* quote */.hD)
+        .join(' ');
     const override = `export K3S_VERSION=${(0,quoting/* quote */.hD)(spellVersion(project.env, version))}\n`;
     return `${override}${(0,assets/* asset */.L)('hosts/compose/image.sh')}select_image ${args}\n`;
 }
@@ -4584,8 +4593,10 @@ function listComposeFiles(host, project) {
     const isDeclared = list === undefined && host.composeFiles.length > 0;
     return isDeclared || labelled.length === 0 ? ['docker-compose.yml', ...host.composeFiles] : labelled;
 }
-function requireImageScript(upgrade) {
-    return `${selectImageScript(upgrade)}require_version\n`;
+function requireImageScript(upgrade, isCrashing, verified = '') {
+    const image = upgrade.project.containers[upgrade.role]?.image;
+    const keep = image ? `keep_previous ${(0,quoting/* quote */.hD)(image)} ${isCrashing ? 'crashing' : 'other'} ${(0,quoting/* quote */.hD)(verified)}\n` : '';
+    return `${selectImageScript(upgrade)}require_version\n${keep}`;
 }
 function installImageScript(upgrade, edits) {
     const staged = fleet/* ROLES */.gg.map((role) => (0,quoting/* quote */.hD)(stagedName(upgrade.host, role))).join(' ');
@@ -5032,66 +5043,8 @@ async function runOnServerFiles({ connection, host }, project, confirmed) {
 
 // EXTERNAL MODULE: ./lib/state/recovery/request.js
 var request = __webpack_require__(99180);
-;// CONCATENATED MODULE: ./lib/hosts/probes/logs.js
-
-
-
-
-const MAX_LINES = 5;
-const KINDS = [
-    /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
-    /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
-    /level=error|^ERRO/,
-    /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
-    /^E\d{4} |"level":"error"/,
-    /^(?:level=info msg="|INFO\S* )Waiting [^:"]*: /,
-    /^(?:level=warn|WARN)/,
-    /^\{"level":"warn".*"error":/,
-];
-const PROGRAM_LINE = /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |[{\s]|Trace\[|Start|Stop|Failed to start)|\.service\b|k3s exited/;
-const TAILSCALED_LINE = /^\d{4}\/\d\d\/\d\d /;
-function relevantLines(log, options = {}) {
-    const { isK3sLog = false, maxLines = MAX_LINES } = options;
-    const lines = withoutRepetitions((0,redact_secrets/* redactSecrets */.fp)(log, { isK3sLog })
-        .split('\n')
-        .map((line) => line.replace(/^time="[^"]*" /, '').trimEnd())
-        .filter((line) => line !== ''));
-    const ranked = takeTurns(lines);
-    const last = lines.findLast((line) => !TAILSCALED_LINE.test(line)) ?? '';
-    const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
-    const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
-    const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
-    return relevant.map(remote_output/* shortenLine */.a);
-}
-function withoutRepetitions(lines) {
-    const shapes = lines.map((line) => line.replace(/ *\d+/g, '0'));
-    const lastIndexes = new Set(new Map(shapes.map((shape, index) => [shape, index])).values());
-    return lines.filter((_, index) => lastIndexes.has(index));
-}
-function takeTurns(lines) {
-    const byKind = Map.groupBy(lines.toReversed(), (line) => KINDS.find((kind) => kind.test(line)));
-    return KINDS.flatMap((kind) => (byKind.get(kind) ?? []).map((line, turn) => ({ line, turn })))
-        .toSorted((a, b) => a.turn - b.turn)
-        .map(({ line }) => line);
-}
-async function readLog(connection, host, service, maxLines = MAX_LINES) {
-    if (host.runtime === 'compose')
-        await rememberContainerSecrets(connection, host, service);
-    const command = host.runtime === 'compose'
-        ? [...(0,fleet/* dockerCommand */.Q2)(host), 'logs', '--since=15m', '--tail=200', service]
-        : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
-    const result = await connection.run(`${command.map(quoting/* quote */.hD).join(' ')} 2>&1`, '', 15);
-    return result.kind === 'done' ? relevantLines(result.stdout, { isK3sLog: true, maxLines }) : [];
-}
-async function rememberContainerSecrets(connection, host, container) {
-    const command = [...(0,fleet/* dockerCommand */.Q2)(host), 'inspect', '--format={{range .Config.Env}}{{println .}}{{end}}', container];
-    const result = await connection.run(command.map(quoting/* quote */.hD).join(' '), '', 15);
-    if (result.kind !== 'done')
-        return;
-    for (const [, name = '', value = ''] of result.stdout.matchAll(/^(\w+)=(.*)$/gm))
-        (0,redact_secrets/* rememberSecret */.Gz)(name, value);
-}
-
+// EXTERNAL MODULE: ./lib/hosts/probes/logs.js
+var logs = __webpack_require__(1952);
 ;// CONCATENATED MODULE: ./lib/hosts/recovery/bbolt.js
 const HEADER = { id: 0, flags: 8, end: 16 };
 const META = { magic: 16, version: 20, pageSize: 24, root: 32, pages: 56, transaction: 64, checksum: 72, end: 80 };
@@ -5204,7 +5157,7 @@ async function readAuthority(connection, execPrefix, dataDir) {
 function datastoreResult(result) {
     if (result.kind === 'done')
         return step_result.OK;
-    const lines = result.kind === 'exited' ? relevantLines(result.stderr, { maxLines: 3 }) : [];
+    const lines = result.kind === 'exited' ? (0,logs/* relevantLines */.pp)(result.stderr, { maxLines: 3 }) : [];
     return (0,step_result/* failed */.g)(`${lines.map((line) => line.replace('fleet-role: ', '')).join('; ') || describeFailure(result)}.`);
 }
 
@@ -5449,7 +5402,7 @@ function startService(context, role) {
         const name = project.containers[otherRole(role)]?.name;
         return refuse(`The container ${name} is still running k3s, and a host can run only one role. Stop it, then retry.`);
     }
-    return { script: createContainerScript(project, role) + startScript(role), seconds: BUILD_SECONDS };
+    return { script: createContainerScript(project, role) + startScript(role === 'agent'), seconds: BUILD_SECONDS };
 }
 function refuseIfStartedSince(context, role) {
     const container = context.project.containers[role];
@@ -5469,21 +5422,27 @@ function stopService({ observed, project }, { role, backsUp }) {
     const recordHolder = lacksHolderFile ? recordHolderScript(observed) : '';
     return { script: recordHolder + stop, seconds: 120 };
 }
-function restartService({ host, project }, { role, version, backsUp }) {
+function restartService(context, step) {
+    const { host, project } = context;
+    const { role, version, backsUp } = step;
     const edits = role === 'server' ? editsForServerSettings(host, project) : [];
     const upgrade = version === undefined ? null : { host, project, role, version };
-    const requireImage = upgrade === null ? '' : requireImageScript(upgrade);
+    const isCrashing = step.replacesFailed === true || observedService(context, role)?.isCrashLooping === true;
+    const requireImage = upgrade === null ? '' : requireImageScript(upgrade, isCrashing, step.keepsRelease);
     const configure = upgrade === null ? editEnvScript(edits) : installImageScript(upgrade, edits);
     const recordServers = role === 'server' ? recordServersScript(host) : '';
     let recreate = configure + recordServers + createContainerScript(project, role);
     if (backsUp) {
         if (project.containers.server === null)
             return NO_SERVER_TO_BACK_UP;
-        recreate = stopAndBackUpScript(project.containers.server, recreate);
+        recreate = stopAndBackUpScript(project.containers.server, recreate, step.keepsBackups);
     }
-    return { script: requireImage + recreate + startScript(role), seconds: BUILD_SECONDS };
+    return {
+        script: requireImage + recreate + startScript(role === 'agent' || upgrade !== null),
+        seconds: BUILD_SECONDS,
+    };
 }
-function stopAndBackUpScript({ id, image }, afterCopy = '') {
+function stopAndBackUpScript({ id, image }, afterCopy = '', keepsEarlier = false) {
     const server = {
         dataDir: CONTAINER_DATA_DIR,
         shell: `docker run --rm --volumes-from ${id} ${HELPER_OPTIONS} ${(0,quoting/* quote */.hD)(image)}`,
@@ -5491,7 +5450,7 @@ function stopAndBackUpScript({ id, image }, afterCopy = '') {
         isStopped: `[ "$(docker inspect --format '{{.State.Running}}' ${id})" = false ]`,
         start: `docker restart -t 60 ${id}`,
     };
-    return backUpScript(server, afterCopy);
+    return backUpScript(server, afterCopy, keepsEarlier);
 }
 function setDatastoreAside(context) {
     const { project } = context;
@@ -5535,8 +5494,8 @@ function createContainerScript({ containers, definitions }, role) {
 function stopScript(container) {
     return container === null || !isUp(container) ? '' : `${STOP} ${container.id} || exit 1\n`;
 }
-function startScript(role) {
-    const watch = role === 'agent' ? `${(0,assets/* asset */.L)('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
+function startScript(isWatched) {
+    const watch = isWatched ? `${(0,assets/* asset */.L)('hosts/compose/watch-start.sh')}watch_start "$new"` : '';
     return `docker restart -t 60 "$new" || exit 1\n${watch}`;
 }
 function recordServersScript(host) {
@@ -8538,9 +8497,9 @@ async function restartUnit(machine, { unit, properties }) {
         return watchStart(machine, unit);
     throw await startError(machine, unit, `did not restart within ${STOP_SECONDS} seconds`);
 }
-async function restartWithBackup(machine, install) {
+async function restartWithBackup(machine, install, keepsEarlier = false) {
     const server = describeSqliteServer(machine);
-    const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`);
+    const script = backUpScript(server, `${install} || exit 1\n${server.start} || exit 1`, keepsEarlier);
     const result = toStepResult(await machine.connection.run(script, '', BACKUP_SECONDS));
     if (!result.ok)
         return result;
@@ -8589,7 +8548,7 @@ async function watchUnit(seconds, check) {
     return (0,wait/* waitFor */.f)(check, { sleep, pauseSeconds: 1, attempts: seconds, until: Boolean });
 }
 async function startError({ connection, host }, unit, problem) {
-    const [line = ''] = await readLog(connection, host, unit, 1);
+    const [line = ''] = await (0,logs/* readLog */.x6)(connection, host, unit, 1);
     const output = (0,remote_output/* firstLine */.T)(line);
     return new HostError(`${unit} ${problem}${output === '' ? '' : `: ${output}`}. Run ${(0,quoting/* quoteWords */.AD)('journalctl', '-u', unit)} for details.`);
 }
@@ -8794,6 +8753,11 @@ async function inspectBinary(installation, request) {
         const why = `${found.path} reports that release already, but does not match ${variables/* K3S_SHA256 */.GD}`;
         return (await violatesPin(installation, version)) ? blocked('pin', why) : found;
     }
+    if (field('kept') !== '' && 'replacesFailed' in request.step) {
+        if (request.builds)
+            await callFunction(installation, version, 'stage_kept');
+        return { ...found, insecureMirror: undefined };
+    }
     const architecture = parseArchitecture(field('machine'));
     if (architecture === null)
         return blocked('layout', `k3s has no release for ${field('machine')}`);
@@ -8861,16 +8825,17 @@ async function stage(installation, version, binary, digest) {
         return error instanceof CommandError ? error.output : error.message.replace(/\.$/, '');
     }
 }
-async function installBinary(installation, version, isCrashLooping) {
-    await run(installation.connection, await prepareInstallScript(installation, version, isCrashLooping), [], HASH_SECONDS);
+async function installBinary(installation, replacement) {
+    await run(installation.connection, await prepareInstallScript(installation, replacement), [], HASH_SECONDS);
 }
-async function prepareInstallScript(installation, version, isCrashLooping) {
+async function prepareInstallScript(installation, { version, keepsRelease = '', isCrashing }) {
     if (await violatesPin(installation, (0,k3s_version/* releaseOf */.l7)(version)))
         throw new HostError(`The binary of k3s ${version} is missing or does not match ${variables/* K3S_SHA256 */.GD}. Run the upgrade again.`);
-    return functionScript(installation, (0,k3s_version/* releaseOf */.l7)(version), 'install_staged', isCrashLooping ? 'crashing' : 'other');
+    return functionScript(installation, (0,k3s_version/* releaseOf */.l7)(version), 'install_staged', isCrashing ? 'crashing' : 'other', keepsRelease);
 }
 
 ;// CONCATENATED MODULE: ./lib/hosts/systemd/runtime.js
+
 
 
 
@@ -8906,7 +8871,7 @@ const systemd = {
         if (step.action === 'stop-service' && step.backsUp)
             return stopWithBackup(machine, observed);
         if (step.action === 'restart-service' && step.backsUp)
-            return upgradeWithBackup(machine, step.version);
+            return upgradeWithBackup(machine, step);
         await executeAction(machine, step, observed, (role) => inspectTemplate(peer, role));
         return step_result.OK;
     },
@@ -8914,7 +8879,7 @@ const systemd = {
         const { step } = request;
         if (step.action !== 'prepare-service') {
             const machine = await inspectMachine(own.connection, own.host);
-            const binary = await inspectBinary(describeInstallation(machine, step.role), request);
+            const binary = await inspectBinary(describeInstallation(machine, step), request);
             return (0,known/* known */.eO)({ image: null, ...(await restartToken(machine, step.role)), binary });
         }
         const [machine, template] = await Promise.all([inspectForChecks(own), inspectTemplate(peer, step.role)]);
@@ -8943,17 +8908,20 @@ function inspectForChecks({ connection, host, inspections }) {
     const inspect = () => inspectMachine(connection, host);
     return inspections?.machineForChecks(host, inspect) ?? inspect();
 }
-function describeInstallation(machine, role) {
+function describeInstallation(machine, { role, version = '' }) {
     const { host, connection, dataDir } = machine;
-    const pin = host.k3sVersion?.pin;
+    const pin = (0,k3s_version/* versionsDiffer */.Oi)(version, host.k3sVersion?.text ?? '') ? undefined : host.k3sVersion?.pin;
     return { name: host.name, connection, dataDir, pin, program: observation_observeService(machine, role).program ?? 'k3s' };
 }
-async function upgradeWithBackup(machine, version) {
-    if (version === undefined)
-        return restartWithBackup(machine, ':');
-    const isCrashLooping = observation_observeService(machine, 'server').isCrashLooping === true;
-    const install = await prepareInstallScript(describeInstallation(machine, 'server'), version, isCrashLooping);
-    return restartWithBackup(machine, install);
+function describeReplacement(machine, step) {
+    const { role, version, keepsRelease, replacesFailed } = step;
+    const isCrashing = replacesFailed === true || observation_observeService(machine, role).isCrashLooping === true;
+    return version === undefined ? null : { version, keepsRelease, isCrashing };
+}
+async function upgradeWithBackup(machine, step) {
+    const replacement = describeReplacement(machine, step);
+    const install = replacement ? await prepareInstallScript(describeInstallation(machine, step), replacement) : ':';
+    return restartWithBackup(machine, install, step.keepsBackups);
 }
 async function inspectTemplate(peer, role) {
     if (peer?.host.runtime !== 'native')
@@ -8964,12 +8932,12 @@ async function executeAction(machine, step, observed, templateFor) {
     switch (step.action) {
         case 'install-guards':
             return installGuards(machine);
-        case 'restart-service':
-            if (step.version !== undefined) {
-                const isCrashLooping = observation_observeService(machine, step.role).isCrashLooping === true;
-                await installBinary(describeInstallation(machine, step.role), step.version, isCrashLooping);
-            }
+        case 'restart-service': {
+            const replacement = describeReplacement(machine, step);
+            if (replacement !== null)
+                await installBinary(describeInstallation(machine, step), replacement);
             return service_restartService(machine, step.role, observed);
+        }
         case 'clean-agent':
             return server_leftovers_cleanAgent(machine, await templateFor('agent'), step.flags);
         case 'purge-keys':
@@ -9099,7 +9067,7 @@ function createHosts(connector, { replaceEntrypoint = false, isStatus = false, r
             const { connection, host: detected } = cache.connect(host);
             return readMetrics(connection, detected, execPrefixOf(host, role), runDiskTest);
         },
-        log: (host, service) => readLog(cache.connection(host), cache.withDetectedSettings(host), service),
+        log: (host, service) => (0,logs/* readLog */.x6)(cache.connection(host), cache.withDetectedSettings(host), service),
         inspectDatastore: (host, query) => runtimeOf(host).inspectDatastore(cache.connect(host), query).catch(asUnknown),
         listKeys: (host) => runtimeOf(host).listKeys(cache.connect(host)).catch(asUnknown),
         inspectStorage: (host, request) => runtimeOf(host).inspectStorage(cache.connect(host), request).catch(asUnknown),
@@ -10350,8 +10318,8 @@ var external_node_fs_ = __webpack_require__(73024);
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./lib/git/repository.js + 2 modules
 var git_repository = __webpack_require__(2650);
-// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 125 modules
-var clients = __webpack_require__(1036);
+// EXTERNAL MODULE: ./lib/commands/shared/clients.js + 124 modules
+var clients = __webpack_require__(54300);
 // EXTERNAL MODULE: ./lib/messages/errors.js
 var errors = __webpack_require__(14853);
 // EXTERNAL MODULE: ./lib/operations/command-properties.js
@@ -10365,6 +10333,15 @@ const NODE_OPERATION = {
     recordsOutcome: false,
     describesNodes: true,
     afterFailure: 'halts',
+};
+const ROLLBACK = {
+    runsPreflight: false,
+    needsConfirmation: false,
+    recordsPendingWork: false,
+    reusesAnswers: false,
+    recordsOutcome: false,
+    describesNodes: false,
+    afterFailure: 'ends',
 };
 const RUN_POLICIES = {
     apply: {
@@ -10394,15 +10371,8 @@ const RUN_POLICIES = {
         describesNodes: true,
         afterFailure: 'ends',
     },
-    rollback: {
-        runsPreflight: false,
-        needsConfirmation: false,
-        recordsPendingWork: false,
-        reusesAnswers: false,
-        recordsOutcome: false,
-        describesNodes: false,
-        afterFailure: 'ends',
-    },
+    rollback: ROLLBACK,
+    'upgrade-rollback': ROLLBACK,
     recovery: {
         runsPreflight: false,
         needsConfirmation: true,
@@ -10496,64 +10466,8 @@ async function findRiskOfRecording(context) {
     return 'is not on the default branch. Merge it without squashing or rebasing, or applies of that branch will be refused.';
 }
 
-// EXTERNAL MODULE: ./lib/messages/option-names.js
-var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var operations_remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/report/step-descriptions.js
-var step_descriptions = __webpack_require__(59688);
-// EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
-var unfinished_run = __webpack_require__(91268);
-;// CONCATENATED MODULE: ./lib/commands/shared/failures.js
-
-
-
-
-const RETRY_COMMAND = (repeat) => `Fix the cause, then run ${repeat}.`;
-const RETRY_COMMIT = (repeat) => `${RETRY_COMMAND(repeat)} It takes only the remaining steps.`;
-const RESUME_MAINTENANCE = (repeat) => `${RETRY_COMMAND(repeat)} It skips the finished nodes.`;
-function describeRepeat(context) {
-    const command = findOwnCommand(context);
-    return command === null ? unfinished_run/* SAME_COMMAND */.DR : (0,option_names/* byFrontEnd */.wh)({ action: (0,operations_remedy/* quoteCommands */.PH)(command), cli: unfinished_run/* SAME_COMMAND */.DR });
-}
-function findOwnCommand({ event: { mode }, settings }) {
-    const { host, rollout, ignorePreflight, forceUnreachable, allowRollback, abandon } = settings;
-    if (settings.command !== null)
-        return null;
-    const rolloutAgents = rollout === 'all';
-    let switches = { forceUnreachable, allowRollback, abandon };
-    if (rollout === 'servers' || rolloutAgents)
-        switches = { ...switches, rollout: true, rolloutAgents };
-    if (ignorePreflight.length > 0)
-        switches = { ...switches, ignorePreflight };
-    switch (mode) {
-        case 'apply':
-            return { kind: mode, ...switches };
-        case 'restart':
-        case 'upgrade':
-            return { kind: 'maintenance', mode, ...(host === null ? {} : { host }), ...switches };
-        case 'rejoin':
-        case 'drain':
-        case 'uncordon':
-        case 'purge-keys':
-            return host === null ? null : { kind: mode, host, ...switches };
-        default:
-            return null;
-    }
-}
-function toFailure(failure, advice) {
-    if (failure.kind !== 'step') {
-        return { step: null, cause: failure.reason, fix: advice, isFinal: failure.kind === 'diverged' };
-    }
-    const { step, reason, precedesCancellation = false } = failure;
-    return {
-        step: `${step.action} ${step.host}`,
-        cause: `${(0,step_descriptions/* describeStep */.E)(step)}: ${reason}`,
-        fix: advice,
-        precedesCancellation,
-    };
-}
-
 // EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
 var plan_plan = __webpack_require__(41729);
 // EXTERNAL MODULE: ./lib/reconcile/assess/assess.js + 4 modules
@@ -10770,7 +10684,11 @@ class PreflightGate {
         const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
         if (this.#repairableHosts === null && !hasRetryableRefusal)
             this.#repairableHosts = brokenHosts;
-        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name));
+        const bound = this.latest.results.flatMap(({ effect, bindsRepair, hosts }) => effect === 'blocks' && bindsRepair ? hosts : []);
+        const isHeld = (name) => bound.includes(name) &&
+            (scope.facts.host(name)?.isMember ||
+                next.steps.some(({ host, action }) => host === name && action === 'prepare-service')) === true;
+        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !isHeld(name));
         return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
     }
     #mayRepair(host) {
@@ -10836,9 +10754,9 @@ class RunLock {
     async verify() {
         return this.#lock === null ? step_result.OK : await this.#lock.verify();
     }
-    async verifyOrAbort(nodes, { trustsRenewal = false } = {}) {
+    async verifyOrAbort(nodes, { trustsRenewal = false, expectsOutage = false } = {}) {
         const result = this.#lock === null ? step_result.OK : await this.#lock.verify(nodes, { trustsRenewal });
-        if (!result.ok && !this.#outcome.hasFailure('lock-lost'))
+        if (!result.ok && !(expectsOutage && result.hasTimedOut) && !this.#outcome.hasFailure('lock-lost'))
             this.#outcome.fail({ kind: 'lock-lost', reason: result.reason });
         return result;
     }
@@ -10869,6 +10787,8 @@ function isAgent({ desiredRole, isMember }) {
     return desiredRole === 'agent' && !isMember;
 }
 
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
 // EXTERNAL MODULE: ./lib/operations/step.js
 var operations_step = __webpack_require__(98474);
 // EXTERNAL MODULE: ./lib/state/observed/known.js
@@ -11458,7 +11378,7 @@ function withRollback(state, names) {
 
 
 class RunView {
-    rollbackHosts = null;
+    rollback = null;
     #steps;
     #outcome;
     #givenUp;
@@ -11485,7 +11405,10 @@ class RunView {
         if (failures.length > 0)
             intent = { ...intent, skipsRollout: true, failedHosts };
         const state = { desired: input.desired, intent, observed };
-        return this.rollbackHosts === null ? state : withRollback(state, this.rollbackHosts);
+        if (this.rollback === null)
+            return state;
+        const { hosts, upgrade } = this.rollback;
+        return upgrade ? { ...state, intent: { ...intent, revertsUpgrade: upgrade } } : withRollback(state, hosts);
     }
     get policy() {
         return RUN_POLICIES[(0,run_kind/* runOf */.ng)(this.state).kind];
@@ -11624,7 +11547,7 @@ function createRun(first, options) {
         lock,
         preflight,
         notes: [],
-        snapshots: [],
+        backups: [],
         postponements: new Map(),
     };
 }
@@ -11635,8 +11558,8 @@ function createStepContext(run, observations) {
         holdsLock: run.lock.isHeld,
         observations,
         notes: run.notes,
-        snapshots: run.snapshots,
-        verifyLock: () => run.lock.verifyOrAbort(),
+        backups: run.backups,
+        verifyLock: (expectsOutage) => run.lock.verifyOrAbort(undefined, { expectsOutage }),
         hasSlept: () => run.observer.hasSlept,
         signal: run.options.signal,
     };
@@ -11675,6 +11598,8 @@ var reconcile_clients = __webpack_require__(43920);
 var manual = __webpack_require__(16812);
 // EXTERNAL MODULE: ./lib/state/observed/host.js
 var observed_host = __webpack_require__(39162);
+// EXTERNAL MODULE: ./lib/state/upgrade/way-back.js
+var way_back = __webpack_require__(4181);
 // EXTERNAL MODULE: ./lib/state/volumes.js
 var volumes = __webpack_require__(52498);
 // EXTERNAL MODULE: ./lib/reconcile/join-urls/certificate-names.js + 1 modules
@@ -11687,6 +11612,7 @@ function createInterruptSignal({ signal, clients }) {
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/restart/checkpoints.js
+
 
 
 
@@ -11713,10 +11639,7 @@ async function markLateOnFailure(host, record, context, execute) {
 }
 async function restartWithCheckpoints(step, host, record, context, execute) {
     const { facts, clients } = context;
-    const checkpoint = (active) => {
-        const backup = host.isOnSqlite ? context.snapshots.at(-1) : undefined;
-        return storeMaintenance({ ...record, snapshot: backup ?? record.snapshot, active }, host, context);
-    };
+    const checkpoint = (active) => storeMaintenance({ ...record, active }, host, context);
     const reachesKubelet = await clients.cluster.reachesKubelet(apiServersFor(facts, host.name), host.host.nodeName ?? '');
     const before = { reachesKubelet, ...(0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host) };
     const timeoutSeconds = step.action === 'run-command' ? step.timeoutSeconds : RESTART_SECONDS;
@@ -11732,9 +11655,10 @@ async function restartWithCheckpoints(step, host, record, context, execute) {
         await checkpoint(await classifyFailedRestart(before, result.hasTimedOut === true, host, context));
         return result;
     }
-    const [lockCheck] = await Promise.all([context.verifyLock(), beginWatch(step, host, context)]);
+    const isUpgrade = step.action === 'restart-service' && step.version !== undefined;
+    const [lockCheck] = await Promise.all([context.verifyLock(isUpgrade), beginWatch(step, host, context)]);
     if (!lockCheck.ok)
-        return lockCheck;
+        return isUpgrade && lockCheck.hasTimedOut ? (0,step_result/* failed */.g)('The Kubernetes API has not come back.') : lockCheck;
     return checkpoint({ ...before, deadline: null });
 }
 function isInterrupted(context) {
@@ -11760,11 +11684,17 @@ async function classifyFailedRestart(before, hasTimedOut, { host, name }, { fact
         return null;
     return { ...before, failed: true };
 }
-async function storeMaintenance(record, host, { facts, clients }, haltedUpgrade) {
+async function storeMaintenance(planned, host, { facts, clients, backups }, history = {}) {
+    const latest = backups.at(-1);
+    const wayBack = planned?.target ? { ...(history.wayBack ?? (0,way_back/* recordedWayBack */.N9)(facts)), ...latest } : undefined;
+    const record = planned && {
+        ...planned,
+        snapshot: wayBack ? wayBack.backup : (planned.snapshot ?? latest?.backup ?? null),
+    };
     const { apiServers } = facts.members;
     const others = apiServers.filter(({ name }) => name !== host.name);
     const own = apiServers.filter(({ name }) => name === host.name);
-    const result = await clients.cluster.recordMaintenance([...others, ...own], record, haltedUpgrade);
+    const result = await clients.cluster.recordMaintenance([...others, ...own], record, { ...history, wayBack });
     return result.ok ? step_result.OK : (0,step_result/* failed */.g)(`Could not write the ConfigMap kube-system/fleet-role: ${result.reason}`);
 }
 
@@ -11789,11 +11719,13 @@ function executeRunnerStep(step, host, context) {
         case 'await-deadline':
             return awaitDeadline(step.deadline, context);
         case 'record-maintenance': {
-            const snapshot = step.record.snapshot ?? context.snapshots[0] ?? null;
-            return storeMaintenance({ ...step.record, snapshot }, host, context, (0,progress/* resumesHaltedUpgrade */.lT)(context.facts) ? null : undefined);
+            const { record, wayBack, halts } = step;
+            const resumed = (0,progress/* resumesHaltedUpgrade */.lT)(context.facts) ? record.target : null;
+            const haltedUpgrade = (0,progress/* formatHalted */.eW)(context.facts, halts, resumed);
+            return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
         }
         case 'end-maintenance':
-            return storeMaintenance(null, host, context, step.halts);
+            return storeMaintenance(null, host, context, { haltedUpgrade: (0,progress/* formatHalted */.eW)(context.facts, step.halts) });
     }
 }
 async function awaitDeadline(deadline, context) {
@@ -11833,6 +11765,7 @@ function observeProcesses(hosts, { clients, observations }) {
 }
 
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/execute-step.js
+
 
 
 
@@ -11907,11 +11840,13 @@ async function executeOnHost(step, host, context) {
     const verified = await (0,certificate_names/* verifyBeforeJoining */.FI)(facts, step, clients);
     if (!verified.ok)
         return verified;
+    if (step.action === 'restart-service' && step.replacesFailed)
+        await stageRelease(step, host.host, clients);
     const template = 'like' in step ? facts.hosts.find(({ name }) => name === step.like) : undefined;
     if (context.hasSlept())
         return (0,step_result/* failed */.g)('This machine slept before the step began. Run this again.');
     observations.delete(step.host);
-    const result = await clients.hosts.executeStep(host.host, step, current, template?.host ?? null);
+    const result = await clients.hosts.executeStep(host.host, sparingWayBack(facts, step), current, template?.host ?? null);
     if (result.backup !== undefined)
         noteBackup(step.host, result.backup, context);
     if (!result.ok)
@@ -11922,10 +11857,23 @@ async function executeOnHost(step, host, context) {
         context.notes.push(describeCopiedVolumes(step));
     return result;
 }
-function noteBackup(host, path, { snapshots, notes }) {
-    snapshots.push(`${host}:${path}`);
+async function stageRelease(step, host, clients) {
+    const progress = (text) => clients.onWait?.(text);
+    await clients.hosts.inspectStart(host, { step, versions: [step.version ?? ''], builds: true, progress }, null);
+}
+function sparingWayBack(facts, step) {
+    if (step.action !== 'restart-service' || !(step.version || step.backsUp))
+        return step;
+    return { ...step, keepsRelease: (0,way_back/* recordedWayBack */.N9)(facts).release, keepsBackups: !(0,way_back/* canGoBackFromNow */.uu)(facts) };
+}
+function offerAsWayBack(backup, { facts, clients, backups }) {
+    if ((0,way_back/* canGoBackFromNow */.uu)(facts))
+        backups.push({ backup, savedAt: clients.clock() });
+}
+function noteBackup(host, path, context) {
+    offerAsWayBack(`${host}:${path}`, context);
     const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
-    notes.push({ code: 'snapshot-saved', message, hosts: [host] });
+    context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
 async function verifyKeysAreDeleted(host, { clients }) {
     const keys = await clients.hosts.listKeys(host);
@@ -11968,8 +11916,9 @@ async function findCauseOfTimeout(step, { facts, clients }) {
     const now = new state_facts/* Facts */.A({ desired, intent, observed: await (0,observe_cluster/* observe */.l)(desired, clients, observed, otherHosts) });
     return explainTimeout(now, facts, names);
 }
-async function saveSnapshot(server, { facts, clients, notes, snapshots }) {
-    const keepsAll = facts.state.intent.recovery !== undefined;
+async function saveSnapshot(server, context) {
+    const { facts, clients, notes } = context;
+    const keepsAll = facts.state.intent.recovery !== undefined || !(0,way_back/* canGoBackFromNow */.uu)(facts);
     const result = await clients.cluster.snapshot(server, server.nodeName ?? server.name, keepsAll);
     if (result.kind === 'failed')
         return (0,step_result/* failed */.g)(result.reason);
@@ -11980,13 +11929,124 @@ async function saveSnapshot(server, { facts, clients, notes, snapshots }) {
     const message = (0,rewind/* isAboutToRewind */.oR)(facts)
         ? (0,rewind/* describeUndo */.WJ)(facts, server.name, result.location)
         : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
-    snapshots.push(`${server.name}:${result.location}`);
+    offerAsWayBack(`${server.name}:${result.location}`, context);
     notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
     return step_result.OK;
 }
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
+// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
+var failed_voters = __webpack_require__(56901);
+// EXTERNAL MODULE: ./lib/fleet/fleet.js
+var fleet = __webpack_require__(54248);
+// EXTERNAL MODULE: ./lib/state/etcd/members.js + 3 modules
+var etcd_members = __webpack_require__(82304);
+;// CONCATENATED MODULE: ./lib/plan/notes/after-failure.js
+
+
+
+
+const MEMBERSHIP = {
+    voter: 'It is an etcd voter.',
+    learner: 'It is an etcd learner.',
+    unstarted: 'It is listed as an etcd learner that never started.',
+    none: 'It is not an etcd member.',
+    unknown: 'Its etcd membership is unknown.',
+};
+function nodeStateNote(facts, host, isUnverified) {
+    const works = isReadinessUnknown(facts, host) ? null : host.isInService && !isUnverified;
+    const condition = findCondition(host, works);
+    const sentences = [describeService(host), describeNode(facts, host, works), MEMBERSHIP[host.member]];
+    if (host.hasFenceFile)
+        sentences.push(describeFence(host));
+    if (host.isTakenOut)
+        sentences.push(`To return it to service, run ${(0,operations_remedy/* quoteCommands */.PH)((0,operations_remedy/* uncordon */.Jz)(host.name))}.`);
+    if (condition === null)
+        sentences.push('The node needs no repair.');
+    const note = { code: 'node-state', message: sentences.join(' '), hosts: [host.name] };
+    return condition === null ? { ...note, brief: null } : { ...note, brief: describeBriefly(host, works), condition };
+}
+function isReadinessUnknown({ members, state }, host) {
+    const ready = state.observed.servers.get(host.name)?.ready;
+    const isSeenUnready = (ready?.kind === 'known' && !ready.value) || host.node?.ready === false;
+    return host.isSteady && !isSeenUnready && (members.nodes === null || host.unknownReadiness !== null);
+}
+function findCondition(host, works) {
+    if (host.isCordonedByUs || host.isTakenOut)
+        return 'out of service';
+    if (host.service('server') === null || works === null)
+        return 'in an unknown state';
+    if (!works)
+        return 'out of service';
+    return host.hasFenceFile ? 'fenced' : null;
+}
+function describeService(host) {
+    const { name, runningRole } = host;
+    if (host.service('server') === null)
+        return `${name} could not be observed.`;
+    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet/* withArticle */.vJ)(runningRole)}.`;
+}
+function describeNode({ members }, { node }, works) {
+    if (node === null)
+        return members.nodes === null ? 'Its Node could not be read.' : 'Its Node was not found.';
+    const readiness = works === false ? 'out of service' : 'Ready';
+    return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
+}
+function describeFence(host) {
+    return host.isFenceEnforced
+        ? 'It is fenced, so k3s cannot start there.'
+        : 'It is fenced, but its guards are not active, so k3s can still start there.';
+}
+function describeBriefly(host, works) {
+    if (host.service('server') === null)
+        return describeService(host);
+    const faults = [];
+    if (host.runningRole === null)
+        faults.push('k3s is stopped');
+    else if (works === null)
+        faults.push('the readiness of k3s is unknown');
+    else if (!host.isInService)
+        faults.push('k3s is not ready');
+    else if (!works)
+        faults.push('k3s may not be ready');
+    if (host.node?.unschedulable)
+        faults.push('the node is cordoned');
+    if (faults.length === 0)
+        faults.push('k3s cannot start again');
+    return `On ${host.name}, ${faults.join(' and ')}.`;
+}
+function assessHealth({ members, hosts, state }) {
+    const hasList = members.voters.length > 0;
+    const servers = hosts.filter((host) => {
+        if (hasList)
+            return host.member === 'voter' || host.isApiReady;
+        return host.service('server') === null ? host.desiredRole === 'server' : host.isOnSqlite || host.isUp('server');
+    });
+    const isSilent = (host) => host.service('server') === null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
+    const unknown = servers.filter((host) => host.unknownReadiness !== null || (isSilent(host) && host.node?.ready !== false));
+    return {
+        isApiUp: members.isApiUp,
+        servers: Math.max(members.voters.length, servers.length),
+        healthy: servers.filter(({ isApiReady }) => isApiReady).length,
+        unknown: unknown.map(({ name }) => name),
+    };
+}
+function memberCountNotes({ members, hosts }) {
+    const all = members.voters.length;
+    const healthy = members.healthyVoters.length;
+    if (all === 0 || members.untrustedReason !== null || !hosts.some((host) => host.changesMembership))
+        return [];
+    const declared = hosts.filter(({ desiredRole }) => desiredRole === 'server').length;
+    if (all === healthy && all >= declared)
+        return [];
+    const work = healthy === 1 ? 'works' : 'work';
+    const working = all === healthy ? '' : `, of which ${healthy} ${work}`;
+    const tolerance = (0,failed_voters/* describeTolerance */.N)(healthy - (0,etcd_members/* quorumOf */.N)(all));
+    const message = `etcd has ${all} ${all === 1 ? 'member' : 'members'}${working}, so the cluster ${tolerance}.`;
+    return [{ code: 'node-state', message, hosts: [] }];
+}
+
 // EXTERNAL MODULE: ./lib/plan/notes/playbooks.js
 var playbooks = __webpack_require__(60353);
 // EXTERNAL MODULE: ./lib/diagnosis/cluster/unfinished-migration.js
@@ -12028,7 +12088,11 @@ function failedMigrationNotes(end, steps) {
     return [{ code: 'unfinished-migration', message, hosts: [host], remedy: operations_remedy/* MANUAL */.vE }];
 }
 
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/failed-upgrade.js
+var failed_upgrade = __webpack_require__(69411);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-progress.js
+
+
 
 
 
@@ -12043,7 +12107,9 @@ function buildFinalPlan(run) {
     const isAboutFailedHosts = ({ hosts }) => hosts.length > 0 && hosts.every((host) => failedHosts.includes(host));
     const refusals = outcome.refusals.filter((refusal) => !isAboutFailedHosts(refusal));
     const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
-    return assemblePlan(run, view.computeOutline(steps), steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
+    const plan = assemblePlan(run, view.computeOutline(steps), steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
+    const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
+    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1));
 }
 function assemblePlan(run, outline, steps, refusals) {
     const plan = { ...run.steps.remaining, ...outline, steps, refusals, notes: collectNotes(run) };
@@ -12059,8 +12125,8 @@ function collectNotes({ steps, view, notes }) {
     ];
 }
 
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
-var next_steps = __webpack_require__(26118);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
+var next_steps = __webpack_require__(27018);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
@@ -12074,7 +12140,7 @@ async function replaceRestoredRecord(facts, cluster) {
     const outdated = record !== null && (0,progress/* upgradesOnApply */.$c)(facts) ? facts.hosts.filter(progress/* runsOlderVersion */.BE) : [];
     const haltedUpgrade = outdated.length > 0 ? (0,progress/* formatTarget */.P4)(outdated.map(({ host }) => host)) : undefined;
     if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
-        const ended = await cluster.recordMaintenance(apiServers, null, haltedUpgrade);
+        const ended = await cluster.recordMaintenance(apiServers, null, { haltedUpgrade });
         if (!ended.ok)
             return ended;
     }
@@ -12155,7 +12221,8 @@ async function recordHaltedUpgrade({ view, lock, outcome, options }) {
         return;
     if ((0,progress/* findFailedNode */.zu)(facts) === undefined || !(await lock.verifyOrAbort()).ok)
         return;
-    const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, record.target);
+    const haltedUpgrade = (0,progress/* formatHalted */.eW)(facts, record.target);
+    const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
     if (!result.ok)
         outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
 }
@@ -12290,6 +12357,10 @@ async function executeStepsOfHost(run, batch, host, steps) {
         const result = rejectEndlessRepeat(run, step) ?? (await executeStep(step, createStepContext(run, batch.observations)));
         if (!result.ok && run.observer.hasSlept && (await setAsideIfInterrupted(run, running)))
             break;
+        if (!result.ok && (await hasAgentGoneOffline(run, step))) {
+            run.steps.discard(running);
+            break;
+        }
         run.steps.finish(running, result);
         reportProgress(run);
         if (!result.ok) {
@@ -12321,6 +12392,15 @@ async function setAsideIfInterrupted({ options, lock, steps }, running) {
     steps.interrupt(running);
     return true;
 }
+async function hasAgentGoneOffline({ view, options }, step) {
+    const { host } = view.facts().host(step.host) ?? {};
+    if (step.action !== 'drain' || host?.role !== 'agent' || view.state.intent.maintenance?.host !== null)
+        return false;
+    if (options.signal.aborted)
+        return false;
+    const observed = await options.hosts.observe(host);
+    return observed.kind === 'unreachable' && !observed.answersSsh;
+}
 function isStartAfterStop(step, previous) {
     if (previous === undefined)
         return false;
@@ -12336,7 +12416,7 @@ async function authorizeOrAbort({ view, outcome, options }, step) {
     const facts = view.facts();
     const target = { node: facts.host(step.host)?.host.nodeName ?? null, apiServers: facts.members.apiServers };
     const { input, intent, observed } = view.assessment;
-    const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollbackHosts ?? [] }, observed };
+    const state = { desired: input.desired, intent: { ...intent, rollsBack: view.rollback?.hosts ?? [] }, observed };
     const result = await authorizeStep(step, target, state, options);
     if (!result.ok)
         outcome.fail({ kind: 'not-authorized', reason: result.reason });
@@ -12345,7 +12425,7 @@ async function authorizeOrAbort({ view, outcome, options }, step) {
 function startStep(run, batch, step) {
     const { after, voters } = (0,plan_steps/* simulateStep */.RI)(step, batch.predicted);
     batch.predicted = after;
-    const isRollback = run.view.rollbackHosts !== null;
+    const isRollback = run.view.rollback !== null;
     const running = run.steps.start({ ...step, number: 0, voters, state: 'to-come', isRollback });
     reportProgress(run);
     return running;
@@ -12363,7 +12443,10 @@ function handleFailure({ view, givenUp, outcome, options }, batch, step, reason)
         outcome.failAndSkipHost(step, reason);
 }
 
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
+var roll_back = __webpack_require__(64738);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-cleanup.js
+
 
 
 
@@ -12372,16 +12455,30 @@ function listRunningAgents({ view }) {
     const agents = view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent');
     return agents.map(({ name }) => name);
 }
-async function rollBackRoleChanges(run, formerAgents, converge) {
-    const { view, outcome, steps, givenUp } = run;
-    const hosts = hostsToRollBack(view.facts(), givenUp.omitHostSteps(steps.started), formerAgents);
-    if (hosts.length === 0)
+async function rollBackUpgrade(run, converge) {
+    const { view, outcome, steps } = run;
+    const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, view.facts(), steps.started);
+    if (upgrade === null || !(0,roll_back/* needsUpgradeRollback */.Kx)(view.facts(), upgrade))
         return;
+    const { host, release } = upgrade;
+    const last = steps.started.findLast((step) => step.host === host);
+    if (last !== undefined && !outcome.failedHosts.includes(host))
+        outcome.failAndSkipHost(last, `k3s ${release} did not keep running on ${host}.`);
+    await rollBack(run, { hosts: [host], upgrade }, converge);
+}
+async function rollBackRoleChanges(run, formerAgents, converge) {
+    const hosts = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+    if (hosts.length > 0)
+        await rollBack(run, { hosts }, converge);
+}
+async function rollBack(run, rollback, converge) {
+    const { view, outcome } = run;
+    const { hosts } = rollback;
     const earlierFailureCount = outcome.failures.length;
     outcome.clearSkippedHosts();
-    view.rollbackHosts = hosts;
+    view.rollback = rollback;
     const refusals = await converge(run);
-    view.rollbackHosts = null;
+    view.rollback = null;
     const failures = outcome.failures.slice(earlierFailureCount);
     const causes = [...failures.map(({ reason }) => reason), ...refusals.map(({ message }) => message)];
     for (const cause of causes) {
@@ -12403,105 +12500,10 @@ async function uncordonAbandonedNodes(run) {
         await run.observer.observeServers();
 }
 
-// EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
-var failed_voters = __webpack_require__(56901);
-// EXTERNAL MODULE: ./lib/fleet/fleet.js
-var fleet = __webpack_require__(54248);
-// EXTERNAL MODULE: ./lib/state/etcd/members.js + 3 modules
-var etcd_members = __webpack_require__(82304);
-;// CONCATENATED MODULE: ./lib/plan/notes/after-failure.js
-
-
-
-
-const MEMBERSHIP = {
-    voter: 'It is an etcd voter.',
-    learner: 'It is an etcd learner.',
-    unstarted: 'It is listed as an etcd learner that never started.',
-    none: 'It is not an etcd member.',
-    unknown: 'Its etcd membership is unknown.',
-};
-function nodeStateNote(facts, host, isUnverified) {
-    const works = isReadinessUnknown(facts, host) ? null : host.isInService && !isUnverified;
-    const condition = findCondition(host, works);
-    const sentences = [describeService(host), describeNode(facts, host, works), MEMBERSHIP[host.member]];
-    if (host.hasFenceFile)
-        sentences.push(describeFence(host));
-    if (host.isTakenOut)
-        sentences.push(`To return it to service, run ${(0,operations_remedy/* quoteCommands */.PH)((0,operations_remedy/* uncordon */.Jz)(host.name))}.`);
-    if (condition === null)
-        sentences.push('The node needs no repair.');
-    const note = { code: 'node-state', message: sentences.join(' '), hosts: [host.name] };
-    return condition === null ? { ...note, brief: null } : { ...note, brief: describeBriefly(host, works), condition };
-}
-function isReadinessUnknown({ members, state }, host) {
-    const ready = state.observed.servers.get(host.name)?.ready;
-    const isSeenUnready = (ready?.kind === 'known' && !ready.value) || host.node?.ready === false;
-    return host.isSteady && !isSeenUnready && (members.nodes === null || host.unknownReadiness !== null);
-}
-function findCondition(host, works) {
-    if (host.isCordonedByUs || host.isTakenOut)
-        return 'out of service';
-    if (host.service('server') === null || works === null)
-        return 'in an unknown state';
-    if (!works)
-        return 'out of service';
-    return host.hasFenceFile ? 'fenced' : null;
-}
-function describeService(host) {
-    const { name, runningRole } = host;
-    if (host.service('server') === null)
-        return `${name} could not be observed.`;
-    return runningRole === null ? `k3s is not running on ${name}.` : `${name} runs as ${(0,fleet/* withArticle */.vJ)(runningRole)}.`;
-}
-function describeNode({ members }, { node }, works) {
-    if (node === null)
-        return members.nodes === null ? 'Its Node could not be read.' : 'Its Node was not found.';
-    const readiness = works === false ? 'out of service' : 'Ready';
-    return `Its Node is ${readiness} and ${node.unschedulable ? 'cordoned' : 'schedulable'}.`;
-}
-function describeFence(host) {
-    return host.isFenceEnforced
-        ? 'It is fenced, so k3s cannot start there.'
-        : 'It is fenced, but its guards are not active, so k3s can still start there.';
-}
-function describeBriefly(host, works) {
-    if (host.service('server') === null)
-        return describeService(host);
-    const faults = [];
-    if (host.runningRole === null)
-        faults.push('k3s is stopped');
-    else if (works === null)
-        faults.push('the readiness of k3s is unknown');
-    else if (!host.isInService)
-        faults.push('k3s is not ready');
-    else if (!works)
-        faults.push('k3s may not be ready');
-    if (host.node?.unschedulable)
-        faults.push('the node is cordoned');
-    if (faults.length === 0)
-        faults.push('k3s cannot start again');
-    return `On ${host.name}, ${faults.join(' and ')}.`;
-}
-function memberCountNotes({ members, hosts }) {
-    const all = members.voters.length;
-    const healthy = members.healthyVoters.length;
-    if (all === 0 || members.untrustedReason !== null || !hosts.some((host) => host.changesMembership))
-        return [];
-    const declared = hosts.filter(({ desiredRole }) => desiredRole === 'server').length;
-    if (all === healthy && all >= declared)
-        return [];
-    const work = healthy === 1 ? 'works' : 'work';
-    const working = all === healthy ? '' : `, of which ${healthy} ${work}`;
-    const tolerance = (0,failed_voters/* describeTolerance */.N)(healthy - (0,etcd_members/* quorumOf */.N)(all));
-    const message = `etcd has ${all} ${all === 1 ? 'member' : 'members'}${working}, so the cluster ${tolerance}.`;
-    return [{ code: 'node-state', message, hosts: [] }];
-}
-
+// EXTERNAL MODULE: ./lib/hosts/probes/logs.js
+var logs = __webpack_require__(1952);
 // EXTERNAL MODULE: ./lib/plan/notes/state-notes.js + 1 modules
 var state_notes = __webpack_require__(59695);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/go-back.js
-var go_back = __webpack_require__(3681);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/pods.js
@@ -12546,10 +12548,13 @@ function describeUnschedulablePods(workloads) {
 
 
 
-
-async function noteFailureLogs({ view, steps, notes, options }) {
+async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
+    const lastStart = steps.started.findLast(step_properties/* expectsRunningService */.fk);
+    const hasExited = !facts.members.isApiUp && facts.host(lastStart?.host ?? '')?.keepsExiting;
+    if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited)
+        failedStarts.push(lastStart);
     for (const step of failedStarts) {
         const host = facts.hosts.find(({ name }) => name === step.host);
         const role = 'role' in step && step.role === 'agent' ? 'agent' : 'server';
@@ -12558,8 +12563,11 @@ async function noteFailureLogs({ view, steps, notes, options }) {
             continue;
         if (step.action === 'run-command' && host.isInService)
             continue;
-        for (const line of await options.hosts.log(host.host, service)) {
-            notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name] });
+        const lines = await options.hosts.log(host.host, service);
+        const likeliest = (0,logs/* findLikeliestLine */.O4)(lines);
+        for (const line of lines) {
+            const brief = line === likeliest ? `k3s on ${host.name} logged: ${line}` : null;
+            notes.push({ code: 'k3s-log', message: `${service} on ${host.name} logged: ${line}`, hosts: [host.name], brief });
         }
     }
 }
@@ -12585,11 +12593,6 @@ function noteNodeStates({ view, steps, outcome, lock, notes }) {
     });
     const nodeStates = touched.map((host) => nodeStateNote(facts, host, isCancelled && stopped.has(host.name)));
     notes.unshift(...nodeStates, ...memberCountNotes(facts));
-    const upgraded = steps.started.findLast((step) => 'version' in step && step.version !== undefined);
-    const before = view.start.facts.host(upgraded?.host ?? '');
-    const hasBackup = notes.some(({ code }) => code === 'snapshot-saved') || Boolean((0,maintenance_progress/* currentMaintenance */.hy)(view.start.facts)?.snapshot);
-    if (before !== undefined && !facts.members.isApiUp)
-        notes.push((0,go_back/* manualWayBackNote */.hQ)(before, hasBackup));
     notes.push(...failedMigrationNotes(facts, steps.started));
     const [progress] = steps.remaining.notes.filter(isMaintenanceProgress);
     const kept = steps.remaining.notes.filter((note) => note === progress || !isMaintenanceProgress(note));
@@ -12728,6 +12731,8 @@ async function finish(run, formerAgents) {
     const { outcome, view } = run;
     if (outcome.allowed.diagnoses)
         await noteFailureLogs(run);
+    if (outcome.allowed.continues && outcome.ending !== 'finished')
+        await rollBackUpgrade(run, converge);
     if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
         await rollBackRoleChanges(run, formerAgents, converge);
     if (outcome.allowed.uncordons)
@@ -12742,6 +12747,8 @@ async function finish(run, formerAgents) {
         await noteRemainingWork(run);
 }
 
+// EXTERNAL MODULE: ./lib/report/step-descriptions.js
+var step_descriptions = __webpack_require__(59688);
 // EXTERNAL MODULE: ./lib/commands/shared/context.js + 16 modules
 var shared_context = __webpack_require__(20354);
 ;// CONCATENATED MODULE: ./lib/commands/shared/confirmation.js
@@ -12828,6 +12835,60 @@ function limitToConfirmed(confirmed, options = { hasStarted: false }) {
     };
 }
 
+// EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
+var unfinished_run = __webpack_require__(91268);
+;// CONCATENATED MODULE: ./lib/commands/shared/failures.js
+
+
+
+
+function adviseRetry(repeat) {
+    return `To retry, fix that and run ${repeat}.`;
+}
+function describeRepeat(context) {
+    const command = findOwnCommand(context);
+    return command === null ? unfinished_run/* SAME_COMMAND */.DR : (0,option_names/* byFrontEnd */.wh)({ action: (0,operations_remedy/* quoteCommands */.PH)(command), cli: unfinished_run/* SAME_COMMAND */.DR });
+}
+function findOwnCommand({ event: { mode }, settings }) {
+    const { host, rollout, ignorePreflight, forceUnreachable, allowRollback, abandon } = settings;
+    if (settings.command !== null)
+        return null;
+    const rolloutAgents = rollout === 'all';
+    let switches = { forceUnreachable, allowRollback, abandon };
+    if (rollout === 'servers' || rolloutAgents)
+        switches = { ...switches, rollout: true, rolloutAgents };
+    if (ignorePreflight.length > 0)
+        switches = { ...switches, ignorePreflight };
+    switch (mode) {
+        case 'apply':
+            return { kind: mode, ...switches };
+        case 'restart':
+        case 'upgrade':
+            return { kind: 'maintenance', mode, ...(host === null ? {} : { host }), ...switches };
+        case 'rejoin':
+        case 'drain':
+        case 'uncordon':
+        case 'purge-keys':
+            return host === null ? null : { kind: mode, host, ...switches };
+        default:
+            return null;
+    }
+}
+function toFailure(failure, advice) {
+    if (failure.kind !== 'step') {
+        return { step: null, cause: failure.reason, fix: advice, isFinal: failure.kind === 'diverged' };
+    }
+    const { step, reason, precedesCancellation = false } = failure;
+    return {
+        step: `${step.action} ${step.host}`,
+        host: step.host,
+        reason,
+        cause: `The step "${(0,step_descriptions/* describeStep */.E)(step)}" failed: ${reason}`,
+        fix: advice,
+        precedesCancellation,
+    };
+}
+
 ;// CONCATENATED MODULE: ./lib/commands/shared/reconcile-fleet.js
 
 
@@ -12839,7 +12900,7 @@ function limitToConfirmed(confirmed, options = { hasStarted: false }) {
 
 
 
-async function reconcileFleet(context, access, assessments, options) {
+async function reconcileFleet(context, access, assessments, options = {}) {
     const plans = assessments.map(assess/* planAssessed */.nZ);
     const run = { context, access, options, assessments, plans, failures: [] };
     if (needsEarlyPreflight(run))
@@ -12884,7 +12945,7 @@ async function executeInSequence(run) {
     for (const [index, assessment] of run.assessments.entries()) {
         const result = await executeCluster(run, assessment, index);
         run.plans[index] = result.plan;
-        run.failures.push(...result.failures);
+        run.failures.push(...result.failures.map((each) => ({ ...each, cluster: result.plan.cluster.name })));
         if (stopsLaterClusters(run, assessment, result)) {
             holdBackOthers(run, result.plan, index + 1);
             return;
@@ -12947,8 +13008,8 @@ function buildReport(run) {
     const { context, options, failures } = run;
     const repeat = options.repeat ?? describeRepeat(context);
     const reported = failures.map((each) => {
-        const failure = toFailure(each, options.advice(repeat));
-        return options.needsOtherOptions ? { ...failure, isFinal: true } : failure;
+        const failure = { ...toFailure(each, options.advice ?? adviseRetry(repeat)), cluster: each.cluster };
+        return options.advice === undefined ? failure : { ...failure, isFinal: true };
     });
     return { ...(0,shared_context/* createReport */.LU)(context, presentPlans(run)), failures: reported, repeat };
 }
@@ -12968,14 +13029,12 @@ var after_apply = __webpack_require__(92000);
 
 
 
-
 function upgradesAnyCluster({ inputs }) {
     return inputs.some(({ desired }) => desired.cluster.settings?.upgradesOnApply);
 }
 async function applyAndUpgrade(context, access, assessments) {
     const forecasts = await forecastUpgrades(context, access, assessments);
     const applied = await reconcileFleet(context, access, assessments, {
-        advice: RETRY_COMMIT,
         present: (plans) => join(plans, forecasts),
     });
     if (context.settings.dryRun)
@@ -13039,7 +13098,6 @@ async function upgrade(request, applyAccess, applies, forecasts) {
     const shown = due.map(({ input }) => forecasts.get(input.desired.cluster.name));
     const wasConfirmed = shown.every((plan) => plan != null && plan.steps.length > 0 && !(0,run_checks/* isFullyBlocked */.P3)(plan));
     return reconcileFleet(context, access, due, {
-        advice: RESUME_MAINTENANCE,
         repeat,
         isAllOrNothing: true,
         continuesAfterDeferral: true,
@@ -13053,14 +13111,13 @@ async function upgrade(request, applyAccess, applies, forecasts) {
 
 
 
-
 async function apply(context) {
     await checkSource(context);
     return (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
         if (upgradesAnyCluster(context))
             return applyAndUpgrade(context, access, assessments);
-        return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
+        return reconcileFleet(context, access, assessments);
     });
 }
 
@@ -13111,13 +13168,12 @@ function selectForNodeOperation(context) {
 
 
 
-
 async function drain(request) {
     const context = selectForNodeOperation(request);
     await checkSource(context);
     return (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
-        return reconcileFleet(context, access, assessments, { advice: RETRY_COMMAND });
+        return reconcileFleet(context, access, assessments);
     });
 }
 
@@ -13653,7 +13709,7 @@ async function executeInOrder({ facts, plan }, lock, outcome, options) {
         signal: options.signal,
         observations: new Map(facts.state.observed.hosts),
         notes,
-        snapshots: [],
+        backups: [],
     };
     for (const step of plan.steps) {
         if (outcome.failures.length > 0 || options.signal.aborted)
@@ -13729,7 +13785,7 @@ async function purgeKeys(context) {
         const { plan, failures } = await io.during('Checking the cluster', () => executePurge(purge, options));
         return {
             ...(0,shared_context/* createReport */.LU)(context, [plan]),
-            failures: failures.map((failure) => toFailure(failure, RETRY_COMMAND(describeRepeat(context)))),
+            failures: failures.map((failure) => toFailure(failure, adviseRetry(describeRepeat(context)))),
             repeat: describeRepeat(context),
             isFinished: true,
             cancelled: io.signal.aborted,
@@ -13758,20 +13814,29 @@ var survivor_checks = __webpack_require__(54927);
 
 
 
+const RETRY = 'To retry, fix that and repeat your command.';
 function adviseAfterFailure(facts, request, { action, host }) {
     if (request.abandons && action === 'start-service')
-        return `The recovery is abandoned, but not every server has started. For the next step, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* STATUS */.XQ)}.`;
+        return [
+            `The recovery is abandoned, but not every server has started. For the next step, run ${(0,operations_remedy/* quoteCommands */.PH)(operations_remedy/* STATUS */.XQ)}.`,
+        ];
     if (action === 'snapshot' && (0,rewind/* isAboutToRewind */.oR)(facts) && facts.members.recoveries.pending.length === 0)
-        return 'Fix the cause and run the same command again. If no snapshot can be saved, first stop k3s on every server.';
+        return [RETRY, 'If no snapshot can be saved, first stop k3s on every server.'];
     const survivor = facts.host(facts.state.intent.host ?? '');
     if (action === 'mark-recovery' && survivor !== undefined && host !== survivor.name)
-        return `Fix the cause and repeat your command. Only if ${host} is beyond repair, power it off and run ${(0,operations_remedy/* quoteCommands */.PH)((0,refusals/* forcedRecovery */.h1)(survivor, request))}.`;
+        return [
+            RETRY,
+            `Only if ${host} is beyond repair, power it off and run ${(0,operations_remedy/* quoteCommands */.PH)((0,refusals/* forcedRecovery */.h1)(survivor, request))}.`,
+        ];
     if (action !== 'reset-cluster')
         return null;
     const other = request.rewinds ? undefined : (0,survivor_checks/* findOtherSurvivor */._t)(facts, request);
     const next = other === undefined ? operations_remedy/* STATUS */.XQ : { kind: 'recover', host: other.name };
     const source = request.snapshot === null ? `the datastore on ${host}` : 'the snapshot';
-    return `If ${source} is damaged, run ${(0,operations_remedy/* quoteCommands */.PH)((0,recovery_blockers/* abandonRecoveryCommand */.Kb)(facts, host), next)}. If the error has another cause, fix it and repeat your command, which continues the recovery.`;
+    return [
+        `If ${source} is damaged, run ${(0,operations_remedy/* quoteCommands */.PH)((0,recovery_blockers/* abandonRecoveryCommand */.Kb)(facts, host), next)}.`,
+        'If the error has another cause, fix it and repeat your command, which continues the recovery.',
+    ];
 }
 
 // EXTERNAL MODULE: ./lib/reconcile/observe/leaderless.js
@@ -13906,6 +13971,7 @@ var terminal = __webpack_require__(40254);
 
 
 
+
 async function recover_recover(context) {
     const { settings, io } = context;
     const declared = recover_selectCluster(context);
@@ -13981,15 +14047,12 @@ function describeFailure(failure, assessment) {
     const { request } = assessment;
     const advice = failure.kind === 'step' ? adviseAfterFailure((0,assess/* factsOf */.xS)(assessment), request, failure.step) : null;
     if (advice !== null)
-        return { ...toFailure(failure, advice), isFinal: true };
-    const effect = request.abandons
-        ? ''
-        : `, which continues the recovery. To give it up, add ${(0,option_names/* optionValue */.TN)('abandon', true)}`;
-    return toFailure(failure, `Fix the cause and run the same command again${effect}.`);
+        return { ...toFailure(failure, advice[0]), alternative: advice[1], isFinal: true };
+    const alternative = request.abandons ? undefined : `To give the recovery up, add ${(0,option_names/* optionValue */.TN)('abandon', true)}.`;
+    return { ...toFailure(failure, adviseRetry(unfinished_run/* SAME_COMMAND */.DR)), alternative };
 }
 
 ;// CONCATENATED MODULE: ./lib/commands/rejoin.js
-
 
 
 
@@ -14002,7 +14065,7 @@ async function rejoin(request) {
     await checkSource(context);
     return (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
-        return reconcileFleet(context, access, assessments, { advice: RETRY_COMMIT });
+        return reconcileFleet(context, access, assessments);
     });
 }
 function requireManagedServer({ fleets, settings }) {
@@ -14239,7 +14302,6 @@ async function prepareOperatorCommand(context) {
 
 
 
-
 async function restart(request) {
     const context = await withMaintenanceRequest('restart', selectForNodeOperation(request));
     const runCommand = await prepareOperatorCommand(context);
@@ -14249,7 +14311,7 @@ async function restart(request) {
         const observed = await access.assessAll();
         const assessments = abandon ? observed : omitFinishedClusters(observed);
         return reconcileFleet(context, access, assessments, {
-            ...chooseAdvice(context),
+            advice: chooseAdvice(context),
             runCommand,
             isAllOrNothing: !abandon,
         });
@@ -14266,9 +14328,8 @@ function omitFinishedClusters(assessments) {
 }
 function chooseAdvice({ inputs }) {
     if (inputs.length === 1)
-        return { advice: RESUME_MAINTENANCE };
-    const advice = `Fix the cause and run the command again, with the ${(0,option_names/* optionNamed */.b7)('cluster-groups')} set to the clusters that have not finished.`;
-    return { advice: () => advice, needsOtherOptions: true };
+        return undefined;
+    return `To retry, fix that and run the command again, with the ${(0,option_names/* optionNamed */.b7)('cluster-groups')} set to the clusters that have not finished.`;
 }
 
 // EXTERNAL MODULE: ./lib/commands/status.js
@@ -14317,7 +14378,6 @@ async function awaitBoot(host, clients, limitSeconds) {
 
 
 
-
 async function uncordon(request) {
     const context = selectForNodeOperation(request);
     await checkSource(context);
@@ -14325,7 +14385,7 @@ async function uncordon(request) {
         let assessments = await access.assessAll();
         if (!context.settings.dryRun)
             assessments = await assessAfterBoot(context, access, assessments);
-        return reconcileFleet(context, access, assessments, { advice: RETRY_COMMAND });
+        return reconcileFleet(context, access, assessments);
     });
 }
 async function assessAfterBoot({ settings, io }, access, assessments) {
@@ -14342,7 +14402,6 @@ async function assessAfterBoot({ settings, io }, access, assessments) {
 
 
 
-
 async function upgrade_upgrade(request) {
     const context = await withMaintenanceRequest('upgrade', selectForNodeOperation(request));
     const runCommand = await prepareOperatorCommand(context);
@@ -14350,7 +14409,6 @@ async function upgrade_upgrade(request) {
     return (0,clients/* withClients */.B)(context, async (access) => {
         const assessments = await access.assessAll();
         return reconcileFleet(context, access, assessments, {
-            advice: RESUME_MAINTENANCE,
             runCommand,
             isAllOrNothing: !context.settings.abandon,
             continuesAfterDeferral: true,
@@ -15015,7 +15073,7 @@ class Progress {
             return;
         this.#wait = null;
         this.#lastStepEnd = Date.now();
-        const text = step.state === 'failed' ? (0,step_descriptions/* describeStep */.E)(step) : phaseEndedBy(step);
+        const text = step.state === 'failed' ? `Failed step: ${(0,step_descriptions/* describeStep */.E)(step)}` : phaseEndedBy(step);
         if (text !== null)
             this.#endPhase(`${step.isRollback ? 'Rollback: ' : ''}${text}`, step.state === 'done');
     }
@@ -15063,7 +15121,7 @@ class Progress {
 /* harmony export */ });
 /* harmony import */ var _messages_errors_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14853);
 /* harmony import */ var _reconcile_status_read_status_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64235);
-/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1036);
+/* harmony import */ var _shared_clients_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54300);
 /* harmony import */ var _shared_context_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20354);
 
 
@@ -16221,7 +16279,7 @@ function describeFix(facts, hosts) {
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts))
         return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
     if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
-        return `That upgrade was given up. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+        return `That upgrade has failed or was abandoned. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
     return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
@@ -26408,6 +26466,8 @@ var code_reference = __webpack_require__(81624);
 var plan_json = __webpack_require__(29081);
 // EXTERNAL MODULE: ./lib/report/formats/terminal.js + 1 modules
 var formats_terminal = __webpack_require__(40254);
+// EXTERNAL MODULE: ./lib/report/summary/interruption.js + 1 modules
+var interruption = __webpack_require__(47835);
 // EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
 var merge_notices = __webpack_require__(75409);
 // EXTERNAL MODULE: ./lib/report/summary/summary.js + 1 modules
@@ -26429,18 +26489,18 @@ function buildLogEnding(report) {
         const errors = (0,commands_status/* statusBlocks */.Vc)(status, false).filter((block) => block.kind === 'list' && block.title === 'Errors');
         return [...(0,block/* textBlocks */.IH)([(0,commands_status/* statusTitle */.lV)(status)]), ...errors];
     }
+    if ((0,unfinished_run/* isInterrupted */.fT)(report)) {
+        const { details, summary } = (0,interruption/* describeInterruption */.N)(report);
+        return [...details, ...summary];
+    }
     const { sections } = (0,report_document/* buildClusterSections */.FH)(report.plan.clusters, (plan) => {
         const isComplete = !(0,unfinished_run/* hasStoppedShort */.ss)(report, plan) && plan.refusals.length === 0;
         const next = isComplete ? (0,block/* listBlocks */.ZV)('Next', (0,select_findings/* selectFindings */.RN)(plan).remedies) : [];
         return [...(0,block/* textBlocks */.IH)((0,summary/* listClosingLines */.px)(report, plan)), ...next];
     });
-    const isUnexplained = (0,unfinished_run/* isInterrupted */.fT)(report) && report.plan.clusters.every(({ steps }) => steps.length === 0);
-    if (sections.length > 0 && !isUnexplained)
-        return [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Q)(report).flat())];
-    const [failure] = (0,select_findings/* listReportedFailures */.h0)(report);
-    if (failure === undefined)
-        return (0,block/* textBlocks */.IH)([(0,report_document/* formatTitle */.Ef)(report)]);
-    return (0,block/* textBlocks */.IH)([`Failed: ${(0,text_sentences/* sentence */.em)(failure.cause)}`, ...(failure.fix === null ? [] : [failure.fix])]);
+    return sections.length > 0
+        ? [...sections, ...(0,block/* textBlocks */.IH)((0,merge_notices/* listMergeNotices */.Q)(report).flat())]
+        : (0,block/* textBlocks */.IH)([(0,report_document/* formatTitle */.Ef)(report)]);
 }
 
 // EXTERNAL MODULE: ./lib/report/verdict.js
@@ -26912,6 +26972,83 @@ const NODE_PASSWORD = '/etc/rancher/node/password';
 const REGRADE_LEVEL = 'regrade-level';
 const DEMOTED_DATASTORE = 'server/db.demoted';
 const AGENT_PODS = 'agent/fleet-role-agent-pods';
+
+
+/***/ }),
+
+/***/ 1952:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O4: () => (/* binding */ findLikeliestLine),
+/* harmony export */   pp: () => (/* binding */ relevantLines),
+/* harmony export */   x6: () => (/* binding */ readLog)
+/* harmony export */ });
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54248);
+/* harmony import */ var _text_quoting_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96252);
+/* harmony import */ var _remote_output_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(29181);
+/* harmony import */ var _remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13473);
+
+
+
+
+const MAX_LINES = 5;
+const KINDS = [
+    /fleet-role: |level"?[=:]"?(?:fatal|panic)|^(?:Error|FATA|panic|fatal error|flag|Incorrect|F\d{4} )/,
+    /^(?:node-entrypoint|github-runner-node): (?!k3s exited|\S+ is a peer)/,
+    /level=error|^ERRO/,
+    /^(?:level=info msg="|INFO\S* )(?:Failed|Unable) /,
+    /^E\d{4} |"level":"error"/,
+    /^(?:level=info msg="|INFO\S* )Waiting [^:"]*: /,
+    /^(?:level=warn|WARN)/,
+    /^\{"level":"warn".*"error":/,
+];
+const PROGRAM_LINE = /^(?:level=|[A-Z]{4}\[|[IWEF]\d{4} |[{\s]|Trace\[|Start|Stop|Failed to start)|\.service\b|k3s exited/;
+const TAILSCALED_LINE = /^\d{4}\/\d\d\/\d\d /;
+function relevantLines(log, options = {}) {
+    const { isK3sLog = false, maxLines = MAX_LINES } = options;
+    const lines = withoutRepetitions((0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__/* .redactSecrets */ .fp)(log, { isK3sLog })
+        .split('\n')
+        .map((line) => line.replace(/^time="[^"]*" /, '').trimEnd())
+        .filter((line) => line !== ''));
+    const ranked = takeTurns(lines);
+    const last = lines.findLast((line) => !TAILSCALED_LINE.test(line)) ?? '';
+    const mayBeRefusal = isK3sLog && ranked.length > 0 && !ranked.includes(last) && !PROGRAM_LINE.test(last);
+    const chosen = (mayBeRefusal ? ranked.toSpliced(1, 0, last) : ranked).slice(0, maxLines);
+    const relevant = chosen.length > 0 ? lines.filter((line) => chosen.includes(line)) : lines.slice(-maxLines);
+    return relevant.map(_remote_output_js__WEBPACK_IMPORTED_MODULE_1__/* .shortenLine */ .a);
+}
+function findLikeliestLine(lines) {
+    return takeTurns(lines)[0] ?? lines.at(-1);
+}
+function withoutRepetitions(lines) {
+    const shapes = lines.map((line) => line.replace(/ *\d+/g, '0'));
+    const lastIndexes = new Set(new Map(shapes.map((shape, index) => [shape, index])).values());
+    return lines.filter((_, index) => lastIndexes.has(index));
+}
+function takeTurns(lines) {
+    const byKind = Map.groupBy(lines.toReversed(), (line) => KINDS.find((kind) => kind.test(line)));
+    return KINDS.flatMap((kind) => (byKind.get(kind) ?? []).map((line, turn) => ({ line, turn })))
+        .toSorted((a, b) => a.turn - b.turn)
+        .map(({ line }) => line);
+}
+async function readLog(connection, host, service, maxLines = MAX_LINES) {
+    if (host.runtime === 'compose')
+        await rememberContainerSecrets(connection, host, service);
+    const command = host.runtime === 'compose'
+        ? [...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host), 'logs', '--since=15m', '--tail=200', service]
+        : ['journalctl', '--quiet', '--no-pager', '--output=cat', '--since=-15min', '--lines=200', `--unit=${service}`];
+    const result = await connection.run(`${command.map(_text_quoting_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD).join(' ')} 2>&1`, '', 15);
+    return result.kind === 'done' ? relevantLines(result.stdout, { isK3sLog: true, maxLines }) : [];
+}
+async function rememberContainerSecrets(connection, host, container) {
+    const command = [...(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_3__/* .dockerCommand */ .Q2)(host), 'inspect', '--format={{range .Config.Env}}{{println .}}{{end}}', container];
+    const result = await connection.run(command.map(_text_quoting_js__WEBPACK_IMPORTED_MODULE_0__/* .quote */ .hD).join(' '), '', 15);
+    if (result.kind !== 'done')
+        return;
+    for (const [, name = '', value = ''] of result.stdout.matchAll(/^(\w+)=(.*)$/gm))
+        (0,_remote_redact_secrets_js__WEBPACK_IMPORTED_MODULE_2__/* .rememberSecret */ .Gz)(name, value);
+}
 
 
 /***/ }),
@@ -31466,8 +31603,8 @@ function hasJoined(host) {
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/state/run-kind.js
 var run_kind = __webpack_require__(35855);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
-var unfinished = __webpack_require__(2862);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/repair.js
+var repair = __webpack_require__(59310);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart-finish.js
 var node_restart_finish = __webpack_require__(56093);
 // EXTERNAL MODULE: ./lib/operations/refusal.js
@@ -31565,7 +31702,7 @@ function planCompletion(facts, host) {
     const corrections = planCorrections(facts, host, current, desiredRole);
     if (corrections.length > 0)
         return (0,host_plan/* proceed */.rj)(corrections);
-    const failedUpgrade = (0,unfinished/* checkFailedUpgrade */.O5)(facts, host);
+    const failedUpgrade = (0,repair/* checkFailedUpgrade */.O5)(facts, host);
     if (failedUpgrade !== null)
         return (0,host_plan/* refuseHost */.p1)(failedUpgrade);
     const repairReason = (0,agent_repairs/* findAgentRepairReason */.k)(facts, host);
@@ -32748,8 +32885,8 @@ function assumeServiceState(role, runningRole, declaredRole) {
 
 // EXTERNAL MODULE: ./lib/plan/next-apply/plan-next-apply.js + 1 modules
 var plan_next_apply = __webpack_require__(33355);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
-var next_steps = __webpack_require__(26118);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
+var next_steps = __webpack_require__(27018);
 // EXTERNAL MODULE: ./lib/plan/notes/join-urls.js
 var join_urls = __webpack_require__(74848);
 // EXTERNAL MODULE: ./lib/diagnosis/lost-hosts/failed-voters.js
@@ -33133,7 +33270,8 @@ function observedGoal(facts, change, steps) {
     const hasLeftEtcd = kind === 'demotion' && host.member === 'none';
     const hasBegun = hasLeftEtcd || host.hasFenceFile || host.runningRole === host.desiredRole;
     const isResumed = hasBegun && ['promotion', 'demotion', 'removed'].includes(kind);
-    return (0,outline_goals/* declaredGoal */.Ez)({ ...change, kind }).map((goal) => ({ ...goal, isResumed }));
+    const release = steps.map(releaseOf).find(Boolean);
+    return (0,outline_goals/* declaredGoal */.Ez)({ ...change, kind }).map((goal) => ({ ...goal, isResumed, release }));
 }
 function kindWithoutBase({ members }, host, steps) {
     if (members.nodes !== null) {
@@ -33154,7 +33292,10 @@ function classifyUpkeep(steps) {
     return areAll('await-ready', 'settle', 'await-workloads') ? 'verify' : 'repair';
 }
 function goalOfSteps(kind, steps) {
-    return (0,outline_goals/* mergeGoals */.xc)(steps.map(({ host }) => ({ kind, hosts: [host] })));
+    return (0,outline_goals/* mergeGoals */.xc)(steps.map((step) => ({ kind, hosts: [step.host], release: releaseOf(step) })));
+}
+function releaseOf(step) {
+    return step.action === 'restart-service' && !step.isRollback ? step.version : undefined;
 }
 
 // EXTERNAL MODULE: ./lib/plan/outline/running-versions.js
@@ -33603,7 +33744,7 @@ function findChangeSituation(input, scope, isLocked) {
 
 /***/ }),
 
-/***/ 26118:
+/***/ 27018:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -33639,6 +33780,8 @@ var host_plan = __webpack_require__(66305);
 var files = __webpack_require__(66200);
 // EXTERNAL MODULE: ./lib/plan/recovery/old-servers.js
 var old_servers = __webpack_require__(63259);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/repair.js
+var maintenance_repair = __webpack_require__(59310);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/unfinished.js
 var maintenance_unfinished = __webpack_require__(2862);
 // EXTERNAL MODULE: ./lib/plan/rules/blockers.js + 3 modules
@@ -33897,10 +34040,14 @@ function isFence(each) {
 
 
 
+
 function planApply(facts, hosts) {
     const first = planWholeCluster(facts);
     if (first !== null)
-        return first;
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, first) ?? first;
+    const repair = (0,maintenance_repair/* planRepairOfFailedNode */.dr)(facts);
+    if (repair !== null)
+        return repair;
     const leftDown = (0,absence/* listServersLeftDown */.AW)(facts);
     if (leftDown.length === 0)
         return conclude(facts, hosts, planHosts(facts, hosts), hosts);
@@ -34014,10 +34161,6 @@ var option_names = __webpack_require__(96278);
 var command_properties = __webpack_require__(18297);
 // EXTERNAL MODULE: ./lib/operations/remedy.js
 var remedy = __webpack_require__(26884);
-// EXTERNAL MODULE: ./lib/state/restart/overridable-checks.js
-var overridable_checks = __webpack_require__(36084);
-// EXTERNAL MODULE: ./lib/state/upgrade/faults.js
-var faults = __webpack_require__(82709);
 // EXTERNAL MODULE: ./lib/state/upgrade/out-of-turn.js
 var out_of_turn = __webpack_require__(68384);
 // EXTERNAL MODULE: ./lib/state/upgrade/progress.js
@@ -34026,13 +34169,11 @@ var progress = __webpack_require__(27611);
 var drain = __webpack_require__(59089);
 // EXTERNAL MODULE: ./lib/plan/restart/node-restart-checks.js
 var node_restart_checks = __webpack_require__(85315);
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/go-back.js
-var go_back = __webpack_require__(3681);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/failed-node.js
+var failed_node = __webpack_require__(68571);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
 var select_hosts = __webpack_require__(93041);
 ;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/checks.js
-
-
 
 
 
@@ -34107,7 +34248,7 @@ function checkUpgrade(facts, { mode }, host, queue) {
         return [];
     const isRepair = host.entry.isOutOfTurn ? host.keepsExiting : (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.active?.host === name;
     if (isRepair && queue[0] === host)
-        return checkAgentAheadOfServers(facts, host);
+        return (0,failed_node/* checkAgentAheadOfServers */.a)(facts, host);
     for (const [server, running] of (0,out_of_turn/* serverVersions */.H)(facts)) {
         const queued = queue.find((each) => each.name === server);
         const version = (queued && (0,select_hosts/* targetVersionOf */.FO)(queued)) ?? running;
@@ -34117,26 +34258,6 @@ function checkUpgrade(facts, { mode }, host, queue) {
         return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
     }
     return [];
-}
-function checkAgentAheadOfServers(facts, host) {
-    const target = (0,select_hosts/* targetVersionOf */.FO)(host) ?? '';
-    const oldest = (0,k3s_version/* oldestOf */.TW)((0,out_of_turn/* serverVersions */.H)(facts).values());
-    if (host.isMember || host.isUp('server') || ((0,k3s_version/* minorReleaseOf */.oG)(target) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? 0))
-        return [];
-    const previous = (0,maintenance_progress/* stateBeforeRestart */.OG)(facts, host).version ?? oldest;
-    const upgrade = host.entry.isOutOfTurn ? (0,option_names/* commandFor */.Fw)('upgrade', host.name) : (0,option_names/* commandFor */.Fw)('upgrade');
-    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,go_back/* declareAgainFor */.eh)([host], previous)}, and run ${upgrade}.`;
-    return (0,node_restart_checks/* refuse */.TR)('servers-first', host, message);
-}
-function checkPathOfFailedNode(facts, host) {
-    const ahead = (0,progress/* runsOlderVersion */.BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
-    if (ahead.length > 0 || (0,overridable_checks/* ignoresCheck */.Y)(facts.state.intent, 'upgrade-path'))
-        return ahead;
-    const [fault] = [...(0,faults/* findUpgradeFaults */.VH)(facts, host), ...(0,faults/* findPeerFaults */.F9)(facts, host)];
-    if (fault === undefined)
-        return [];
-    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,option_names/* formatIgnoreOption */.bz)('upgrade-path')}.`;
-    return (0,node_restart_checks/* refuse */.TR)('preflight', host, message);
 }
 function isUnchanged(host, { instance }) {
     return host.isUp(host.host.role) && host.service(host.host.role)?.instance === instance;
@@ -34219,45 +34340,14 @@ function planTakeOut(facts, host, isBrokenAgent) {
 var recovery_blockers = __webpack_require__(2776);
 // EXTERNAL MODULE: ./lib/plan/recovery/steps.js + 1 modules
 var steps = __webpack_require__(52260);
+// EXTERNAL MODULE: ./lib/state/upgrade/way-back.js
+var way_back = __webpack_require__(4181);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/after-apply.js
 var after_apply = __webpack_require__(92000);
-;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/build-restart.js
-
-
-
-
-function describeReason(host, { mode }) {
-    if (!command_properties/* COMMANDS */.Lo[mode].upgrades)
-        return 'A restart was requested.';
-    const target = (0,select_hosts/* targetVersionOf */.FO)(host);
-    const running = host.node?.version;
-    const isOther = running && !(0,node_restart_checks/* runsVersion */.hu)(host, target);
-    const source = host.entry.isOutOfTurn ? 'The host needs' : 'The inventory declares';
-    return `${source} k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
-}
-function buildRestart(host, request) {
-    const { mode, usesCommand, timeoutSeconds } = request;
-    const { role } = host.host;
-    const version = command_properties/* COMMANDS */.Lo[mode].upgrades ? (0,select_hosts/* targetVersionOf */.FO)(host) : null;
-    const service = version === null ? { role } : { role, version };
-    const action = usesCommand
-        ? { action: 'run-command', ...service, timeoutSeconds }
-        : { action: 'restart-service', ...service };
-    const isRepair = version !== null && !usesCommand && host.keepsExiting;
-    const backsUp = host.isOnSqlite && (0,select_hosts/* needsUpgrade */.CN)(host, request);
-    return { host, why: describeReason(host, request), action, isRepair, backsUp };
-}
-function planSnapshot(facts, request, queue) {
-    const { upgrades } = command_properties/* COMMANDS */.Lo[request.mode];
-    const first = queue.find((host) => host.isMember && !(upgrades && (0,node_restart_checks/* runsVersion */.hu)(host, (0,select_hosts/* targetVersionOf */.FO)(host))));
-    if (first === undefined || facts.hosts.some((host) => host.did('snapshot')))
-        return [];
-    const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
-    return server === undefined ? [] : [(0,host_plan/* step */.PM)(server, { action: 'snapshot' }, describeReason(first, request))];
-}
-
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/build-restart.js
+var build_restart = __webpack_require__(75913);
 ;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/out-of-turn.js
 
 
@@ -34267,15 +34357,16 @@ function planSnapshot(facts, request, queue) {
 
 
 
+
 function planOutOfTurn(facts, request, host) {
-    const restart = { ...buildRestart(host, request), isRepair: true };
+    const restart = { ...(0,build_restart/* buildRestart */.cI)(host, request), isRepair: true };
     if ((0,select_hosts/* needsUpgrade */.CN)(host, request) && !host.wasStarted) {
         const refused = [...(0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts), ...checkQueue(facts, request, [host])];
         if (refused.length === 0 && host.keepsExiting)
-            refused.push(...checkPathOfFailedNode(facts, host));
+            refused.push(...(0,failed_node/* checkPathOfFailedNode */.M)(facts, host));
         if (refused.length > 0)
             return (0,host_plan/* stop */.ds)(refused);
-        const snapshot = planSnapshot(facts, request, [host]);
+        const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, [host]);
         if (snapshot.length > 0)
             return (0,host_plan/* runSteps */.rl)(snapshot);
         const before = { ...(0,maintenance_progress/* nodeBeforeRestart */.Lb)(host), target: restart.action.version };
@@ -34290,6 +34381,7 @@ function planOutOfTurn(facts, request, host) {
 }
 
 ;// CONCATENATED MODULE: ./lib/plan/restart/maintenance/restart-and-upgrade.js
+
 
 
 
@@ -34349,16 +34441,24 @@ function planBeginning(facts, contacted, request, failed) {
     return (0,host_plan/* runSteps */.rl)([...uncordon, ...writeRecord(facts, request, first, buildRecord(facts, request, queue))]);
 }
 function writeRecord(facts, request, first, record) {
-    const snapshot = planSnapshot(facts, request, (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record));
+    const queue = (0,select_hosts/* listUnfinishedHosts */.zK)(facts, record);
+    const snapshot = (0,build_restart/* planSnapshot */._b)(facts, request, queue);
     const host = snapshot[0]?.host ?? first.name;
-    return [...snapshot, { action: 'record-maintenance', record, host, why: describeReason(first, request) }];
+    const keepsServers = (0,progress/* hasUnfinishedUpgrade */.k2)(facts) && queue.every(({ desiredRole }) => desiredRole !== 'server');
+    const wayBack = keepsServers ? (0,way_back/* recordedWayBack */.N9)(facts) : (0,way_back/* nextWayBack */.K6)(facts);
+    const earlier = (0,maintenance_progress/* currentMaintenance */.hy)(facts)?.target;
+    const halts = earlier !== record.target && (0,progress/* hasUpgradeFailed */.au)(facts) ? earlier : null;
+    return [
+        ...snapshot,
+        { action: 'record-maintenance', record, wayBack, halts, host, why: (0,build_restart/* describeReason */.Gk)(first, request) },
+    ];
 }
 function buildRecord(facts, request, queue) {
     return {
         ...(0,select_hosts/* buildInvocation */.J8)(facts, request),
         ...(request.allowsUnchanged && { allowsUnchanged: true }),
         clusters: request.clusters,
-        snapshot: (0,go_back/* findSnapshotToKeep */.KN)(facts, queue),
+        snapshot: null,
         finished: [],
         pending: queue.map(({ name }) => name),
         active: null,
@@ -34385,7 +34485,7 @@ function planNewTarget(facts, contacted, request, earlier) {
     if (failed.isInService && (0,progress/* runsOlderVersion */.BE)(failed))
         return planBeginning(facts, contacted, request, failed);
     const queue = [failed, ...outdated.filter((host) => host !== failed)];
-    const refused = checkPathOfFailedNode(facts, failed);
+    const refused = (0,failed_node/* checkPathOfFailedNode */.M)(facts, failed);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
     const needsRestart = !failed.isInService || (0,select_hosts/* needsUpgrade */.CN)(failed, request);
@@ -34425,9 +34525,10 @@ function planContinuation(facts, request, record) {
     const refused = recheckQueue(facts, request, host, queue);
     if (refused.length > 0)
         return (0,host_plan/* stop */.ds)(refused);
-    if (record.target !== null && planSnapshot(facts, request, [host]).length > 0 && (0,maintenance_progress/* recordedBackup */.Fb)(facts) === null)
-        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, { ...record, snapshot: null }));
-    return (0,node_restart/* beginRestart */.D5)(facts, buildRestart(host, request));
+    const mayNeedSnapshot = record.target !== null && (0,build_restart/* planSnapshot */._b)(facts, request, [host]).length > 0;
+    if (mayNeedSnapshot && ((0,way_back/* canGoBackFromNow */.uu)(facts) || (0,way_back/* recordedWayBack */.N9)(facts).backup === null))
+        return (0,host_plan/* runSteps */.rl)(writeRecord(facts, request, host, record));
+    return (0,node_restart/* beginRestart */.D5)(facts, (0,build_restart/* buildRestart */.cI)(host, request));
 }
 function planExtension(facts, request, record) {
     if (record.target === null || facts.state.observed.done.length > 0)
@@ -34467,7 +34568,7 @@ function planVerification(facts, request, host, record) {
     const notRestarted = isUnchanged(host, record.active) ? checkUnchanged(host, request, record) : [];
     if (notRestarted.length > 0)
         return (0,host_plan/* stop */.ds)(notRestarted);
-    const verification = (0,node_restart/* verifyRestart */.Nb)(facts, buildRestart(host, request), record.active);
+    const verification = (0,node_restart/* verifyRestart */.Nb)(facts, (0,build_restart/* buildRestart */.cI)(host, request), record.active);
     if (verification !== null)
         return verification;
     const refused = checkPreserved(facts, host, record);
@@ -34480,7 +34581,7 @@ function finishHost(facts, request, host, record) {
     const keptRunning = active?.host === host.name && !active.hasRestarted && isUnchanged(host, active);
     if (keptRunning)
         updated = { ...updated, unchanged: [...unchanged, host.name] };
-    const why = describeReason(host, request);
+    const why = (0,build_restart/* describeReason */.Gk)(host, request);
     const finish = host.isTakenOut ? [] : (0,node_restart_finish/* finishRestart */.B)(facts, host);
     return (0,host_plan/* batch */.vA)(host.name, why, ...finish, { action: 'record-maintenance', record: updated });
 }
@@ -34513,10 +34614,12 @@ function planAbandonment(facts, record) {
     else if (host?.node?.hasBaseline) {
         actions.push({ action: 'await-workloads', ifUnready: 'skips' });
     }
-    actions.push({ action: 'end-maintenance', halts: record.target ?? undefined });
+    actions.push({ action: 'end-maintenance', halts: record.target });
     return (0,host_plan/* batch */.vA)(host?.name ?? anyServerName(facts), `The ${record.mode} is abandoned.`, ...actions);
 }
 
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
+var roll_back = __webpack_require__(64738);
 // EXTERNAL MODULE: ./lib/plan/rules/fix-order.js
 var fix_order = __webpack_require__(16009);
 // EXTERNAL MODULE: ./lib/text/quoting.js
@@ -34639,6 +34742,7 @@ function finishOrRefuse(facts, host) {
 
 
 
+
 function nextSteps(state, rules) {
     const contacted = new Set((0,desired/* hostsToContact */.b)(state.desired).map(({ host }) => host.name));
     if (contacted.size === 0)
@@ -34663,6 +34767,8 @@ function planRun(facts, hosts, run) {
         return planBlockedByRecovery(facts, run, recoveryRefusals);
     if (run.kind === 'maintenance')
         return planMaintenance(facts, hosts, run.request);
+    if (run.kind === 'upgrade-rollback')
+        return (0,roll_back/* planUpgradeRollback */.SV)(facts, run.upgrade);
     const deadlineRefusals = (0,maintenance_unfinished/* checkCommandDeadline */.wR)(facts);
     if (deadlineRefusals.length > 0)
         return (0,host_plan/* stop */.ds)(deadlineRefusals);
@@ -35184,7 +35290,7 @@ function withoutIncidentalGoals(goals) {
     return main.some(({ kind }) => kind !== 'roll-out') ? main : goals;
 }
 function mergeGoals(goals) {
-    const groups = Map.groupBy(goals, ({ kind, isResumed = false, isLost }) => `${kind} ${isResumed} ${isLost}`);
+    const groups = Map.groupBy(goals, ({ kind, isResumed = false, isLost, release }) => [kind, isResumed, isLost, release].join());
     return [...groups.values()].map((group) => {
         const hosts = new Set(group.flatMap((goal) => goal.hosts));
         return { ...group[0], hosts: [...hosts] };
@@ -35365,7 +35471,9 @@ function joinPlans(apply, planned) {
     return {
         ...apply,
         cluster,
+        health: upgrade.health,
         parts: { apply, upgrade },
+        failedUpgrade: upgrade.failedUpgrade,
         purpose: [...apply.purpose, ...upgrade.purpose],
         impact: (0,_impact_js__WEBPACK_IMPORTED_MODULE_2__/* .joinImpacts */ .YP)(apply.impact, upgrade.impact, offset),
         steps: [...apply.steps, ...upgrade.steps.map((step) => ({ ...step, number: offset + step.number }))],
@@ -35704,8 +35812,8 @@ var adoption = __webpack_require__(62801);
 var state_facts = __webpack_require__(51077);
 // EXTERNAL MODULE: ./lib/plan/host-plan.js
 var host_plan = __webpack_require__(66305);
-// EXTERNAL MODULE: ./lib/plan/next-steps.js + 10 modules
-var next_steps = __webpack_require__(26118);
+// EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
+var next_steps = __webpack_require__(27018);
 // EXTERNAL MODULE: ./lib/diagnosis/views/end-state.js
 var end_state = __webpack_require__(32653);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
@@ -36268,7 +36376,7 @@ function afterRestart(facts, host, step) {
         trustedCa: undefined,
     };
     let change = members.nodes === null ? {} : { nodes: (0,known/* known */.eO)(members.nodes) };
-    if (state.intent.maintenance === undefined) {
+    if (state.intent.maintenance === undefined && step.version === undefined) {
         const stopsApi = step.role === 'server' && 'isRollout' in step && !host.runsUnderSystemd && host.isHealthyVoter;
         return stopsApi ? { onHost, servers: (0,api/* withoutServer */.AX)(facts, host, (0,api/* changeApiResponses */.PD)(facts, change)) } : { onHost };
     }
@@ -38122,16 +38230,198 @@ function checkUnattended(facts) {
     if (record !== null) {
         const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .findFailedNode */ .zu)(facts);
         const isStillFailed = failed !== undefined && (!failed.isInService || !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .retargetsRecord */ .X4)(facts, record, record));
-        const affected = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .retargetsRecord */ .X4)(facts, record, record) ? facts.hosts : (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .listUnfinishedHosts */ .zK)(facts, record);
-        const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || affected.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM);
+        const isPastReturn = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_2__/* .findServerPastReturn */ .T4)(facts, (host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host) ?? '') !== undefined;
+        const needsDowngrade = isPastReturn ||
+            (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .listUnfinishedHosts */ .zK)(facts, record).some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM) ||
+            (failed !== undefined && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .runsNewerVersion */ .iM)(failed));
+        const needsOperator = isStillFailed || halted.length > 0 || record.usesCommand || needsDowngrade;
         return needsOperator ? [(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinished */ .ds)(facts, record)] : [];
     }
     const [first, ...others] = halted;
     if (first === undefined)
         return [];
-    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} was given up, so an apply does not install that release.`;
+    const cause = `The upgrade to ${(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_1__/* .formatTarget */ .P4)(halted.map(({ host }) => host))} has failed or was abandoned, so an apply does not install that release.`;
     const message = `${cause} ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_2__/* .adviseOnHalted */ .KX)(facts, [first, ...others])} To try it again instead, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .quoteCommands */ .PH)(UPGRADE)}.`;
     return [{ code: 'maintenance-pending', message, hosts: (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_6__/* .namesOf */ .eZ)(halted), remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_0__/* .remedyOf */ .SM)(UPGRADE) }];
+}
+
+
+/***/ }),
+
+/***/ 75913:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Gk: () => (/* binding */ describeReason),
+/* harmony export */   _b: () => (/* binding */ planSnapshot),
+/* harmony export */   cI: () => (/* binding */ buildRestart)
+/* harmony export */ });
+/* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66305);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85315);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93041);
+
+
+
+
+function describeReason(host, { mode }) {
+    if (!_operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades)
+        return 'A restart was requested.';
+    const target = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host);
+    const running = host.node?.version;
+    const isOther = running && !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .runsVersion */ .hu)(host, target);
+    const source = host.entry.isOutOfTurn ? 'The host needs' : 'The inventory declares';
+    return `${source} k3s ${target}${isOther ? `, and the node runs ${running}` : ''}.`;
+}
+function buildRestart(host, request) {
+    const { mode, usesCommand, timeoutSeconds } = request;
+    const { role } = host.host;
+    const version = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[mode].upgrades ? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host) : null;
+    const service = version === null ? { role } : { role, version };
+    const action = usesCommand
+        ? { action: 'run-command', ...service, timeoutSeconds }
+        : { action: 'restart-service', ...service };
+    const isRepair = version !== null && !usesCommand && host.keepsExiting;
+    const backsUp = host.isOnSqlite && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .needsUpgrade */ .CN)(host, request);
+    return { host, why: describeReason(host, request), action, isRepair, backsUp };
+}
+function planSnapshot(facts, request, queue) {
+    const { upgrades } = _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode];
+    const first = queue.find((host) => host.isMember && !(upgrades && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .targetVersionOf */ .FO)(host))));
+    if (first === undefined || facts.hosts.some((host) => host.did('snapshot')))
+        return [];
+    const server = [first, ...facts.hosts].find((host) => host.isHealthyVoter);
+    return server === undefined ? [] : [(0,_host_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .step */ .PM)(server, { action: 'snapshot' }, describeReason(first, request))];
+}
+
+
+/***/ }),
+
+/***/ 68571:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   M: () => (/* binding */ checkPathOfFailedNode),
+/* harmony export */   a: () => (/* binding */ checkAgentAheadOfServers)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(50278);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(36084);
+/* harmony import */ var _state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82709);
+/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68384);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85315);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(3681);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93041);
+
+
+
+
+
+
+
+
+
+
+function checkAgentAheadOfServers(facts, host) {
+    const target = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .targetVersionOf */ .FO)(host) ?? '';
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .oldestOf */ .TW)((0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_2__/* .serverVersions */ .H)(facts).values());
+    if (host.isMember || host.isUp('server') || ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(target) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorReleaseOf */ .oG)(oldest) ?? 0))
+        return [];
+    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_8__/* .stateBeforeRestart */ .OG)(facts, host).version ?? oldest;
+    const upgrade = host.entry.isOutOfTurn ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade', host.name) : (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('upgrade');
+    const message = `The agent ${host.name} has to work before the servers are upgraded, but cannot run ${target} while they run ${oldest}. Until they are, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_5__/* .declareAgainFor */ .eh)([host], previous)}, and run ${upgrade}.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('servers-first', host, message);
+}
+function checkPathOfFailedNode(facts, host) {
+    const ahead = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsOlderVersion */ .BE)(host) ? checkAgentAheadOfServers(facts, host) : [];
+    if (ahead.length > 0 || (0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .ignoresCheck */ .Y)(facts.state.intent, 'upgrade-path'))
+        return ahead;
+    const [fault] = [...(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findUpgradeFaults */ .VH)(facts, host), ...(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_1__/* .findPeerFaults */ .F9)(facts, host)];
+    if (fault === undefined)
+        return [];
+    const message = `On ${host.name}, ${fault.message} To proceed anyway, add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .formatIgnoreOption */ .bz)('upgrade-path')}.`;
+    return (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .refuse */ .TR)('preflight', host, message);
+}
+
+
+/***/ }),
+
+/***/ 69411:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: () => (/* binding */ withFailedUpgrade),
+/* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
+/* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(4181);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85315);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3681);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64738);
+
+
+
+
+
+
+
+
+
+
+
+function withFailedUpgrade(plan, start, end, saved) {
+    const upgrade = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_8__/* .findUnfinishedUpgrade */ .x8)(start, end, plan.steps);
+    const host = end.host(upgrade?.host ?? '');
+    const hasFailed = plan.steps.some((step) => step.host === host?.name && (step.state === 'failed' || step.isRollback));
+    if (upgrade === null || host === undefined || !hasFailed)
+        return plan;
+    const isBack = plan.steps.some((step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done');
+    const restored = isBack ? (upgrade.before.version ?? null) : null;
+    const { host: named, ignorePreflight = [] } = start.state.intent;
+    let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
+    if (ignorePreflight.length > 0)
+        command = { ...command, ignorePreflight };
+    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
+    const { isApiUp } = end.members;
+    const restore = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isSafeToRollBack */ .Xl)(host, upgrade) && upgrade.before.version !== undefined;
+    const wayBack = needsHands
+        ? adviseOnOnlyServer(host, upgrade.before.version ?? '', restore)
+        : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
+    const notes = isApiUp
+        ? []
+        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
+    const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] };
+    return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
+}
+function adviseGivingUp(facts, host, { release, before: { version: previous } }, command, isRestored) {
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    if (record?.active?.host === host.name)
+        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, command);
+    if (previous === undefined)
+        return 'revert its commit.';
+    const then = isRestored ? '.' : `, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeApply */ .oj)(true)}`;
+    const hasNewerServer = facts.hosts.some((each) => !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isAgent */ .yh)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, each.node?.version ?? ''));
+    if ((0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isAgent */ .yh)(host) && hasNewerServer) {
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
+        return `${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+    }
+    const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, each));
+    return isOnlyFailure ? `revert its commit${then}` : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again${then}`;
+}
+function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
+    const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
+    const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
+    return `If the new release is at fault, put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
@@ -38143,13 +38433,15 @@ function checkUnattended(facts) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   EI: () => (/* binding */ adviseGoingBack),
 /* harmony export */   In: () => (/* binding */ describeWayBack),
-/* harmony export */   KN: () => (/* binding */ findSnapshotToKeep),
 /* harmony export */   KX: () => (/* binding */ adviseOnHalted),
 /* harmony export */   T4: () => (/* binding */ findServerPastReturn),
 /* harmony export */   X3: () => (/* binding */ adviseKeepingRelease),
+/* harmony export */   Xg: () => (/* binding */ awaitsRepair),
 /* harmony export */   ed: () => (/* binding */ strandedReleaseNotes),
 /* harmony export */   eh: () => (/* binding */ declareAgainFor),
-/* harmony export */   hQ: () => (/* binding */ manualWayBackNote)
+/* harmony export */   mZ: () => (/* binding */ describeRestore),
+/* harmony export */   oj: () => (/* binding */ describeApply),
+/* harmony export */   yh: () => (/* binding */ isAgent)
 /* harmony export */ });
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
@@ -38158,10 +38450,11 @@ function checkUnattended(facts) {
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68384);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4181);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(61042);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85315);
 /* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
 
@@ -38177,21 +38470,12 @@ function checkUnattended(facts) {
 
 
 
+
 const GO_BACK = 'docs/upgrade-k3s.md#go-back';
-function findPreviousVersion(facts, record) {
-    const waiting = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record).find((host) => !(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .isLeftForLater */ .z4)(facts, host));
-    const version = record.active?.version ?? waiting?.node?.version ?? '';
-    return record.target?.split(', ').some((target) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, target)) ? version : null;
-}
-function findSnapshotToKeep(facts, queue) {
-    const { active } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts) ?? {};
-    const reverted = queue.filter((host) => !isAgent(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .runsNewerVersion */ .iM)(host));
-    const versions = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .serverVersions */ .H)(facts).values(), ...reverted.flatMap((host) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? [])];
-    if (active?.member && active.version && !facts.host(active.host)?.isInService)
-        versions.push(active.version);
-    const isHalfWay = versions.some((each) => !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(each, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .oldestOf */ .TW)(versions), true));
-    const changesServer = queue.some((host) => !isAgent(host) && !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)));
-    return isHalfWay || !changesServer ? (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedBackup */ .Fb)(facts) : null;
+function findPreviousVersion(facts, { active, target }, failed) {
+    const own = isAgent(failed) && active?.host === failed.name ? active.version : undefined;
+    const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
+    return target?.split(', ').some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function isAgent(host) {
     return !host.isMember && !host.isUp('server');
@@ -38199,11 +38483,11 @@ function isAgent(host) {
 function declareAgainFor(hosts, version) {
     const [{ host }] = hosts;
     const variable = host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(host).versionVariable;
-    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade) {
-    const previous = findPreviousVersion(facts, record);
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
+    const previous = failed ? findPreviousVersion(facts, record, failed) : null;
     if (previous === null || failed === undefined || record.usesCommand)
         return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
     const affected = [...new Set([failed, ...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)])];
@@ -38229,9 +38513,11 @@ function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
         const restore = describeRestore(facts);
         const text = restore === null
             ? `${forward} ${describeMissingBackup(server)}`
-            : `${restore} That loses every change since the upgrade began. To keep them, ${forward}`;
+            : `${restore} That loses every later change. To keep them, ${forward}`;
         return { text, remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
     }
+    if (isApplyEnough(facts, previousOf))
+        return { text: `${edit}${describeApply(edit !== '')}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
     const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
     const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
     return {
@@ -38239,20 +38525,46 @@ function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
         remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ),
     };
 }
+function describeApply(followsEdit) {
+    const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}.`;
+    return followsEdit ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: run }) : run;
+}
+function awaitsRepair(facts, host) {
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+        return false;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
+        return false;
+    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkRole */ .R1)(facts, host).length === 0;
+}
+function isApplyEnough(facts, previousOf) {
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
+    const repaired = failed !== undefined && awaitsRepair(facts, failed) ? failed : undefined;
+    const continues = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.host === null && failed?.isInService !== false;
+    if (repaired === undefined && !continues)
+        return false;
+    return facts.hosts.every((host) => {
+        const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
+        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(wanted, running))
+            return host === repaired;
+        return !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(running, wanted) || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, wanted);
+    });
+}
 function describeMissingBackup({ name, isOnSqlite }) {
     if (!isOnSqlite)
         return 'The servers cannot go back in place, and no backup is on record.';
     return `To go back instead, look for a backup on ${name}, since the cluster has none on record: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk.sqlite.guide)}.`;
 }
-function describeRestore(facts) {
-    if ((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedBackup */ .Fb)(facts) === null)
+function describeRestore(facts, { release, backup, savedAt } = (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts)) {
+    if (backup === null)
         return null;
     const { name, guide } = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
-    return `go back by ${name}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
+    const seconds = Math.max(0, ((facts.state.observed.time ?? 0) - (savedAt ?? 0)) / 1000);
+    const age = savedAt === null ? 'whose age is not on record' : `which is ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_13__/* .formatAge */ .nV)(seconds)} old`;
+    return `go back to ${release} by the ${name} ${backup}, ${age}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const running = server.node?.version ?? '';
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
     const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running));
     const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
@@ -38277,8 +38589,8 @@ function adviseOnHalted(facts, halted) {
 }
 function strandedReleaseNotes(facts) {
     return facts.hosts.flatMap((host) => {
-        const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_7__/* .findUnstartedRelease */ .VR)(facts, host);
-        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_11__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+        const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
+        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
             return [];
         const previous = host.node?.version ?? '';
         const declare = isAgent(host) || findServerPastReturn(facts, () => previous)
@@ -38287,19 +38599,11 @@ function strandedReleaseNotes(facts) {
         const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '';
         const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(declared);
         const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) || isFixDeclared ? '' : `${declare}, and `;
-        const commands = [{ kind: 'maintenance', mode: 'upgrade', host: host.name }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
+        const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
+        const commands = awaitsRepair(facts, host) && (edit || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared)) ? [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
         const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
         return { code: 'maintenance-pending', message, hosts: [host.name], remedy: edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(...commands) };
     });
-}
-function manualWayBackNote(host, hasBackup) {
-    const { name, node, isMember } = host;
-    let message = `If the new release is at fault, put ${node?.version} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .PUT_BACK_GUIDE */ .pz)}.`;
-    if (hasBackup && !isAgent(host) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '', node?.version ?? '', isMember)) {
-        const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[isMember ? 'etcd' : 'sqlite'];
-        message += ` If that release no longer starts, restore the ${backup.name}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(backup.guide)}.`;
-    }
-    return { code: 'maintenance-pending', message, hosts: [name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .MANUAL */ .vE };
 }
 
 
@@ -38319,6 +38623,216 @@ function computeOutcome(facts, steps) {
     const finished = latest?.finished ?? [];
     const unchanged = latest?.unchanged ?? [];
     return { restarted: finished.filter((name) => !unchanged.includes(name)), unchanged };
+}
+
+
+/***/ }),
+
+/***/ 59310:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O5: () => (/* binding */ checkFailedUpgrade),
+/* harmony export */   bm: () => (/* binding */ planRepairInOutage),
+/* harmony export */   dr: () => (/* binding */ planRepairOfFailedNode)
+/* harmony export */ });
+/* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32653);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(24136);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60217);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13989);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
+/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56093);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(75913);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(68571);
+/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69411);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3681);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(64738);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93041);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(2862);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function planRepairOfFailedNode(facts) {
+    if ((0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+        return null;
+    const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
+    const host = repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
+    const version = host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host);
+    if (!host || !version)
+        return null;
+    const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
+    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version);
+    if (repaired === undefined) {
+        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_9__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
+        if (snapshot.length > 0)
+            return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(snapshot);
+        const { version: previous, address } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .stateBeforeRestart */ .OG)(facts, host);
+        const record = { action: 'record-node', before: { version: previous, address, target: version } };
+        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, version));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
+    }
+    const end = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
+    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
+    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__/* .finishRestart */ .B)(facts, host), ...end);
+}
+function hasOtherRelease(facts, host) {
+    const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host);
+    if (declared === null || host.wasStarted || !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_12__/* .awaitsRepair */ .Xg)(facts, host))
+        return false;
+    if (facts.state.intent.failedHosts !== undefined || (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .hostBlocker */ .vy)(facts, host) !== null)
+        return false;
+    const tried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host);
+    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(declared, previous))
+        return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, declared));
+    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, declared));
+}
+function checkPath(facts, host) {
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts);
+    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerPastReturn */ .T4)(facts, (each) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(each) ?? '');
+    if (server === undefined)
+        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_10__/* .checkPathOfFailedNode */ .M)(facts, host);
+    if (record !== null)
+        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
+    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host]);
+}
+function checkFailedUpgrade(facts, host) {
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) !== host)
+        return null;
+    const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
+    if (obstacle !== undefined)
+        return obstacle;
+    const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host) ?? ''));
+    if ((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried)
+        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
+    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
+}
+function planRepairInOutage(facts, blocked) {
+    const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
+    const [installed, version] = [host?.current?.installedRelease, host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host)];
+    if (!host || !installed || !version || host.wasStarted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+        return null;
+    if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
+        return null;
+    const isInPlace = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, installed, !host.isOnSqlite);
+    const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, installed);
+    if (isOlder && !isInPlace) {
+        const cause = `k3s ${installed} keeps exiting on ${host.name} and may have converted its datastore, so an apply does not install ${version}.`;
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
+    }
+    const isEdited = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(installed, version) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
+    if (!isInPlace || !(isOlder || isEdited))
+        return null;
+    const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
+}
+
+
+/***/ }),
+
+/***/ 64738:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Kx: () => (/* binding */ needsUpgradeRollback),
+/* harmony export */   SV: () => (/* binding */ planUpgradeRollback),
+/* harmony export */   S_: () => (/* binding */ replaceRelease),
+/* harmony export */   Xl: () => (/* binding */ isSafeToRollBack),
+/* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
+/* harmony export */   yj: () => (/* binding */ halt)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68384);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4181);
+/* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
+/* harmony import */ var _rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86884);
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13989);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
+/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56093);
+
+
+
+
+
+
+
+
+
+
+
+function findUnfinishedUpgrade(start, now, steps) {
+    const begun = steps.filter(({ state, isRollback }) => state !== 'to-come' && !isRollback);
+    const index = begun.findLastIndex((step) => 'version' in step && step.version !== undefined);
+    const last = begun[index];
+    const host = start.host(last?.host ?? '');
+    if (!last || !('version' in last) || !last.version || !host || start.state.intent.maintenance?.usesCommand)
+        return null;
+    if (begun.slice(index).some(({ action, state }) => action === 'await-workloads' && state === 'done'))
+        return null;
+    const running = host.isInService ? host.node?.version : null;
+    const recorded = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .stateBeforeRestart */ .OG)(start, host);
+    const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
+    return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
+}
+function needsUpgradeRollback(facts, upgrade) {
+    const host = facts.host(upgrade.host);
+    return host !== undefined && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isDown */ .Pj)(facts, host) && isSafeToRollBack(host, upgrade);
+}
+function isSafeToRollBack(host, { release, before: { version = '' } }) {
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, release))
+        return false;
+    return host.host.role === 'agent' || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(release, version, !host.isOnSqlite);
+}
+function planUpgradeRollback(facts, upgrade) {
+    const { release, before } = upgrade;
+    const host = facts.host(upgrade.host);
+    const done = facts.state.observed.done.slice(upgrade.doneCount).map(({ action }) => action);
+    if (host === undefined || done.includes('await-workloads'))
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)([]);
+    const why = `k3s ${release} has not come up, so the node returns to ${before.version}.`;
+    const action = replaceRelease(host, before.version ?? '');
+    if (!done.includes('restart-service')) {
+        const refused = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkQuorumKept */ .Sj)(facts, host);
+        return refused.length > 0 ? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(refused) : (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, action);
+    }
+    const blockers = (0,_rules_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterBlockers */ .Sd)(facts);
+    if (blockers.length > 0)
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)(blockers.map((each) => ({ ...each, retryable: true })));
+    const isVerified = host.host.role === 'agent' || [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values()].includes((0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_3__/* .recordedWayBack */ .N9)(facts).release);
+    const endsRecord = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts) === host && isVerified;
+    const end = endsRecord ? { action: 'end-maintenance', halts: release } : halt(facts, release);
+    return ((0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, before) ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, end, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__/* .finishRestart */ .B)(facts, host)));
+}
+function replaceRelease({ host }, version) {
+    return { action: 'restart-service', role: host.role, version, replacesFailed: true };
+}
+function halt(facts, halts) {
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+    return record === null ? { action: 'end-maintenance', halts } : { action: 'record-maintenance', record, halts };
 }
 
 
@@ -38434,26 +38948,26 @@ function retargetsRecord(facts, request, record) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O5: () => (/* binding */ checkFailedUpgrade),
 /* harmony export */   PL: () => (/* binding */ maintenanceNotes),
 /* harmony export */   ds: () => (/* binding */ describeUnfinished),
 /* harmony export */   e9: () => (/* binding */ abandon),
 /* harmony export */   ik: () => (/* binding */ checkRejoinAfterUpgrade),
 /* harmony export */   lL: () => (/* binding */ describeDeferred),
+/* harmony export */   vl: () => (/* binding */ findNewTarget),
 /* harmony export */   wR: () => (/* binding */ checkCommandDeadline)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(112);
-/* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(54248);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
-/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39556);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(24136);
-/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(35855);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(69549);
+/* harmony import */ var _fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(54248);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96278);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39556);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(24136);
+/* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(35855);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(69549);
 /* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
 /* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3681);
 /* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
@@ -38477,20 +38991,20 @@ function resume({ mode, host }) {
 }
 function ownOptions({ allowsUnchanged }) {
     if (!allowsUnchanged)
-        return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('command')}`;
-    return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')} and ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .optionToChange */ .fN)('allow-unchanged')}`;
+        return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('command')}`;
+    return `your ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')} and ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .optionToChange */ .fN)('allow-unchanged')}`;
 }
 function abandon(record) {
     return { ...resume(record), abandon: true };
 }
 function describeUnfinished(facts, record, request) {
     const { target, active } = record;
-    const snapshot = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedBackup */ .Fb)(facts);
-    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .parseK3sVersion */ .$t)(target ?? '')?.text ?? null);
-    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
+    const snapshot = target === null ? record.snapshot : (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).backup;
+    const hasCaughtUp = (host) => host.name !== active?.host && host.isInService && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(host, (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .parseK3sVersion */ .$t)(target ?? '')?.text ?? null);
+    const caughtUp = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(facts.hosts.filter(hasCaughtUp));
     const pending = record.pending.filter((name) => !caughtUp.includes(name));
     const work = target === null ? 'A restart' : `An upgrade to ${target}`;
-    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(pending)}`;
+    const progress = pending.length === 0 ? 'awaits its final health check' : `has not finished on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(pending)}`;
     const sentences = [`${work} ${progress}.`];
     const activeHost = facts.host(active?.host ?? '');
     if (activeHost?.isCordonedByUs)
@@ -38498,20 +39012,20 @@ function describeUnfinished(facts, record, request) {
     else if (active !== null && target !== null)
         sentences.push(`The new release has not been verified on ${active.host}.`);
     const backup = facts.members.isSqlite ? 'SQLite backup' : 'etcd snapshot';
-    if (snapshot !== null)
-        sentences.push(`The ${backup} from before it began is ${snapshot}.`);
     const { text, remedy } = adviseOnRecord(facts, record, request);
+    if (snapshot !== null && !text.includes(snapshot))
+        sentences.push(`The ${backup} from before it began is ${snapshot}.`);
     return { code: 'maintenance-pending', message: [...sentences, text].join(' '), hosts: pending, remedy };
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
     if (newTarget !== null)
         return adviseOnNewTarget(facts, record, newTarget);
-    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsNewerVersion */ .iM);
+    const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
     const sentences = request === undefined ? [] : [describeDifference(record, request)];
-    const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
+    const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     const condition = stoppedAt?.keepsExiting
         ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
         : 'If its run has ended';
@@ -38519,25 +39033,25 @@ function adviseOnRecord(facts, record, request) {
     if (record.usesCommand)
         options = ` and ${ownOptions(record)}`;
     else if (request?.usesCommand && record.target === null)
-        options = ` without ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}`;
-    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}`;
-    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
-        sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`);
+        options = ` without ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}`;
+    const wayOn = `${condition}, continue with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}`;
+    if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || request !== undefined)
+        sentences.push(`${wayOn}, or give it up with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`);
     else
         sentences.push(`${wayOn}. If the new release is at fault, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`);
-    const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
+    const remedy = { ...(record.usesCommand ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(resume(record))), fallback: [abandon(record)] };
     return { text: sentences.join(' '), remedy };
 }
 function adviseOnNewTarget(facts, record, declared) {
     if (!(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .retargetsRecord */ .X4)(facts, record, record)) {
         const cause = `It cannot continue, because the inventory now declares ${declared || 'no k3s version'}.`;
-        if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
+        if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUpgradeFailed */ .au)(facts) || record.usesCommand)
             return {
-                text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`,
-                remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)(abandon(record)),
+                text: `${cause} To give it up, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`,
+                remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)(abandon(record)),
             };
         const text = `${cause} To go back, ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, resume(record))}`;
-        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
+        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
     }
     return adviseInstallingDeclared(facts, record, `The inventory now declares ${declared}. To install that,`);
 }
@@ -38546,18 +39060,18 @@ function adviseInstallingDeclared(facts, record, lead) {
     const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .findServerPastReturn */ .T4)(facts, declaredOf);
     if (server !== undefined) {
         const text = `The inventory now declares ${declaredOf(server)}, but ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseKeepingRelease */ .X3)(facts, server, resume(record))}`;
-        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
+        return { text, remedy: { ..._operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE, fallback: [abandon(record)] } };
     }
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts);
     const role = failed?.isInService ? null : failed?.runningRole;
     const edit = failed && role && role !== failed.desiredRole
-        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_13__/* .withArticle */ .vJ)(role)} in the inventory, and `
+        ? `first keep ${failed.name} ${(0,_fleet_fleet_js__WEBPACK_IMPORTED_MODULE_12__/* .withArticle */ .vJ)(role)} in the inventory, and `
         : '';
     const { text, remedy } = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, resume(record), declaredOf, edit);
-    return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
+    return { text: `${lead} ${text}`, remedy: { ...(edit ? _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .MANUAL */ .vE : remedy), fallback: [abandon(record)] } };
 }
 function mayPredateUpgrade({ members, state: { intent } }) {
-    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_5__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
+    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .isDriftCheck */ .Ub)(intent) && members.record?.commit !== intent.head;
 }
 function findNewTarget(facts, record) {
     if (mayPredateUpgrade(facts))
@@ -38572,20 +39086,20 @@ function describeDifference(record, request) {
         return `It covers ${record.host ?? 'every host'}, but this run is for ${request.host ?? 'every host'}.`;
     }
     const [began, now] = record.usesCommand ? ['with', 'none'] : ['without', 'one'];
-    return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
+    return `It began ${began} ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_1__/* .bareOption */ .kx)('command')}, but this run has ${now}.`;
 }
 function describeDeferred(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
-    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .uncordon */ .Jz)(name));
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
+    const uncordons = hosts.filter((host) => host.isTakenOut).map(({ name }) => (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .uncordon */ .Jz)(name));
     const unreachable = hosts.filter((host) => !host.isTakenOut);
     const fixes = [];
     if (uncordons.length > 0) {
-        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(...uncordons)}.`);
+        fixes.push(`The ${record.mode} skips nodes that are taken out. Run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(...uncordons)}.`);
     }
     if (unreachable.length > 0)
         fixes.push(describeUnreachableHosts(record, unreachable));
     const options = record.usesCommand ? ` with ${ownOptions(record)}` : '';
-    const message = `${fixes.join(' ')} Then run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
+    const message = `${fixes.join(' ')} Then run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(resume(record))}${options}. It skips the finished nodes.`;
     const reconnect = names.map((host) => ({ kind: 'reconnect', host }));
     const actions = [...reconnect, ...uncordons, record.usesCommand ? { kind: 'manual' } : resume(record)];
     return {
@@ -38597,43 +39111,35 @@ function describeDeferred(record, hosts) {
     };
 }
 function describeUnreachableHosts(record, hosts) {
-    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts);
+    const names = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts);
     const [does, it] = names.length === 1 ? ['does', 'it'] : ['do', 'them'];
-    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_14__/* .sentence */ .em)(observation.message) : []);
+    const errors = hosts.flatMap(({ observation }) => observation?.kind === 'unreachable' ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_13__/* .sentence */ .em)(observation.message) : []);
     const lacksFix = hosts.some((host) => host.answersSsh && (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) === null);
     return hosts.some((host) => host.answersSsh || (0,_diagnosis_host_access_js__WEBPACK_IMPORTED_MODULE_0__/* .connectionFixOf */ .Zg)(host) !== null)
-        ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
-        : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_4__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
+        ? `The ${record.mode} is pending on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)}. ${errors.join(' ')}${lacksFix ? ' Fix that error.' : ''}`
+        : `${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_3__/* .listObjects */ .L)(names)} ${does} not answer SSH, so the ${record.mode} is pending there. Wake or reconnect ${it}.`;
 }
 function maintenanceNotes(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
     return [...(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .strandedReleaseNotes */ .ed)(facts), ...(record === null ? [] : [describeUnfinished(facts, record)])];
 }
-function checkFailedUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) !== host)
-        return null;
-    if (findNewTarget(facts, record) !== null)
-        return { ...describeUnfinished(facts, record), hosts: [host.name] };
-    return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_1__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
-}
 function checkRejoinAfterUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
-    if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host) === null)
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    if (record === null || host === undefined || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findUnstartedRelease */ .VR)(facts, host) === null)
         return [];
     const notice = describeUnfinished(facts, record);
     const cause = `The new release has never started on ${host.name}, so a rejoin would leave etcd without that member.`;
-    const override = `If its log shows a damaged datastore, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
+    const override = `If its log shows a damaged datastore, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))} before the rejoin.`;
     return [{ ...notice, message: `${cause} ${notice.message} ${override}`, hosts: [host.name] }];
 }
 function checkCommandDeadline(facts) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
-    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .openDeadline */ .LH)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .currentMaintenance */ .hy)(facts);
+    const deadline = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_14__/* .openDeadline */ .LH)(facts);
     if (!record?.active || deadline === null)
         return [];
     const { host } = record.active;
-    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(abandon(record))}.`;
-    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .SM)({ kind: 'wait' }), fallback: [abandon(record)] };
+    const message = `The ${record.mode} of ${host} may be in progress until ${new Date(deadline).toISOString()}. Wait until then. If nothing is running there any more, end it with ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(abandon(record))}.`;
+    const remedy = { ...(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .remedyOf */ .SM)({ kind: 'wait' }), fallback: [abandon(record)] };
     return [{ code: 'maintenance-pending', message, hosts: [host], remedy, retryable: true }];
 }
 
@@ -39522,7 +40028,7 @@ function refuseOutage(facts) {
         ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,advice/* adviseOutage */.w)(facts))),
         hosts: (0,lists/* namesOf */.eZ)(hosts),
     };
-    return hosts.some((host) => host.did('start-service')) ? { ...refusal, retryable: true } : refusal;
+    return hosts.some((host) => host.wasStarted) ? { ...refusal, retryable: true } : refusal;
 }
 function checkClusterExists({ state }) {
     if (!state.observed.isLive || command_properties/* COMMANDS */.Lo[state.intent.mode].report === 'proposal')
@@ -40263,7 +40769,7 @@ function decideEffect(scope, result) {
         return 'blocks';
     if (scope.facts.state.intent.ignorePreflight?.includes(code))
         return 'ignored';
-    return concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
+    return !result.bindsRepair && concernsOnlyRepairs(scope, result) ? 'waived' : 'blocks';
 }
 function concernsOnlyRepairs(scope, { status, hosts }) {
     if (scope.changing.length === 0)
@@ -41180,15 +41686,17 @@ function checkCgroups(scope, probes) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   a: () => (/* binding */ checkDemotedVersions),
+/* harmony export */   R: () => (/* binding */ checkNewAgents),
 /* harmony export */   o: () => (/* binding */ adviseOnSkew)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68384);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43719);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
+/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43719);
+
 
 
 
@@ -41198,14 +41706,14 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
     const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(servers);
-    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(host, oldest);
-    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
+    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
@@ -41216,27 +41724,35 @@ function adviseOnSkew(facts, name, installed) {
 }
 function adviseCatchingUp({ name, host }, version) {
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
+    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
-function checkDemotedVersions(scope, imageResults) {
+function checkNewAgents(scope, installedOn) {
+    const { facts } = scope;
     const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
     return scope.changing.flatMap((host) => {
-        const { name, node, isMember, desiredRole } = host;
-        const running = node?.version ?? '';
-        const isAhead = ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)(running) ?? 0) > ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity);
-        if (!isAhead || !isMember || desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
+        const { name, node, desiredRole } = host;
+        if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
             return [];
-        const advice = adviseOnSkew(scope.facts, name, running);
-        const isReported = imageResults.some(({ status, hosts }) => status === 'failure' && hosts.includes(name));
-        if (advice === null || isReported)
+        const fail = (evidence, fix) => [
+            { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...fix, bindsRepair: true },
+        ];
+        const unstarted = host.isMember ? (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findUnstartedRelease */ .VR)(facts, host) : null;
+        if (unstarted !== null) {
+            const fix = `Keep ${name} a server until it works: declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, node?.version ?? '')} again, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ)}.`;
+            const actions = [{ kind: 'declare', host: name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ];
+            return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
+        }
+        const installed = installedOn(host) ?? node?.version ?? '';
+        if (((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(installed) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity))
             return [];
-        const evidence = `${name} would be an agent with k3s ${running}, while a server runs ${oldest}.`;
-        return { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_4__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...advice };
+        const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
+        const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
+        return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
     });
 }
 
@@ -42197,6 +42713,21 @@ function isOnProbation(observed) {
     const services = observed.kind === 'reached' ? (0,known/* valueOr */.dd)(observed.services, null) : null;
     return services?.server.isOnProbation === true || services?.agent.isOnProbation === true;
 }
+async function withInstalledRelease({ cluster }, observed, hosts) {
+    const [server, ...others] = cluster.hosts.filter(({ role }) => role === 'server');
+    const own = observed.get(server?.name ?? '');
+    if (!server?.k3sVersion || others.length > 0 || own?.kind !== 'reached')
+        return observed;
+    if (!(0,known/* valueOr */.dd)(own.services, null)?.server.isCrashLooping)
+        return observed;
+    const step = { action: 'restart-service', role: 'server', host: server.name, why: '' };
+    const request = { step, versions: [], builds: false, progress() { } };
+    const { image, binary } = (0,known/* valueOr */.dd)(await hosts.inspectStart(server, request, null), null) ?? {};
+    const version = image?.version ?? binary?.installed;
+    if (version?.kind !== 'known')
+        return observed;
+    return new Map(observed).set(server.name, { ...own, installedRelease: version.value });
+}
 
 // EXTERNAL MODULE: ./lib/state/node-names/evidence.js + 1 modules
 var evidence = __webpack_require__(1629);
@@ -42392,7 +42923,8 @@ async function observeOnce(desired, clients, history, reusedHosts, earlier) {
     }
     servers = new Map([...servers].filter(([, { sshError }]) => sshError === undefined));
     servers = await withEtcdLeaders(serving, servers, clients.hosts);
-    const inspectedHosts = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
+    const withMembers = await detectOnlyMembers(contacted, { hosts, servers }, clients.hosts);
+    const inspectedHosts = await withInstalledRelease(desired, withMembers, clients.hosts);
     const activity = await observeMemberActivity(desired, { hosts, servers }, clients);
     const observed = { isLive: true, time, hosts: inspectedHosts, servers, activity, done, endpoints, certificateNames };
     return (0,join_urls_endpoints/* withJoinUrlProbes */.po)(desired, observed, clients);
@@ -43542,6 +44074,7 @@ async function checkStorage(scope, workloads, clients) {
 
 
 
+
 async function planWithPreflight(assessment, clients) {
     const plan = (0,assess/* planAssessed */.nZ)(assessment);
     if (!plan.cluster.valid)
@@ -43618,7 +44151,14 @@ async function checkHosts(scope, clients, builds) {
     ]);
     const withImage = starts.filter(({ evidence }) => (0,known/* valueOr */.dd)(evidence, null)?.image !== null).map(({ host }) => host);
     const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
-    const imageResults = checkImages(scope, starts, probes);
+    const installedOn = (host) => {
+        const image = (0,known/* valueOr */.dd)(starts.findLast((each) => each.host === host)?.evidence ?? (0,known/* known */.eO)(null), null)?.image;
+        if (image)
+            return image.state === 'ready' ? (0,known/* valueOr */.dd)(image.version, null) : '';
+        return (0,known/* valueOr */.dd)((0,preflight_evidence/* measured */.j)(probes, host.name, ({ version }) => version), null);
+    };
+    const agentResults = (0,skew/* checkNewAgents */.R)(scope, installedOn);
+    const imageResults = checkImages(scope, starts, probes).filter(({ code, hosts }) => code !== 'version-skew' || !agentResults.some((each) => each.hosts[0] === hosts[0]));
     return [
         ...(0,preflight_cluster/* checkEtcdAlarms */.XE)(scope, probes),
         ...(0,preflight_cluster/* checkUpgradeController */.l0)(scope, cluster),
@@ -43630,7 +44170,7 @@ async function checkHosts(scope, clients, builds) {
         ...(0,known_issues/* checkCgroups */.YV)(scope, probes),
         ...checkTokens(scope, starts, probes),
         ...(0,hosts/* checkVersionSkew */.pJ)(scope, probes, joiningWithoutImage),
-        ...(0,skew/* checkDemotedVersions */.a)(scope, imageResults),
+        ...agentResults,
         ...(0,hosts/* checkClockSkew */.zV)(scope, probes),
         ...(0,hosts/* checkConfiguration */.Lq)(scope, configs),
     ];
@@ -44939,7 +45479,7 @@ function hasOnlyRefusalsToReport(report, plan) {
     return !(hasOtherGoals && startsK3s);
 }
 function summarizeUnfinished(report, plan, { firstFinding }) {
-    return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .describeUnfinishedRun */ .yH)(report, plan), ...firstFinding] };
+    return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_10__/* .describeProgress */ .OH)(report, plan), ...firstFinding] };
 }
 function summarizeUnreviewed(_report, plan, { firstFinding }) {
     const headline = `Stopped before any change, because this plan was not reviewed: ${(0,_summary_purpose_js__WEBPACK_IMPORTED_MODULE_8__/* .describePurpose */ .S)(plan)}`;
@@ -45055,7 +45595,7 @@ function summarizeDrainOrUncordon(report, goal, plan, { firstFinding, preflight 
     const [host = ''] = goal.hosts;
     const isDrain = goal.kind === 'drain';
     if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .isUnfinished */ .ui)(report)) {
-        const progress = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .describeUnfinishedRun */ .yH)(report, plan);
+        const progress = (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_4__/* .describeProgress */ .OH)(report, plan);
         return { body: isDrain ? [...progress, describeIncompleteDrain(goal)] : progress };
     }
     if (plan.refusals.length > 0) {
@@ -45162,7 +45702,7 @@ function driftHeadlineBlocks({ drift }) {
 
 function summarizePurge(report, goal, plan, findings) {
     if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_1__/* .isUnfinished */ .ui)(report))
-        return { body: (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedRun */ .yH)(report, plan) };
+        return { body: (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_1__/* .describeProgress */ .OH)(report, plan) };
     const [host] = goal.hosts;
     const isRefused = plan.refusals.length > 0;
     const refusal = isRefused ? findings.firstFinding : [];
@@ -45214,7 +45754,7 @@ function purgedPathBlocks({ steps }) {
 const EXPERIMENTAL_RECOVERY_NOTICE = 'Recovery is experimental: it has not been run against real k3s.';
 function summarizeRecovery(report, goal, plan, findings) {
     if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__/* .isUnfinished */ .ui)(report))
-        return { body: (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__/* .describeUnfinishedRun */ .yH)(report, plan) };
+        return { body: (0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_5__/* .describeProgress */ .OH)(report, plan) };
     const { cluster, steps } = plan;
     const isRefused = plan.refusals.length > 0;
     const refusal = isRefused ? findings.firstFinding : [];
@@ -45272,7 +45812,7 @@ function summarizeMaintenance(report, goal, plan, findings) {
     const { firstFinding } = findings;
     const outcome = describeRestartedHosts(goal);
     if ((0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .isUnfinished */ .ui)(report))
-        return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .describeUnfinishedRun */ .yH)(report, plan), ...outcome] };
+        return { body: [...(0,_summary_unfinished_run_js__WEBPACK_IMPORTED_MODULE_3__/* .describeProgress */ .OH)(report, plan), ...outcome] };
     const isPartial = refusals.length > 0 && steps.length > 0 && refusals.every(({ defers }) => defers);
     if (refusals.length > 0 && !isPartial) {
         return { body: [...firstFinding, describeRefused(report, goal, plan)], closing: outcome };
@@ -45542,7 +46082,7 @@ __webpack_require__.d(__webpack_exports__, {
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
 // EXTERNAL MODULE: ./lib/text/sentences.js
-var text_sentences = __webpack_require__(69549);
+var sentences = __webpack_require__(69549);
 // EXTERNAL MODULE: ./lib/report/block.js
 var block = __webpack_require__(67015);
 // EXTERNAL MODULE: ./lib/report/commands/apply.js
@@ -45687,6 +46227,8 @@ function listKeyRows(steps) {
 var timeline = __webpack_require__(32588);
 // EXTERNAL MODULE: ./lib/report/select-findings.js
 var select_findings = __webpack_require__(66835);
+// EXTERNAL MODULE: ./lib/report/summary/interruption.js + 1 modules
+var summary_interruption = __webpack_require__(47835);
 // EXTERNAL MODULE: ./lib/report/summary/merge-notices.js
 var merge_notices = __webpack_require__(75409);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
@@ -45727,6 +46269,7 @@ var unfinished_run = __webpack_require__(91268);
 
 
 
+
 function buildDocument(report) {
     return (0,legend/* withLegend */.m)(buildContent(report), report.legend);
 }
@@ -45736,17 +46279,10 @@ function formatTitle(report) {
         return (0,commands_status/* statusTitle */.lV)(report.status);
     if (explanation !== null)
         return describeHostRole(explanation)[0] ?? '';
-    const nodeStates = (0,node_states/* nameNodesOutOfService */.z0)(plan.clusters);
     if ((0,unfinished_run/* isInterrupted */.fT)(report))
-        return describeInterruption(report, nodeStates);
+        return (0,summary_interruption/* describeInterruption */.N)(report).title;
+    const nodeStates = (0,node_states/* nameNodesOutOfService */.z0)(plan.clusters);
     return [...nodeStates, ...(0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report), describeMainCluster(report)].join(' ');
-}
-function describeInterruption(report, nodeStates) {
-    const [failure] = (0,select_findings/* listReportedFailures */.h0)(report);
-    const sentences = failure === undefined ? nodeStates : [...nodeStates, (0,text_sentences/* firstSentence */.qi)(failure.cause)];
-    if (sentences.length === 0)
-        return (0,unfinished_run/* describeStop */.Cw)(report, report.plan.clusters);
-    return `${report.cancelled ? 'Cancelled' : 'Failed'}: ${sentences.join(' ')}`;
 }
 function describeMainCluster(report) {
     const { plan } = report;
@@ -45763,7 +46299,7 @@ function describeMainCluster(report) {
     const result = `${isInherited ? 'Already on the base branch: ' : ''}${(0,summary_summary/* describeResult */.dy)(report, chosen)}`;
     if (changed.length <= 1)
         return result;
-    return `${chosen.cluster.name}: ${result} The report covers ${(0,text_sentences/* count */.U9)(changed.length - 1, 'more cluster')}.`;
+    return `${chosen.cluster.name}: ${result} The report covers ${(0,sentences/* count */.U9)(changed.length - 1, 'more cluster')}.`;
 }
 function buildClusterSections(clusters, buildSection) {
     const hasSeveral = clusters.length > 1;
@@ -45785,16 +46321,12 @@ function buildContent(report) {
         return (0,commands_status/* statusBlocks */.Vc)(report.status);
     if (report.explanation !== null)
         return explanationBlocks(report.explanation);
-    const { sections, unchanged } = buildClusterSections(report.plan.clusters, (plan) => buildSection(report, plan));
+    const interruption = (0,unfinished_run/* isInterrupted */.fT)(report) ? (0,summary_interruption/* describeInterruption */.N)(report) : undefined;
+    const { summary = [], details = [], clusters = report.plan.clusters } = interruption ?? {};
+    const { sections, unchanged } = buildClusterSections(clusters, (plan) => buildSection(report, plan));
     const notices = (0,merge_notices/* listMergeNotices */.Q)(report).map((lines) => ({ kind: 'text', lines, hasHeadline: true }));
     const changes = (0,block/* textBlocks */.IH)(report.plan.clusters.length > 1 ? (0,steps_despite_refusals/* nameChangesDespiteRefusals */.cj)(report) : []);
-    return [
-        ...changes,
-        ...notices,
-        ...sections,
-        ...remainingFailureBlocks(report, sections),
-        buildFooter(report, unchanged),
-    ];
+    return [...summary, ...details, ...changes, ...notices, ...sections, buildFooter(report, unchanged)];
 }
 function buildSection(report, plan) {
     const summary = (0,summary_summary/* listSummaryLines */.KF)(report, plan);
@@ -45813,7 +46345,7 @@ function buildSection(report, plan) {
 function summaryBlocks(report, plan, summary) {
     if (summary.length === 0)
         return [];
-    const showsPlan = !(0,verdict/* executesSteps */.g)(report) && report.failures.length === 0 && plan.steps.length > 0;
+    const showsPlan = !(0,verdict/* executesSteps */.g)(report) && plan.steps.length > 0;
     const opensWithPurpose = summary[0] === (0,purpose/* describePurpose */.S)(plan);
     return [{ kind: 'text', lines: summary, hasHeadline: (showsPlan && opensWithPurpose) || (0,apply/* lacksReview */.vT)(plan) }];
 }
@@ -45837,11 +46369,6 @@ function listCausesOfPlan({ cluster, base, changes, refusals }) {
         return (0,causes/* listCauses */.N)(changes, base);
     const withoutRenames = changes.filter(({ kind }) => kind !== 'renamed');
     return (0,causes/* listCauses */.N)(withoutRenames, base);
-}
-function remainingFailureBlocks(report, sections) {
-    const shown = sections.flatMap((block) => (block.kind === 'text' ? block.lines : []));
-    const failures = (0,select_findings/* listReportedFailures */.h0)(report).map(({ cause }) => ({ code: null, text: (0,text_sentences/* sentence */.em)(cause) }));
-    return (0,block/* listBlocks */.ZV)('Failures', (0,block/* omitShownItems */.TE)(failures, shown));
 }
 function buildFooter(report, unchanged) {
     const discoveries = report.plan.clusters
@@ -46122,7 +46649,7 @@ function renderItem(item, columns, { isInList }) {
         ...(0,paragraph/* layOutParagraph */.To)(isInList ? `- ${text}` : text, columns, indent, remedy),
         ...commands.flatMap(({ command }, index) => [
             ...(0,block/* describeWhereToRun */.Fb)(commands, index).map((comment) => commandIndent + (0,formats_escape/* escapeInvisible */.ts)(comment)),
-            ...(0,command_lines/* wrapCommand */.M)((0,option_names/* withGivenOptions */.Gw)(command), columns, commandIndent),
+            ...(0,command_lines/* wrapCommand */.M)(item.hasOptions ? command : (0,option_names/* withGivenOptions */.Gw)(command), columns, commandIndent),
         ]),
     ];
 }
@@ -46172,7 +46699,9 @@ function applyStyle(text, ansiCode, { colours }) {
 function renderText(block, isFirstBlock, options) {
     const { columns } = options;
     return block.lines.flatMap((line, index) => {
-        const wrapped = typeof line === 'string' ? (0,paragraph/* layOutParagraph */.To)(line, columns, '') : renderItem(line, columns, { isInList: false });
+        const wrapped = typeof line === 'string'
+            ? (0,paragraph/* layOutParagraph */.To)(line, columns, '')
+            : renderItem(line, columns, { isInList: line.isChoice === true });
         return isFirstBlock && index === 0 ? wrapped.map((each) => applyStyle(each, BOLD, options)) : wrapped;
     });
 }
@@ -47146,6 +47675,234 @@ function formatTypicalDuration(steps) {
 
 /***/ }),
 
+/***/ 47835:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  N: () => (/* binding */ describeInterruption)
+});
+
+// EXTERNAL MODULE: ./lib/messages/manual.js
+var manual = __webpack_require__(16812);
+// EXTERNAL MODULE: ./lib/messages/option-names.js
+var option_names = __webpack_require__(96278);
+// EXTERNAL MODULE: ./lib/operations/remedy.js
+var remedy = __webpack_require__(26884);
+// EXTERNAL MODULE: ./lib/plan/outline/goals.js
+var outline_goals = __webpack_require__(76250);
+// EXTERNAL MODULE: ./lib/plan/plan.js + 1 modules
+var plan_plan = __webpack_require__(41729);
+// EXTERNAL MODULE: ./lib/text/sentences.js
+var sentences = __webpack_require__(69549);
+// EXTERNAL MODULE: ./lib/report/block.js
+var block = __webpack_require__(67015);
+// EXTERNAL MODULE: ./lib/report/commands/drain-and-uncordon.js
+var drain_and_uncordon = __webpack_require__(68674);
+// EXTERNAL MODULE: ./lib/report/commands/restart-and-upgrade.js
+var restart_and_upgrade = __webpack_require__(24715);
+// EXTERNAL MODULE: ./lib/report/select-findings.js
+var select_findings = __webpack_require__(66835);
+// EXTERNAL MODULE: ./lib/report/verdict.js
+var verdict = __webpack_require__(60975);
+// EXTERNAL MODULE: ./lib/operations/step-properties.js
+var step_properties = __webpack_require__(33378);
+// EXTERNAL MODULE: ./lib/state/etcd/members.js + 3 modules
+var members = __webpack_require__(82304);
+// EXTERNAL MODULE: ./lib/text/lists.js
+var lists = __webpack_require__(80314);
+// EXTERNAL MODULE: ./lib/report/summary/steps-despite-refusals.js
+var steps_despite_refusals = __webpack_require__(34173);
+;// CONCATENATED MODULE: ./lib/report/summary/failed-run.js
+
+
+
+
+
+
+
+const OPERATIONS = {
+    promote: 'promotion',
+    demote: 'demotion',
+    remove: 'removal',
+    'add-server': 'addition',
+    'add-agent': 'addition',
+    rejoin: 'rejoin',
+    repair: 'repair',
+    adopt: 'adoption',
+    'roll-out': 'rollout',
+    recover: 'recovery',
+    'abandon-recovery': 'attempt to abandon the recovery',
+    'purge-keys': 'deletion of the keys',
+    upgrade: 'upgrade',
+};
+function describeWhatFailed({ plan: { mode } }, plan, host) {
+    if (plan.failedUpgrade !== undefined) {
+        const { release, host: failed, restored } = plan.failedUpgrade;
+        return `The upgrade to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
+    }
+    const steps = plan.steps.filter((each) => host === undefined || each.host === host);
+    const next = steps.find(({ state }) => state !== 'done');
+    if (next === undefined && host === undefined && plan.health?.isApiUp)
+        return `The ${mode} failed${steps.length > 0 ? ' after its last step' : ''}.`;
+    const operation = nameOperation(plan, next ?? steps.at(-1), host) ?? mode;
+    if (host === undefined)
+        return `The ${operation} failed.`;
+    const wasRolledBack = plan.purpose.some(({ kind, hosts }) => kind === 'roll-back' && hosts.includes(host));
+    const needsRepair = (0,select_findings/* selectFindings */.RN)(plan).nodeStates.some(({ brief, hosts }) => brief !== null && hosts.includes(host));
+    return `The ${operation} failed on ${host}${wasRolledBack && !needsRepair ? ', which is back in service' : ''}.`;
+}
+function nameOperation(plan, step, host = '') {
+    const migrates = plan.steps.some((each) => 'toEtcd' in each && each.host === step?.host);
+    if (migrates && !plan.notes.some(({ code }) => code === 'stale-watches'))
+        return 'migration from SQLite to etcd';
+    const { apply = plan, upgrade = plan } = plan.parts ?? {};
+    const { purpose } = (step?.number ?? 0) > apply.steps.length ? upgrade : apply;
+    const isRollout = step !== undefined && 'isRollout' in step;
+    const goals = purpose.filter(({ kind }) => kind !== 'roll-back' && (kind === 'roll-out') === isRollout);
+    const goal = goals.find(({ hosts }) => hosts.includes(step?.host ?? host)) ?? goals[0] ?? purpose[0];
+    if (goal === undefined)
+        return undefined;
+    const name = OPERATIONS[goal.kind];
+    if (goal.kind === 'upgrade' && goal.versions.length > 0)
+        return `${name} to ${(0,lists/* formatList */.ki)(goal.versions)}`;
+    return (0,outline_goals/* changesRoles */.pZ)(goal) && !goal.hosts.includes(host) ? `${name} of ${(0,lists/* formatList */.ki)(goal.hosts)}` : name;
+}
+function describeHealth(health) {
+    if (health === undefined)
+        return 'The state of the cluster is unknown.';
+    const { isApiUp, servers, healthy, unknown } = health;
+    const doubt = unknown.length === 0 ? '' : `, and the state of ${(0,lists/* formatList */.ki)(unknown)} is unknown`;
+    if (!isApiUp)
+        return `The Kubernetes API ${unknown.length === 0 ? 'is down' : 'did not answer'}${doubt}.`;
+    const works = healthy > 0 && healthy + unknown.length >= (0,members/* quorumOf */.N)(servers);
+    const share = `${healthy} of ${(0,sentences/* count */.U9)(servers, 'server')} ${healthy === 1 || servers === 1 ? 'is' : 'are'} healthy`;
+    return `The cluster ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
+}
+function describeChangedNodes(report, failedHost) {
+    const listHosts = (isWanted) => report.plan.clusters.flatMap((plan) => {
+        const begun = plan.steps.filter((step) => step.state !== 'to-come' && step.host !== failedHost && isWanted(step));
+        return (0,steps_despite_refusals/* listChangedHosts */.m1)(report, { ...plan, steps: begun.map((step) => ({ ...step, state: 'done' })) });
+    });
+    const changed = listHosts((step) => !(0,step_properties/* isPrerequisite */.Tk)(step));
+    const withNewFiles = listHosts(step_properties/* isHostStep */.Fm).filter((name) => !changed.includes(name));
+    const sentences = [];
+    if (changed.length > 0)
+        sentences.push(`The run ${failedHost ? 'also ' : ''}changed ${(0,lists/* formatList */.ki)(changed)}.`);
+    if (withNewFiles.length > 0)
+        sentences.push(`On ${(0,lists/* formatList */.ki)(withNewFiles)}, only files were changed.`);
+    return sentences.join(' ') || `No ${failedHost ? 'other ' : ''}node was changed.`;
+}
+
+// EXTERNAL MODULE: ./lib/report/summary/node-states.js
+var node_states = __webpack_require__(3672);
+// EXTERNAL MODULE: ./lib/report/summary/unfinished-run.js
+var unfinished_run = __webpack_require__(91268);
+;// CONCATENATED MODULE: ./lib/report/summary/interruption.js
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+function describeInterruption(report, invocation) {
+    const { clusters } = report.plan;
+    const failures = (0,select_findings/* listReportedFailures */.h0)(report);
+    const [failure] = failures;
+    const plan = findStoppedPlan(clusters, failure);
+    const hasFailed = !report.cancelled && failure !== undefined && plan !== undefined;
+    const logNotes = hasFailed ? plan.notes.filter(({ code, brief }) => code === 'k3s-log' && brief) : [];
+    const host = failure?.host ?? logNotes[0]?.hosts[0];
+    const logNote = logNotes.find(({ hosts }) => hosts[0] === host);
+    const opening = hasFailed ? describeWhatFailed(report, plan, host) : (0,unfinished_run/* describeCancellation */.vk)(report);
+    const cause = logNote?.brief ?? (failure && (0,sentences/* sentence */.em)(failure.reason ?? failure.cause));
+    const isHealthTelling = hasFailed && !(failure.step === null && failure.isFinal);
+    const state = [
+        hasFailed ? describeHealth(isHealthTelling ? plan.health : undefined) : '',
+        ...new Set(clusters.flatMap(node_states/* describeNodesOutOfService */.xg).map(sentences/* firstSentence */.qi)),
+        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'restart' ? (0,restart_and_upgrade/* describeRestartedHosts */.f)(goal) : [])),
+        ...clusters.flatMap(({ purpose: [goal] }) => (goal?.kind === 'drain' ? (0,drain_and_uncordon/* describeIncompleteDrain */.I)(goal) : [])),
+        hasFailed ? describeChangedNodes(report, host) : '',
+    ];
+    const choices = plan !== undefined && (0,verdict/* executesSteps */.g)(report) ? listChoices(report, plan, invocation) : [];
+    const lines = [opening, cause ?? '', state.join(' ').trim()].filter((line) => line !== '');
+    const outOfService = hasFailed ? [] : (0,node_states/* nameNodesOutOfService */.z0)(clusters);
+    return {
+        title: outOfService.length === 0 ? opening : `Cancelled: ${outOfService.join(' ')}`,
+        summary: (0,block/* textBlocks */.IH)([...lines, ...choices.map(toChoice)]),
+        details: (0,block/* listBlocks */.ZV)('Details', listDetails(failures, logNote === undefined ? 1 : 0, clusters)),
+        clusters: clusters.map((each) => (each === plan ? omitCoveredFindings(each, hasFailed, logNote) : each)),
+    };
+}
+function findStoppedPlan(clusters, failure) {
+    const failed = clusters.find(({ cluster }) => cluster.name === failure?.cluster);
+    const unfinished = clusters.find(({ steps }) => steps.some(({ state }) => state !== 'done'));
+    return failed ?? unfinished ?? clusters.findLast(plan_plan/* hasBegunSteps */.XS) ?? clusters[0];
+}
+function listDetails(failures, shown, clusters) {
+    const isNew = (text) => text !== (0,sentences/* firstSentence */.qi)(text) && !failures.some(({ reason }) => reason !== undefined && text.endsWith(reason));
+    const rollbacks = clusters.flatMap(node_states/* describeNodesOutOfService */.xg).filter(isNew);
+    const isUpgrade = shown === 0 && clusters.some(({ failedUpgrade }) => failedUpgrade);
+    const causes = failures.map(({ cause }, index) => (isUpgrade && index === 0 ? (0,sentences/* firstSentence */.qi)(cause) : cause));
+    const texts = [...causes.slice(shown), ...rollbacks];
+    return [...new Set(texts)].map((text) => ({ code: null, text: (0,sentences/* sentence */.em)(text) }));
+}
+function omitCoveredFindings(plan, hasFailed, logNote) {
+    const covered = ['unfinished-migration'];
+    if (plan.failedUpgrade || (hasFailed && (0,outline_goals/* hasGoal */.st)(plan, 'restart', 'upgrade')))
+        covered.push('maintenance-pending');
+    return {
+        ...plan,
+        refusals: plan.refusals.filter(({ code }) => code !== 'unfinished-migration'),
+        notes: plan.notes.filter((note) => note !== logNote && !covered.includes(note.code)),
+    };
+}
+function toChoice(choice) {
+    return typeof choice === 'string' ? { code: null, text: choice, isChoice: true } : { ...choice, isChoice: true };
+}
+function listChoices(report, whole, invocation) {
+    if (whole.failedUpgrade !== undefined)
+        return whole.failedUpgrade.choices;
+    const { refusals, remedies } = (0,select_findings/* selectFindings */.RN)(whole);
+    const wayBackToSqlite = [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
+    if (wayBackToSqlite !== undefined)
+        return [wayBackToSqlite];
+    const plan = whole.parts !== undefined && (0,plan_plan/* hasBegunSteps */.XS)(whole.parts.upgrade) ? whole.parts.upgrade : whole;
+    if (plan.steps.some(({ action, state, isRollback }) => action === 'end-maintenance' && state === 'done' && !isRollback))
+        return [`Nothing is left to resume. Check the result with ${(0,option_names/* commandFor */.Fw)('status')}.`];
+    const failures = (0,select_findings/* listReportedFailures */.h0)(report);
+    const failure = failures.find(({ isFinal }) => isFinal) ?? failures[0];
+    const wayBack = failure?.alternative ?? describeWayBack(plan);
+    let retry = failure?.fix ?? `To continue, run ${report.repeat ?? unfinished_run/* SAME_COMMAND */.DR}.`;
+    if (invocation !== undefined && plan === whole && !failure?.isFinal) {
+        const lead = failure === undefined ? 'To continue,' : 'To retry, fix that and';
+        const words = ['fleet-role', report.plan.mode, ...(invocation.host === null ? [] : [invocation.host])];
+        const { title = '', lines } = (0,block/* retryBlock */.c0)(lead, (0,remedy/* shellWords */.CH)(words), invocation.retry);
+        retry = { code: null, text: title, commands: lines.map((command) => ({ host: null, command })), hasOptions: true };
+    }
+    return wayBack === null ? [retry] : [retry, wayBack];
+}
+function describeWayBack(plan) {
+    if (plan.purpose.some((goal) => (0,outline_goals/* changesRoles */.pZ)(goal) && goal.kind !== 'rejoin'))
+        return 'To give the change up, revert its commit.';
+    if ((0,outline_goals/* hasGoal */.st)(plan, 'upgrade'))
+        return `To give this release up, see ${(0,manual/* manualLink */.RV)('docs/upgrade-k3s.md#go-back')}.`;
+    const [abandon] = plan.notes.find(({ code }) => code === 'maintenance-pending')?.remedy?.fallback ?? [];
+    return abandon && (0,outline_goals/* hasGoal */.st)(plan, 'restart') ? `To give the restart up, run ${(0,remedy/* quoteCommands */.PH)(abandon)}.` : null;
+}
+
+
+/***/ }),
+
 /***/ 75409:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
@@ -47332,7 +48089,7 @@ function describeVersionChanges({ cluster: { settings }, notes }, changes, versi
         return `The declared k3s version changes (${versions}), but the nodes keep theirs.`;
     if (changes.every(({ from, to }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(to ?? '', from ?? ''))) {
         const others = settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
-        return `The declared k3s version goes back (${versions}), but an apply downgrades no node.${others}`;
+        return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
     }
     if (changes.some(({ from }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isOlderThan */ .UM)(from ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_7__/* .OLDEST_SUPPORTED */ .nq)))
         return `The k3s version (${versions}) is left to your playbook.`;
@@ -47476,7 +48233,7 @@ const CLAUSES = {
     'add-server': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'servers' : 'a server'}`,
     'add-agent': (hosts, goal) => `add ${hosts} as ${goal.hosts.length > 1 ? 'agents' : 'an agent'}`,
     rejoin: (hosts) => `rejoin ${hosts} with an empty datastore`,
-    repair: (hosts) => `correct the drift on ${hosts}`,
+    repair: (hosts, { release }) => (release ? `repair ${hosts} with k3s ${release}` : `correct the drift on ${hosts}`),
     verify: (hosts) => `verify the earlier change to ${hosts}`,
     'update-guards': (hosts) => `update the start-up guards on ${hosts}`,
     'update-join-url': (hosts) => `update the join URL on ${hosts}`,
@@ -47492,7 +48249,7 @@ function describeGoal(goal, plan) {
     const hosts = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(goal.hosts);
     switch (goal.kind) {
         case 'restore-quorum':
-            return `Start k3s on ${hosts} to restore the API.`;
+            return `Start k3s ${goal.release ? `${goal.release} ` : ''}on ${hosts} to restore the API.`;
         case 'adopt':
             return describeAdoption(goal, plan);
         case 'stop-managing':
@@ -47774,8 +48531,6 @@ var commands_apply = __webpack_require__(78369);
 var k3s_version = __webpack_require__(50278);
 // EXTERNAL MODULE: ./lib/text/lists.js
 var lists = __webpack_require__(80314);
-// EXTERNAL MODULE: ./lib/report/select-findings.js
-var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/impact.js
 var impact = __webpack_require__(55975);
 // EXTERNAL MODULE: ./lib/report/summary/purpose.js
@@ -47793,15 +48548,9 @@ var verdict = __webpack_require__(60975);
 
 
 
-
 const RELEASE_PAGES = 'https://github.com/k3s-io/k3s/releases/tag/';
 function summarizeApplyAndUpgrade(report, plan, parts, findings) {
     const { apply, upgrade } = parts;
-    if ((0,unfinished_run/* isInterrupted */.fT)(report) && (0,unfinished_run/* hasBegunUpgrade */.IJ)(plan)) {
-        const note = findWayOnAndBack(plan);
-        const unfinished = (0,unfinished_run/* describeUnfinishedRun */.yH)(report, { ...plan, purpose: note ? [] : upgrade.purpose }, note);
-        return { body: [...unfinished, ...describeOtherChanges(report, apply), ...findings.firstFinding] };
-    }
     if (upgrade.refusals.length > 0 && !(0,unfinished_run/* isUnfinished */.ui)(report)) {
         const body = [...findings.firstFinding, describeRefused(upgrade), ...describeOtherChanges(report, apply)];
         return { body };
@@ -47809,9 +48558,6 @@ function summarizeApplyAndUpgrade(report, plan, parts, findings) {
     if ((0,verdict/* executesSteps */.g)(report) || (0,unfinished_run/* isUnfinished */.ui)(report))
         return (0,commands_apply/* summarizeApply */.IM)(report, plan, findings);
     return (0,commands_apply/* summarizePlanned */.YV)(report, plan, findings, describeImpact(report, parts));
-}
-function findWayOnAndBack(plan) {
-    return (0,select_findings/* selectFindings */.RN)(plan).remedies.find(({ code }) => code === 'maintenance-pending');
 }
 function describeRefused(upgrade) {
     const done = (0,unfinished_run/* countDoneSteps */.dV)(upgrade.steps);
@@ -47862,6 +48608,8 @@ var recover = __webpack_require__(75589);
 var restart_and_upgrade = __webpack_require__(24715);
 // EXTERNAL MODULE: ./lib/report/sections/preflight.js
 var preflight = __webpack_require__(35608);
+// EXTERNAL MODULE: ./lib/report/select-findings.js
+var select_findings = __webpack_require__(66835);
 // EXTERNAL MODULE: ./lib/report/summary/how-to-apply.js
 var how_to_apply = __webpack_require__(72596);
 // EXTERNAL MODULE: ./lib/report/summary/no-steps.js
@@ -47888,7 +48636,10 @@ var steps_despite_refusals = __webpack_require__(34173);
 
 
 
+
 function listSummaryLines(report, plan) {
+    if ((0,unfinished_run/* isInterrupted */.fT)(report) && plan.cluster.valid)
+        return (0,unfinished_run/* describeWork */.FG)(report, plan);
     return [...(0,node_states/* describeNodesOutOfService */.xg)(plan), ...(0,parts/* joinSummary */.$)(summarizeWithFindings(report, plan))];
 }
 function listClosingLines(report, plan) {
@@ -47996,37 +48747,25 @@ function showFirstAndCountOthers(items, label, noun) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cw: () => (/* binding */ describeStop),
 /* harmony export */   DR: () => (/* binding */ SAME_COMMAND),
-/* harmony export */   IJ: () => (/* binding */ hasBegunUpgrade),
-/* harmony export */   Jt: () => (/* binding */ describeNothingToResume),
-/* harmony export */   YJ: () => (/* binding */ hasEndedMaintenance),
+/* harmony export */   FG: () => (/* binding */ describeWork),
+/* harmony export */   OH: () => (/* binding */ describeProgress),
 /* harmony export */   dV: () => (/* binding */ countDoneSteps),
-/* harmony export */   f4: () => (/* binding */ findWayBackToSqlite),
 /* harmony export */   fT: () => (/* binding */ isInterrupted),
 /* harmony export */   ss: () => (/* binding */ hasStoppedShort),
 /* harmony export */   ui: () => (/* binding */ isUnfinished),
-/* harmony export */   yH: () => (/* binding */ describeUnfinishedRun)
+/* harmony export */   vk: () => (/* binding */ describeCancellation)
 /* harmony export */ });
-/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96278);
-/* harmony import */ var _plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76250);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41729);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69549);
-/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(66835);
-/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(59688);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60975);
-/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77503);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69549);
+/* harmony import */ var _select_findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66835);
+/* harmony import */ var _step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59688);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60975);
+/* harmony import */ var _purpose_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77503);
 
 
 
 
 
-
-
-
-
-const describeNothingToResume = () => `Nothing is left to resume. Check the result with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_0__/* .commandFor */ .Fw)('status')}.`;
 const SAME_COMMAND = 'the same command again';
 function isInterrupted({ failures, cancelled }) {
     return failures.length > 0 || cancelled;
@@ -48038,78 +48777,44 @@ function countDoneSteps(steps) {
     return steps.filter(({ state }) => state === 'done').length;
 }
 function hasStoppedShort(report, { steps, refusals }) {
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) || !report.isFinished)
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .g)(report) || !report.isFinished)
         return false;
     return isInterrupted(report) || refusals.length > 0 || countDoneSteps(steps) < steps.length;
 }
-function describeStop(report, clusters) {
-    const outcome = report.cancelled ? 'Cancelled' : 'Failed';
-    const steps = clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
+function describeCancellation(report) {
+    const steps = report.plan.clusters.flatMap((plan) => plan.steps).filter(({ isRollback }) => !isRollback);
     const done = countDoneSteps(steps);
-    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .executesSteps */ .g)(report) || done === 0)
-        return `${outcome}.`;
-    const hasFailed = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .listReportedFailures */ .h0)(report).length > 0;
-    return `${outcome} after ${hasFailed ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(done, 'step') : `${done} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(steps.length, 'step')}`}.`;
+    if (!(0,_verdict_js__WEBPACK_IMPORTED_MODULE_2__/* .executesSteps */ .g)(report) || done === 0)
+        return 'Cancelled.';
+    const hasFailed = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .listReportedFailures */ .h0)(report).length > 0;
+    return `Cancelled after ${hasFailed ? (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(done, 'step') : `${done} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(steps.length, 'step')}`}.`;
 }
-function hasEndedMaintenance(steps) {
-    return steps.some(({ action, state }) => action === 'end-maintenance' && state === 'done');
-}
-function hasBegunUpgrade({ parts }) {
-    return parts !== undefined && (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .hasBegunSteps */ .XS)(parts.upgrade);
-}
-function describeUnfinishedRun(report, plan, advice) {
-    if (!report.isFinished)
-        return [(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .S)(plan), ...describeProgress(report, plan)];
-    const lines = [describeStop(report, [plan])];
-    const [failure] = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .listReportedFailures */ .h0)(report);
-    if (failure !== undefined)
-        lines.push({ code: null, label: 'Cause', text: (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(failure.cause) });
-    return [
-        ...lines,
-        ...describeRollback(plan),
-        ...describeRemainingWork(plan),
-        ...(advice === undefined ? describeWayOn(report, plan) : [advice]),
+function describeProgress({ waitsFor }, plan) {
+    const { steps } = plan;
+    const completed = `Completed ${countDoneSteps(steps)} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(steps.length, 'step')}.`;
+    const running = steps.filter(({ state }) => state === 'running').map(_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStep */ .E);
+    const lines = [
+        (0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)(plan),
+        running.length === 0 ? completed : `${completed} In progress: ${running.join('. ')}.`,
     ];
-}
-function describeProgress({ waitsFor }, { steps }) {
-    const completed = `Completed ${countDoneSteps(steps)} of ${(0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(steps.length, 'step')}.`;
-    const running = steps.filter(({ state }) => state === 'running').map(_step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStep */ .E);
-    const lines = [running.length === 0 ? completed : `${completed} In progress: ${running.join('. ')}.`];
     if (waitsFor !== null)
-        lines.push((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_7__/* .sentence */ .em)(waitsFor));
+        lines.push((0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_4__/* .sentence */ .em)(waitsFor));
     const next = steps.find(({ state }) => state === 'to-come');
     if (next !== undefined)
-        lines.push(`Next: ${(0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_4__/* .describeStep */ .E)(next)}.`);
+        lines.push(`Next: ${(0,_step_descriptions_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStep */ .E)(next)}.`);
     return lines;
 }
-function describeRollback(plan) {
-    const needRepair = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .selectFindings */ .RN)(plan).nodeStates.flatMap(({ brief, hosts }) => (brief === null ? [] : hosts));
-    const rolledBack = plan.purpose.flatMap(({ kind, hosts }) => (kind === 'roll-back' ? hosts : []));
-    const returned = rolledBack.filter((name) => !needRepair.includes(name));
-    return returned.length === 0 ? [] : [`The rollback returned ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_8__/* .formatList */ .ki)(returned)} to service.`];
-}
-function describeRemainingWork(plan) {
-    if (countDoneSteps(plan.steps) === plan.steps.length)
-        return [];
-    const purpose = plan.purpose.filter(({ kind }) => kind !== 'roll-back');
-    return purpose.length === 0 ? [] : [`Unfinished: ${(0,_purpose_js__WEBPACK_IMPORTED_MODULE_6__/* .describePurpose */ .S)({ ...plan, purpose })}`];
-}
-function findWayBackToSqlite(plan) {
-    const { refusals, remedies } = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .selectFindings */ .RN)(plan);
-    return [...refusals, ...remedies].find(({ code }) => code === 'unfinished-migration');
-}
-function describeWayOn(report, plan) {
-    const wayBack = findWayBackToSqlite(plan);
-    if (wayBack === undefined)
-        return [describeHowToResume(report, plan)];
-    return plan.refusals.length > 0 ? [] : [wayBack];
-}
-function describeHowToResume(report, { steps, purpose }) {
-    if (hasEndedMaintenance(steps))
-        return describeNothingToResume();
-    const resume = (0,_select_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .listReportedFailures */ .h0)(report)[0]?.fix ?? `To continue, run ${report.repeat ?? SAME_COMMAND}.`;
-    const canBeReverted = purpose.some((goal) => (0,_plan_outline_goals_js__WEBPACK_IMPORTED_MODULE_1__/* .changesRoles */ .pZ)(goal) && goal.kind !== 'rejoin');
-    return canBeReverted ? `${resume} To give the change up, revert its commit.` : resume;
+function describeWork(report, plan) {
+    const parts = plan.parts === undefined ? [plan] : [plan.parts.apply, plan.parts.upgrade];
+    return parts.flatMap((part) => {
+        const purpose = part.purpose.filter(({ kind }) => kind !== 'roll-back' && (kind !== 'upgrade' || report.cancelled));
+        if (purpose.length === 0 || part.steps.length === 0)
+            return [];
+        const work = (0,_purpose_js__WEBPACK_IMPORTED_MODULE_3__/* .describePurpose */ .S)({ ...part, purpose });
+        if (countDoneSteps(part.steps) < part.steps.length)
+            return `Unfinished: ${work}`;
+        return parts.length > 1 || report.plan.clusters.length > 1 ? `Applied: ${work}` : [];
+    });
 }
 
 
@@ -50119,11 +50824,13 @@ function inferApiPort({ hosts, members, state: { desired, observed } }) {
 /* harmony export */ });
 /* harmony import */ var _fleet_diff_host_pairs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(89998);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18297);
-/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(88545);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88545);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24136);
 /* harmony import */ var _run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
 /* harmony import */ var _dead_voters_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55988);
 /* harmony import */ var _deferred_work_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73165);
 /* harmony import */ var _giving_up_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87170);
+
 
 
 
@@ -50228,7 +50935,11 @@ function mayDeferAgent(facts, host, isLost) {
         return false;
     if (wasDemotionDeferredEarlier(facts, host))
         return true;
-    if (showsHalfDoneChange(host) || isFaultForDriftCheck(facts, host))
+    if (isFaultForDriftCheck(facts, host))
+        return false;
+    if (isOnlyCordoned(facts, host))
+        return true;
+    if (showsHalfDoneChange(host))
         return false;
     return !host.isAffected || mayFinishChangeLater(facts, host);
 }
@@ -50244,6 +50955,17 @@ function wasDemotionDeferredEarlier(facts, { name, node, entry }) {
     if (!node?.hasServerMetadata || isDemotedByThisEdit)
         return false;
     return (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).deferred.includes(name);
+}
+function isOnlyCordoned(facts, host) {
+    const { name, node } = host;
+    if (!host.isCordonedByUs || facts.state.intent.host === name)
+        return false;
+    const isRestarting = node?.beforeRestart !== undefined || (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMaintenance */ .hy)(facts)?.active?.host === name;
+    return (!isRestarting &&
+        !host.wasStarted &&
+        !host.getsNewRole &&
+        !node?.hasServerMetadata &&
+        (0,_deferred_work_js__WEBPACK_IMPORTED_MODULE_4__/* .storedWork */ .RD)(facts).latest === null);
 }
 function showsHalfDoneChange({ isCordonedByUs, node }) {
     if (isCordonedByUs)
@@ -50285,7 +51007,7 @@ function mayStayDown(facts, server) {
     const isUnchanged = before?.role === 'server' && !isRenamed(server) && before.joinUrlFile === host.joinUrlFile;
     return isUnchanged && onlyAddsAgents(facts);
 }
-const onlyAddsAgents = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_6__/* .memoize */ .B)(({ hosts, members, state, isAdopted }) => {
+const onlyAddsAgents = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_7__/* .memoize */ .B)(({ hosts, members, state, isAdopted }) => {
     if ((0,_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(state).kind !== 'apply' || !isAdopted || !members.hasQuorum)
         return false;
     const keepsMembership = ({ desiredRole, member, isMember }) => desiredRole === 'server' ? member === 'voter' : !isMember;
@@ -51896,7 +52618,6 @@ function datastoreAction(action, { id, snapshot, timeoutSeconds }) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fb: () => (/* binding */ recordedBackup),
 /* harmony export */   LH: () => (/* binding */ openDeadline),
 /* harmony export */   Lb: () => (/* binding */ nodeBeforeRestart),
 /* harmony export */   OG: () => (/* binding */ stateBeforeRestart),
@@ -51918,11 +52639,6 @@ function ownMaintenance(facts) {
     const record = currentMaintenance(facts);
     const request = facts.state.intent.maintenance;
     return record?.mode === request?.mode && record?.host === request?.host ? record : null;
-}
-function recordedBackup(facts) {
-    const snapshot = currentMaintenance(facts)?.snapshot ?? null;
-    const holder = facts.hosts.find(({ name }) => snapshot?.startsWith(`${name}:`));
-    return holder?.isMember || holder?.isOnSqlite ? snapshot : null;
 }
 function openDeadline(facts) {
     const deadline = currentMaintenance(facts)?.active?.deadline ?? null;
@@ -52130,6 +52846,8 @@ function splitTaints(all) {
 function runOf({ desired, intent }) {
     if (intent.recovery !== undefined)
         return { kind: 'recovery', request: intent.recovery };
+    if (intent.revertsUpgrade !== undefined)
+        return { kind: 'upgrade-rollback', upgrade: intent.revertsUpgrade };
     if (intent.maintenance !== undefined)
         return { kind: 'maintenance', request: intent.maintenance };
     if (desired.cluster.isEnabled !== true)
@@ -52303,19 +53021,25 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   $c: () => (/* binding */ upgradesOnApply),
 /* harmony export */   AH: () => (/* binding */ findManualUpgrade),
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
+/* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
+/* harmony export */   Pj: () => (/* binding */ isDown),
 /* harmony export */   UU: () => (/* binding */ listHaltedHosts),
 /* harmony export */   VR: () => (/* binding */ findUnstartedRelease),
 /* harmony export */   au: () => (/* binding */ hasUpgradeFailed),
+/* harmony export */   eW: () => (/* binding */ formatHalted),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
 /* harmony export */   lT: () => (/* binding */ resumesHaltedUpgrade),
+/* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
 /* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50278);
 /* harmony import */ var _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18297);
 /* harmony import */ var _lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3401);
+/* harmony import */ var _memoize_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88545);
 /* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24136);
+
 
 
 
@@ -52338,37 +53062,61 @@ function findManualUpgrade({ hosts }) {
 function formatTarget(hosts) {
     return [...new Set(hosts.map(({ k3sVersion }) => k3sVersion?.text))].sort().join(', ');
 }
+function listReleases(target) {
+    return (target?.split(', ') ?? []).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(each) !== null);
+}
 function isAmong(version, target) {
-    const releases = (target?.split(', ') ?? []).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseK3sVersion */ .$t)(each) !== null);
-    return releases.some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, version));
+    return listReleases(target).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, version));
+}
+function formatHalted(facts, failed = null, resumed = null) {
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .oldestOf */ .TW)(new Set(facts.hosts.flatMap(({ node }) => node?.version ?? [])));
+    const earlier = listReleases(facts.members.record?.haltedUpgrade).filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(each, oldest) && !isAmong(each, failed));
+    return [...earlier, ...listReleases(failed)].filter((each) => !isAmong(each, resumed)).join(', ') || null;
 }
 function hasUpgradeFailed(facts) {
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return false;
-    const isHalted = facts.members.record?.haltedUpgrade === record.target;
-    return record.active !== null || isHalted || findFailedNode(facts) !== undefined;
+    const isTargetHalted = record.target.split(', ').every((each) => isAmong(each, facts.members.record?.haltedUpgrade));
+    return record.active !== null || isTargetHalted || findFailedNode(facts) !== undefined;
+}
+function isHalted(facts, version) {
+    if (isAmong(version, facts.members.record?.haltedUpgrade))
+        return true;
+    return isAmong(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
 }
 function listHaltedHosts(facts) {
-    const failedTarget = hasUpgradeFailed(facts) ? (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target : null;
-    const targets = [facts.members.record?.haltedUpgrade, failedTarget];
-    return facts.hosts.filter((host) => runsOlderVersion(host) && targets.some((target) => isAmong(host.host.k3sVersion?.text ?? '', target)));
+    return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));
+}
+function listTriedReleases(facts, host) {
+    const own = listReleases(host.node?.beforeRestart?.target);
+    if (findFailedNode(facts) === host)
+        return [...listReleases((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target), ...own];
+    const halted = listReleases(host.isCordonedByUs && own.length === 0 ? facts.members.record?.haltedUpgrade : null);
+    return [...halted.filter((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(each, host.node?.version ?? '')), ...own];
 }
 function findUnstartedRelease(facts, host) {
     if (host.runningRole === null || !host.service(host.runningRole)?.isCrashLooping)
         return null;
-    const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
-    const halted = host.isCordonedByUs ? facts.members.record?.haltedUpgrade : undefined;
-    const abandoned = halted?.split(', ').findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isOlderThan */ .UM)(host.node?.version ?? '', each));
-    const target = record?.active?.host === host.name ? record.target : (host.node?.beforeRestart?.target ?? abandoned);
-    return target?.split(', ').findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, host.node?.version ?? '')) ?? null;
+    if ((0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.finished.includes(host.name) && !host.isCordonedByUs)
+        return null;
+    return listTriedReleases(facts, host).findLast((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_3__/* .versionsDiffer */ .Oi)(each, host.node?.version ?? '')) ?? null;
 }
-function resumesHaltedUpgrade({ members, state }) {
-    const request = state.intent.maintenance;
-    const isOwnUpgrade = request?.host === null && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
-    return isOwnUpgrade && members.record?.haltedUpgrade !== undefined;
+function isDown({ state }, host) {
+    if (host.current === null || host.unknownState !== null)
+        return false;
+    if (!host.isSteady || host.node?.ready === false)
+        return true;
+    const isUnknown = host.unknownReadiness !== null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
+    return host.runningRole === 'server' && !host.isApiReady && !isUnknown;
 }
-function findFailedNode(facts) {
+function resumesHaltedUpgrade({ state }) {
+    const { maintenance: request, revertsUpgrade } = state.intent;
+    if (revertsUpgrade !== undefined)
+        return false;
+    return request?.host === null && _operations_command_properties_js__WEBPACK_IMPORTED_MODULE_0__/* .COMMANDS */ .Lo[request.mode].upgrades && !request.followsApply;
+}
+const findFailedNode = (0,_memoize_js__WEBPACK_IMPORTED_MODULE_4__/* .memoize */ .B)((facts) => {
     const record = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts);
     if (record === null || record.target === null)
         return undefined;
@@ -52378,6 +53126,59 @@ function findFailedNode(facts) {
         .flatMap((name) => facts.host(name) ?? [])
         .filter((host) => host.current !== null && !host.isTakenOut && !(0,_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host))
         .find(({ isInService, node }) => !isInService || !isAmong(node?.version ?? '', record.target));
+});
+
+
+/***/ }),
+
+/***/ 4181:
+/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   K6: () => (/* binding */ nextWayBack),
+/* harmony export */   N9: () => (/* binding */ recordedWayBack),
+/* harmony export */   uu: () => (/* binding */ canGoBackFromNow)
+/* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
+/* harmony import */ var _restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24136);
+/* harmony import */ var _out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68384);
+/* harmony import */ var _progress_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27611);
+
+
+
+
+
+function recordedWayBack(facts) {
+    const stored = facts.members.record?.wayBack ?? readEarlierFormat(facts);
+    const holder = facts.host(stored.backup?.slice(0, stored.backup.indexOf(':/')) ?? '');
+    return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
+}
+function readEarlierFormat(facts) {
+    const { snapshot = null, active, pending = [] } = (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts) ?? {};
+    const unfinished = active?.version ?? facts.host(pending[0] ?? '')?.node?.version ?? '';
+    return { release: (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)([...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values(), unfinished]), backup: snapshot, savedAt: null };
+}
+function nextWayBack(facts) {
+    const [release, recorded] = [findVerifiedRelease(facts), recordedWayBack(facts)];
+    const keepsBackup = !canGoBackFromNow(facts) && recorded.release === release;
+    return keepsBackup ? recorded : { release, backup: null, savedAt: null };
+}
+function canGoBackFromNow(facts) {
+    const release = findVerifiedRelease(facts);
+    const failed = findFailedServer(facts);
+    const opened = [...(0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts).values(), ...(failed ? (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .listTriedReleases */ .JG)(facts, failed) : [])];
+    return opened.every((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(release, each) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(each, release, !facts.members.isSqlite));
+}
+function findVerifiedRelease(facts) {
+    const versions = (0,_out_of_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .serverVersions */ .H)(facts);
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(versions.values());
+    const awaitsFix = (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isHalted */ .xx)(facts, oldest) && (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMaintenance */ .hy)(facts)?.pending.some((name) => versions.has(name));
+    return awaitsFix || findFailedServer(facts) !== undefined ? recordedWayBack(facts).release : oldest;
+}
+function findFailedServer(facts) {
+    const failed = (0,_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .findFailedNode */ .zu)(facts);
+    return failed?.isMember || failed?.isOnSqlite ? failed : undefined;
 }
 
 

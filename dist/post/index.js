@@ -38168,6 +38168,8 @@ var command_properties = __nccwpck_require__(8297);
 function runOf({ desired, intent }) {
     if (intent.recovery !== undefined)
         return { kind: 'recovery', request: intent.recovery };
+    if (intent.revertsUpgrade !== undefined)
+        return { kind: 'upgrade-rollback', upgrade: intent.revertsUpgrade };
     if (intent.maintenance !== undefined)
         return { kind: 'maintenance', request: intent.maintenance };
     if (desired.cluster.isEnabled !== true)

@@ -508,6 +508,7 @@ describe('after a release has failed', { timeout: 120_000 }, () => {
     expect(await run('apply', 1)).toContain(`put ${OLD} back on node1 by hand`);
     session.state = putBack(session.state, 'node1', OLD);
     session.revert();
+    await run('upgrade');
     await run('apply');
     expect(installed()).toEqual(all(OLD));
     expect(await run('status')).toContain('is healthy');

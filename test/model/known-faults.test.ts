@@ -11,7 +11,7 @@ import { exchangeAddresses, leaveForeignFiles } from './wrong-hosts.js';
 // Expected failures. Each test asserts the wrong outcome itself, because `test.fails` would also accept a broken set-up.
 // When one turns red because its fault is fixed, assert the right outcome, and move it to the tests of that subject.
 
-const [OLD, PATCH, MINOR, FIX] = ['34.7', '34.8', '35.3', '35.4'].map((each) => `v1.${each}+k3s1`);
+const [OLD, PATCH, MINOR] = ['34.7', '34.8', '35.3'].map((each) => `v1.${each}+k3s1`);
 const APPLY = { kind: 'apply' } as const;
 
 const CAUSES: Record<keyof typeof KNOWN_FAULTS, () => Promise<World>> = {

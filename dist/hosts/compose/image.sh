@@ -30,20 +30,22 @@ inspect_image() {
     docker run --rm -i --network none --entrypoint /bin/sh "$id" -c "$2"
 }
 
-# select_image PROJECT SERVICE STAGED VERSION: `load_service` for an upgrade, which the functions below need. The
-# service's own image has the version already if it was pulled under a new name, or if an earlier run has renamed it.
+# select_image PROJECT SERVICE STAGED PREVIOUS VERSION: `load_service` for an upgrade, which the functions below need.
+# The service's own image has the version already if it was pulled under a new name, or if an earlier run has renamed it.
 select_image() {
   load_service "$1" "$2"
   staged=$3
-  version=$4
-  if id_of "$staged" >/dev/null && ! has_version "$image"; then next=$staged; fi
+  previous=$4
+  version=$5
+  { id_of "$staged" || id_of "$previous"; } >/dev/null && ! has_version "$image" || return 0
+  if has_version "$previous"; then next=$previous; elif id_of "$staged" >/dev/null; then next=$staged; fi
 }
 
-# has_version IMAGE: runs the image by its ID, because Docker would try to pull a name that is missing.
+# has_version IMAGE [VERSION]: runs the image by its ID, because Docker would try to pull a name that is missing.
 has_version() {
   id=$(id_of "$1") || return 1
   case $(docker run --rm --network none --entrypoint /bin/sh "$id" -c 'k3s --version') in
-    *" version $version "* | *" version $version+"*) ;;
+    *" version ${2:-$version} "* | *" version ${2:-$version}+"*) ;;
     *) return 1 ;;
   esac
 }
@@ -61,6 +63,15 @@ require_version() {
   has_version "$next" && return
   echo "the host has no image with k3s $version. Run the upgrade again" >&2
   exit 1
+}
+
+# keep_previous IMAGE STATE VERIFIED: names the image in use, so that neither a prune nor its replacement deletes it. An
+# earlier one stays if STATE is `crashing`, if the host goes back to it, or if it has the last verified release.
+keep_previous() {
+  if id_of "$previous" >/dev/null; then
+    [ "$2" != crashing ] && [ "$next" != "$previous" ] && ! has_version "$previous" "$3" || return 0
+  fi
+  has_version "$1" || docker tag "$1" "$previous" || exit 1
 }
 
 # install_image STAGED...: gives the next image the service's name, and removes those staging tags that exist.

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Stops k3s and backs up its datastore. Until the caller clears the EXIT trap, any exit starts k3s again with START.
-# The caller defines `stop_k3s`, `is_stopped`, and `datastore`, which runs an operation of sqlite-copy.sh.
+# The caller defines `stop_k3s`, `is_stopped`, and `datastore`, which runs an operation of sqlite-copy.sh. EARLIER is
+# `keep` or `prune`, for the earlier backups.
 
 # When the connection ends, this script's process group gets SIGTERM, and SIGKILL a second later. The start therefore
 # needs a group of its own. macOS has no setsid.
@@ -27,4 +28,4 @@ if ! is_stopped; then
   echo 'The SQLite datastore was not backed up: k3s was started during the copy' >&2
   exit 1
 fi
-interruptibly datastore publish "$stamp"
+interruptibly datastore publish "$stamp" "$EARLIER"

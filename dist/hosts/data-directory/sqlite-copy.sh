@@ -1,5 +1,5 @@
 #!/bin/sh
-# sqlite-copy.sh SERVER_DIR check|copy|publish TIME
+# sqlite-copy.sh SERVER_DIR check|copy|publish TIME [keep]
 #
 # Copies the SQLite datastore and the token to SERVER_DIR/db/fleet-role-backup-TIME. A directory has such a name only
 # while it is whole. Limited to the tools in the rancher/k3s image.
@@ -35,9 +35,10 @@ case $2 in
   publish)
     [ ! -e "$backup" ] || fail "$backup exists already"
     why=$(mv "$partial" "$backup" 2>&1 && sync "$db/" 2>&1) || fail "$why"
-    # Three copies stay. The new one is always among them, even if the clock has been set back.
+    # Three copies stay. The new one is always among them, even if the clock has been set back. After a failed upgrade,
+    # the oldest may be the only one that the last verified release can read, so the caller has them all kept.
     printf '%s\n' "$db"/fleet-role-backup-*Z | grep -vxF "$backup" | sort -r | sed 1,2d | while IFS= read -r old; do
-      mv "$old" "$partial" && rm -rf "$partial"
+      [ "${4:-}" = keep ] || { mv "$old" "$partial" && rm -rf "$partial"; }
     done
     echo "backup $backup"
     ;;

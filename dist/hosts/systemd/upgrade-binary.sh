@@ -5,6 +5,7 @@
 # Most tools keep a plain file. The PyratLabs role keeps k3s-VERSION, and links k3s and its other names to that.
 
 version_of() { "$1" --version 2>&1 | head -n 1; }
+has_version() { version_of "$1" | grep -qF " version $2 "; }
 digest_of() { sha256sum <"$1" | cut -d ' ' -f 1; }
 free_in() { df -Pk "$1" | awk 'END { print $(NF - 2) }'; }
 
@@ -22,12 +23,23 @@ else
   layout=plain
 fi
 
+# Prints the binary of VERSION that an earlier upgrade has left beside the installed one, if there is one.
+find_kept() {
+  for each in "$current.previous" "$directory/k3s-$VERSION"; do
+    ! has_version "$each" "$VERSION" || { echo "$each" && return; }
+  done
+}
+
+# A link needs no space, which a failed release may have used up.
+stage_kept() { rm -f "$staged" && ln "$(find_kept)" "$staged"; }
+
 # `$1` is the data directory.
 inspect() {
   printf 'installed %s\npath %s\nlayout %s\nmachine %s\n' "$installed" "$current" "$layout" "$(uname -m)"
   [ "$release" != "$VERSION" ] && [ -n "$VERSION" ] || return 0
   [ ! -w "$directory" ] || echo 'writable yes'
   [ ! -f "$staged" ] || printf 'staged %s\n' "$(digest_of "$staged")"
+  printf 'kept %s\n' "$(find_kept)"
   printf 'size %s\n' "$(stat -c %s "$current")"
   for each in "$directory" "$1" "$UPLOADS"; do
     printf 'free %s %s %s\n' "$(stat -c %d "$each")" "$(free_in "$each")" "$each"
@@ -80,28 +92,30 @@ stage() {
 # Gives the file `$1` the name `$2`, which exists throughout. `$3` is the option for ln.
 relink() { ln "$3" "$1" "$2.new" && mv -f "$2.new" "$2"; }
 
-# `$1` is the state of the service: `crashing` or `other`. After a failed upgrade, the installed binary is the broken one
-# and k3s.previous the good one. That is kept, whether the host now goes back to it or tries another release.
+# `$1` is the state of the service, `crashing` or `other`, and `$2` the last verified release. After a failed upgrade,
+# k3s.previous is the good binary. That is kept, whether the host now goes back to it or tries another release.
 keep_previous() {
   if [ -f "$current.previous" ]; then
-    [ "$1" != crashing ] || return 0
-    ! version_of "$current.previous" | grep -qF " version $VERSION " || return 0
+    [ "$1" != crashing ] && ! has_version "$current.previous" "$VERSION" && ! has_version "$current.previous" "$2" ||
+      return 0
   fi
   rm -f "$current.previous" && ln "$current" "$current.previous"
 }
 
-# Every step can be repeated, and the unit's program changes last. `$1` is as for `keep_previous`.
+# Every step can be repeated, and the unit's program changes last. The arguments are as for `keep_previous`.
 install_staged() {
   [ "$release" != "$VERSION" ] || return 0
   [ -f "$staged" ] || refuse "k3s $VERSION has not been staged"
-  version_of "$staged" | grep -qF " version $VERSION " || refuse "the staged binary is not k3s $VERSION"
+  has_version "$staged" "$VERSION" || refuse "the staged binary is not k3s $VERSION"
   if [ "$layout" = plain ]; then
-    keep_previous "$1" && mv -f "$staged" "$current" && sync "$directory"
+    keep_previous "$1" "$2" && mv -f "$staged" "$current" && sync "$directory"
     return
   fi
   option=-f
   [ "$layout" = hardlinks ] || option=-sf
-  ln -f "$staged" "$directory/k3s-$VERSION" || return
+  # In a rollback, the two are one file already, which ln would refuse.
+  [ "$(stat -c %i "$staged")" = "$(stat -c %i "$directory/k3s-$VERSION" 2>/dev/null)" ] ||
+    ln -f "$staged" "$directory/k3s-$VERSION" || return
   old=$(stat -c %i "$current")
   for name in kubectl crictl ctr k3s; do
     link=$(dirname "$program")/$name

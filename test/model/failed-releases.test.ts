@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { crashLoop, powerOff, reconnect } from './events.js';
-import { hasKubelet, machineOf } from './fleet.js';
+import { hasKubelet, machineOf, withMachine } from './fleet.js';
+import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, NEW, playbook } from './maintenance.js';
 import { followAdvice } from './operator.js';
 import { ahead, courseOf, FIX, failsAt, MINOR, OLD, PATCH, textOf, upgradingWorld } from './upgrading-world.js';
@@ -222,6 +223,30 @@ describe.each([
     expect((await merge(LATER_PATCH)).succeeded).toBe(true);
     happen(reconnect, 'n4');
     expect([courseOf(await apply()), listOutOfService(world)]).toEqual(['n4', []]);
+  });
+
+  test('a server is not demoted onto a release that has never started there', async () => {
+    const { world, merge, apply, breakRelease, running } = fleet();
+    breakRelease(MINOR);
+    await merge(MINOR);
+    await world.commit(withRoles(world.inventory, { n2: 'agent', n4: 'server' }));
+    const { effects, plan } = await apply();
+    expect(effects.filter(({ step }) => step.action === 'remove-member')).toEqual([]);
+    expect(plan.refusals.map(({ message }) => message)).toEqual([expect.stringContaining('Keep n2 a server')]);
+    await followAdvice(world);
+    expect([new Set(running()), listOutOfService(world)]).toEqual([new Set([OLD]), []]);
+  });
+
+  test('a former server that returns with a newer minor release is not started as an agent', async () => {
+    const { world, apply, happen } = fleet();
+    happen(powerOff, 'n3');
+    await world.commit(withLost(withRoles(world.inventory, { n3: 'agent', n4: 'server' }), 'n3'));
+    await apply();
+    happen((state, name) => withMachine(state, name, { k3s: { installed: MINOR, running: OLD, starts: 1 } }), 'n3');
+    happen(reconnect, 'n3');
+    expect(textOf(await apply())).toContain(`n3 would be an agent with k3s ${MINOR}`);
+    await followAdvice(world);
+    expect(machineOf(world.state, 'n3')).toMatchObject({ agent: 'runs', k3s: { running: OLD } });
   });
 
   test('the advice after a killed rollback ends with a working cluster', async () => {

@@ -5,6 +5,7 @@ import { withRoles } from './history.js';
 import { findKnownFault, KNOWN_FAULTS } from './known-faults.js';
 import { followAdvice } from './operator.js';
 import { worldOf } from './sequences.js';
+import { killedInRollback } from './support.js';
 import type { World } from './world.js';
 import { exchangeAddresses, leaveForeignFiles } from './wrong-hosts.js';
 
@@ -31,7 +32,8 @@ const CAUSES: Record<keyof typeof KNOWN_FAULTS, () => Promise<World>> = {
     const world = worldOf('SSSAA', { systemd: false, version: OLD });
     world.state = { ...world.state, brokenRelease: MINOR, breaksOnlyAgents: true };
     await world.commit({ ...world.inventory, version: MINOR });
-    await world.run(APPLY);
+    await world.run(APPLY, killedInRollback(0));
+    world.pause();
     await world.commit(withRoles(world.inventory, { n1: 'agent', n5: 'server' }));
     return world;
   },

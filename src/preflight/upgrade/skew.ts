@@ -4,10 +4,13 @@ import { mayGoBackInPlace } from '../../fleet/upgrade/upgrade-path.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { valueOr } from '../../state/observed/known.js';
+import { type HostProbes, measured } from '../../state/observed/preflight-evidence.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
 import { findUnstartedRelease } from '../../state/upgrade/progress.js';
 import { type CheckResult, createResultBuilder } from '../check.js';
 import type { Scope } from '../scope.js';
+import type { Start } from '../starts.js';
 
 // A role change while the nodes run different minor releases, as after an upgrade that some of them have missed.
 
@@ -42,9 +45,9 @@ function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {
 
 /**
  * A host keeps its release when it becomes an agent. Its kubelet must not be newer than any server, and a release that
- * has never started there would not start in that role either. `installedOn` is unknown for a host that was not probed.
+ * has never started there would not start in that role either.
  */
-export function checkNewAgents(scope: Scope, installedOn: (host: HostFacts) => string | null): readonly CheckResult[] {
+export function checkNewAgents(scope: Scope, starts: readonly Start[], probes: HostProbes): readonly CheckResult[] {
   const { facts } = scope;
   const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
   const oldest = oldestOf([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
@@ -60,10 +63,19 @@ export function checkNewAgents(scope: Scope, installedOn: (host: HostFacts) => s
       const actions = [{ kind: 'declare', host: name, role: 'server' }, APPLY] as const;
       return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
     }
-    const installed = installedOn(host) ?? node?.version ?? '';
+    const installed = findInstalledRelease(host, starts, probes);
     if ((minorReleaseOf(installed) ?? 0) <= (minorReleaseOf(oldest) ?? Infinity)) return [];
     const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
     const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
     return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
   });
+}
+
+/** Empty if it is unknown, as for an image that the run has yet to build. */
+function findInstalledRelease(host: HostFacts, starts: readonly Start[], probes: HostProbes): string {
+  const start = starts.findLast((each) => each.host === host);
+  const image = start && valueOr(start.evidence, null)?.image;
+  if (image) return image.state === 'ready' ? valueOr(image.version, '') : '';
+  const probed = measured(probes, host.name, ({ version }) => version);
+  return valueOr(probed, host.node?.version ?? '');
 }

@@ -97,15 +97,8 @@ export class PreflightGate {
     // The first block without a retryable refusal limits the run to the hosts that are broken at that moment.
     if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;
 
-    // Such a host may still have to be fenced and stopped, but it neither leaves etcd nor starts in its new role.
-    const bound = this.latest.results.flatMap(({ effect, bindsRepair, hosts }) =>
-      effect === 'blocks' && bindsRepair ? hosts : [],
-    );
-    const isHeld = (name: string): boolean =>
-      bound.includes(name) &&
-      (scope.facts.host(name)?.isMember ||
-        next.steps.some(({ host, action }) => host === name && action === 'prepare-service')) === true;
-    const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !isHeld(name));
+    const bound = listBoundHosts(this.latest, scope, next.steps);
+    const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !bound.includes(name));
     return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
   }
 
@@ -122,6 +115,14 @@ function hasPassedFor({ preflight, changingHosts }: CheckedPlan, hosts: Readonly
 
 function listDrainedReplacements({ facts, joining }: Scope): readonly string[] {
   return namesOf(joining.filter((host) => host.did('drain') && isPendingReplacement(facts, host)));
+}
+
+/** A host whose check binds its repair may still be fenced and stopped, but neither leaves etcd nor gets its new role. */
+function listBoundHosts({ results }: Preflight, { facts }: Scope, steps: readonly Step[]): readonly string[] {
+  const prepared = steps.flatMap(({ action, host }) => (action === 'prepare-service' ? host : []));
+  return results
+    .flatMap(({ effect, bindsRepair, hosts }) => (effect === 'blocks' && bindsRepair ? hosts : []))
+    .filter((name) => facts.host(name)?.isMember || prepared.includes(name));
 }
 
 function blocksAnyOf({ results }: Preflight, names: readonly string[]): boolean {

@@ -19,9 +19,7 @@ import { checkBinaries } from '../../preflight/upgrade/binary.js';
 import { checkCgroups } from '../../preflight/upgrade/known-issues.js';
 import { checkNewAgents } from '../../preflight/upgrade/skew.js';
 import { listContainerChanges } from '../../preflight/volumes.js';
-import type { HostFacts } from '../../state/host-facts.js';
-import { known, valueOr } from '../../state/observed/known.js';
-import { measured } from '../../state/observed/preflight-evidence.js';
+import { valueOr } from '../../state/observed/known.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';
 import { type Assessment, planAssessed } from '../assess/assess.js';
 import type { Clients } from '../clients.js';
@@ -124,15 +122,7 @@ async function checkHosts(scope: Scope, clients: Clients, builds: boolean): Prom
   // For a host that starts from an image, `checkImages` compares the version.
   const withImage = starts.filter(({ evidence }) => valueOr(evidence, null)?.image !== null).map(({ host }) => host);
   const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
-  const installedOn = (host: HostFacts): string | null => {
-    const image = valueOr(starts.findLast((each) => each.host === host)?.evidence ?? known(null), null)?.image;
-    if (image) return image.state === 'ready' ? valueOr(image.version, null) : '';
-    return valueOr(
-      measured(probes, host.name, ({ version }) => version),
-      null,
-    );
-  };
-  const agentResults = checkNewAgents(scope, installedOn);
+  const agentResults = checkNewAgents(scope, starts, probes);
   // For a container, the check of its image finds the same skew.
   const imageResults = checkImages(scope, starts, probes).filter(
     ({ code, hosts }) => code !== 'version-skew' || !agentResults.some((each) => each.hosts[0] === hosts[0]),

@@ -10684,11 +10684,8 @@ class PreflightGate {
         const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
         if (this.#repairableHosts === null && !hasRetryableRefusal)
             this.#repairableHosts = brokenHosts;
-        const bound = this.latest.results.flatMap(({ effect, bindsRepair, hosts }) => effect === 'blocks' && bindsRepair ? hosts : []);
-        const isHeld = (name) => bound.includes(name) &&
-            (scope.facts.host(name)?.isMember ||
-                next.steps.some(({ host, action }) => host === name && action === 'prepare-service')) === true;
-        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !isHeld(name));
+        const bound = listBoundHosts(this.latest, scope, next.steps);
+        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !bound.includes(name));
         return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
     }
     #mayRepair(host) {
@@ -10700,6 +10697,12 @@ function hasPassedFor({ preflight, changingHosts }, hosts) {
 }
 function listDrainedReplacements({ facts, joining }) {
     return (0,lists/* namesOf */.eZ)(joining.filter((host) => host.did('drain') && (0,dead_voters/* isPendingReplacement */.yi)(facts, host)));
+}
+function listBoundHosts({ results }, { facts }, steps) {
+    const prepared = steps.flatMap(({ action, host }) => (action === 'prepare-service' ? host : []));
+    return results
+        .flatMap(({ effect, bindsRepair, hosts }) => (effect === 'blocks' && bindsRepair ? hosts : []))
+        .filter((name) => facts.host(name)?.isMember || prepared.includes(name));
 }
 function blocksAnyOf({ results }, names) {
     return results.some(({ effect, hosts }) => effect === 'blocks' && hosts.some((name) => names.includes(name)));
@@ -11947,6 +11950,7 @@ var etcd_members = __webpack_require__(82304);
 
 
 
+
 const MEMBERSHIP = {
     voter: 'It is an etcd voter.',
     learner: 'It is an etcd learner.',
@@ -12028,6 +12032,7 @@ function assessHealth({ members, hosts, state }) {
     return {
         isApiUp: members.isApiUp,
         servers: Math.max(members.voters.length, servers.length),
+        lacksMember: hasList && hosts.some((host) => host.name === (0,run_kind/* rejoinTarget */.zt)(state.intent) && !servers.includes(host)),
         healthy: servers.filter(({ isApiReady }) => isApiReady).length,
         unknown: unknown.map(({ name }) => name),
     };
@@ -16260,7 +16265,10 @@ function findVersionDifferences(facts, versions) {
 }
 function describeFix(facts, hosts) {
     const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .findUpgradeFaults */ .VH)(facts, host));
-    if (faults.some(({ kind }) => kind === 'downgrade'))
+    const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
+    if (isDowngrade && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .runsHaltedRelease */ .CJ)(facts, hosts))
+        return `That release has failed or was abandoned. To go back, ${(0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_5__/* .adviseDowngradeOf */ .zF)(hosts)}`;
+    if (isDowngrade)
         return `Declare the version that runs. To downgrade k3s instead, see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)('docs/upgrade-k3s.md#go-back')}.`;
     const tooOld = hosts.find(({ node }) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isOlderThan */ .UM)(node?.version ?? '', _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_9__/* .OLDEST_SUPPORTED */ .nq));
     if (tooOld !== undefined)
@@ -16276,10 +16284,12 @@ function describeFix(facts, hosts) {
     const manual = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findManualUpgrade */ .AH)(facts);
     if (manual !== undefined)
         return `${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .explainManualRestart */ .Hb)(manual)} ${(0,_fleet_tools_collection_headscale_js__WEBPACK_IMPORTED_MODULE_1__/* .adviseManualRestart */ .Uo)('upgrade')}`;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host))) {
+        const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
+        return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
+    }
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts))
         return `An apply does not upgrade k3s. Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listHaltedHosts */ .UU)(facts).some((host) => hosts.includes(host)))
-        return `That upgrade has failed or was abandoned. Declare the version that runs, or try again with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('upgrade')}.`;
     return `Once the cluster is healthy, run ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .commandFor */ .Fw)('apply')}, which upgrades k3s.`;
 }
 
@@ -35763,7 +35773,7 @@ function mergeChanges(changes) {
     }));
 }
 function upgradePathWarnings(facts, hosts) {
-    const downgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(facts) ? null : describeDowngrade(hosts.filter(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM));
+    const downgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUnfinishedUpgrade */ .k2)(facts) ? null : describeDowngrade(facts, hosts.filter(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsNewerVersion */ .iM));
     const faults = hosts.flatMap((host) => (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .findUpgradeFaults */ .VH)(facts, host).flatMap((fault) => {
         const message = fault.kind === 'downgrade' ? downgrade : fault.message;
         return message === null ? [] : { host: host.host, message };
@@ -35773,12 +35783,15 @@ function upgradePathWarnings(facts, hosts) {
         return { code: 'upgrade-path', message, file, line, hosts: group.map(({ host }) => host.name) };
     });
 }
-function describeDowngrade(hosts) {
+function describeDowngrade(facts, hosts) {
     const advice = (0,_state_upgrade_faults_js__WEBPACK_IMPORTED_MODULE_3__/* .adviseDowngradeOf */ .zF)(hosts);
     if (advice === null)
         return null;
     const running = (0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .formatList */ .ki)([...new Set(hosts.flatMap(({ node }) => node?.version ?? []))]);
-    return `The declared version is older than ${running}, which runs on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(hosts))}. Declare that version. To downgrade instead, ${advice}`;
+    const lead = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsHaltedRelease */ .CJ)(facts, hosts)
+        ? 'To go back there too,'
+        : 'Declare that version. To downgrade instead,';
+    return `The declared version is older than ${running}, which runs on ${(0,_state_pods_workloads_js__WEBPACK_IMPORTED_MODULE_2__/* .listObjects */ .L)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_5__/* .namesOf */ .eZ)(hosts))}. ${lead} ${advice}`;
 }
 function pendingChange(facts, host, edit) {
     if (edit === undefined && (0,_state_lost_hosts_absence_js__WEBPACK_IMPORTED_MODULE_1__/* .isDeferred */ .uF)(facts, host))
@@ -38414,6 +38427,8 @@ function adviseGivingUp(facts, host, { release, before: { version: previous } },
         const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
         return `${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
+    if (hasNewerServer)
+        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, command, () => previous, `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again, and `).text;
     const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
     const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, each));
     return isOnlyFailure ? `revert its commit${then}` : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again${then}`;
@@ -38421,7 +38436,7 @@ function adviseGivingUp(facts, host, { release, before: { version: previous } },
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
     const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
     const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
-    return `If the new release is at fault, put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
+    return `If the new release is at fault, declare a later patch of it, or put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
@@ -38738,7 +38753,7 @@ function planRepairInOutage(facts, blocked) {
     const isInPlace = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, installed, !host.isOnSqlite);
     const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, installed);
     if (isOlder && !isInPlace) {
-        const cause = `k3s ${installed} keeps exiting on ${host.name} and may have converted its datastore, so an apply does not install ${version}.`;
+        const cause = `k3s ${installed} keeps exiting on ${host.name}. An apply does not install ${version}, which may no longer read the datastore.`;
         return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
     const isEdited = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(installed, version) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
@@ -41693,9 +41708,13 @@ function checkCgroups(scope, probes) {
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
+/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88313);
+/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(25551);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68384);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
 /* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43719);
+
+
 
 
 
@@ -41730,7 +41749,7 @@ function adviseCatchingUp({ name, host }, version) {
         return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
-function checkNewAgents(scope, installedOn) {
+function checkNewAgents(scope, starts, probes) {
     const { facts } = scope;
     const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
     const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
@@ -41747,13 +41766,21 @@ function checkNewAgents(scope, installedOn) {
             const actions = [{ kind: 'declare', host: name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ];
             return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
         }
-        const installed = installedOn(host) ?? node?.version ?? '';
+        const installed = findInstalledRelease(host, starts, probes);
         if (((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(installed) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity))
             return [];
         const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
         const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
         return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
     });
+}
+function findInstalledRelease(host, starts, probes) {
+    const start = starts.findLast((each) => each.host === host);
+    const image = start && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(start.evidence, null)?.image;
+    if (image)
+        return image.state === 'ready' ? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(image.version, '') : '';
+    const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, ({ version }) => version);
+    return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(probed, host.node?.version ?? '');
 }
 
 
@@ -44074,7 +44101,6 @@ async function checkStorage(scope, workloads, clients) {
 
 
 
-
 async function planWithPreflight(assessment, clients) {
     const plan = (0,assess/* planAssessed */.nZ)(assessment);
     if (!plan.cluster.valid)
@@ -44151,13 +44177,7 @@ async function checkHosts(scope, clients, builds) {
     ]);
     const withImage = starts.filter(({ evidence }) => (0,known/* valueOr */.dd)(evidence, null)?.image !== null).map(({ host }) => host);
     const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
-    const installedOn = (host) => {
-        const image = (0,known/* valueOr */.dd)(starts.findLast((each) => each.host === host)?.evidence ?? (0,known/* known */.eO)(null), null)?.image;
-        if (image)
-            return image.state === 'ready' ? (0,known/* valueOr */.dd)(image.version, null) : '';
-        return (0,known/* valueOr */.dd)((0,preflight_evidence/* measured */.j)(probes, host.name, ({ version }) => version), null);
-    };
-    const agentResults = (0,skew/* checkNewAgents */.R)(scope, installedOn);
+    const agentResults = (0,skew/* checkNewAgents */.R)(scope, starts, probes);
     const imageResults = checkImages(scope, starts, probes).filter(({ code, hosts }) => code !== 'version-skew' || !agentResults.some((each) => each.hosts[0] === hosts[0]));
     return [
         ...(0,preflight_cluster/* checkEtcdAlarms */.XE)(scope, probes),
@@ -47777,7 +47797,8 @@ function describeHealth(health) {
     if (!isApiUp)
         return `The Kubernetes API ${unknown.length === 0 ? 'is down' : 'did not answer'}${doubt}.`;
     const works = healthy > 0 && healthy + unknown.length >= (0,members/* quorumOf */.N)(servers);
-    const share = `${healthy} of ${(0,sentences/* count */.U9)(servers, 'server')} ${healthy === 1 || servers === 1 ? 'is' : 'are'} healthy`;
+    const all = servers + Number(health.lacksMember === true);
+    const share = `${healthy} of ${(0,sentences/* count */.U9)(all, 'server')} ${healthy === 1 || all === 1 ? 'is' : 'are'} healthy`;
     return `The cluster ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
 }
 function describeChangedNodes(report, failedHost) {
@@ -53021,6 +53042,7 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   $c: () => (/* binding */ upgradesOnApply),
 /* harmony export */   AH: () => (/* binding */ findManualUpgrade),
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
+/* harmony export */   CJ: () => (/* binding */ runsHaltedRelease),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
@@ -53084,6 +53106,9 @@ function isHalted(facts, version) {
     if (isAmong(version, facts.members.record?.haltedUpgrade))
         return true;
     return isAmong(version, (0,_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMaintenance */ .hy)(facts)?.target) && hasUpgradeFailed(facts);
+}
+function runsHaltedRelease(facts, hosts) {
+    return hosts.every(({ node }) => isHalted(facts, node?.version ?? ''));
 }
 function listHaltedHosts(facts) {
     return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));

@@ -76,6 +76,8 @@ export interface FailedUpgrade {
 export interface ClusterHealth {
   readonly isApiUp: boolean;
   readonly servers: number;
+  /** The target of a rejoin is a server too, but has no vote. */
+  readonly lacksMember?: boolean;
   readonly healthy: number;
   /** The servers that are known to be neither healthy nor broken. */
   readonly unknown: readonly string[];

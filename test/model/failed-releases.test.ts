@@ -91,6 +91,7 @@ describe.each([
     const { world, merge, apply, breakRelease, running } = fleet();
     breakRelease(MINOR, true);
     expect(textOf(await merge(MINOR))).toContain(`declare ${OLD} again for n4 and n5 only`);
+    expect(JSON.stringify((await world.status()).problems)).toContain('as a host variable of each');
     await world.commit({ ...world.inventory, versions: { n4: OLD, n5: OLD } });
     expect([(await apply()).succeeded, listOutOfService(world)]).toEqual([true, []]);
     expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, OLD]);
@@ -104,6 +105,18 @@ describe.each([
     breakRelease(PATCH, true);
     expect((await upgrade({ host: 'n4' })).plan.failedUpgrade).toMatchObject({ host: 'n4', restored: OLD });
     expect([courseOf(await apply()), listOutOfService(world)]).toEqual(['', []]);
+  });
+
+  test('if a server has the patch already, the advice takes that one back too', async () => {
+    const { world, merge, running } = fleet();
+    const crash = ahead('restart-service', 'n3', (state) => ({ ...state, brokenRelease: PATCH }));
+    const downgrade = 'run "fleet-role upgrade --ignore-preflight upgrade-path"';
+    expect(textOf(await merge(PATCH, crash))).toContain(`declare ${OLD} again, and ${downgrade}`);
+    await merge(OLD);
+    const { message } = (await world.status()).problems.find(({ code }) => code === 'version-differs');
+    expect(message).toContain(`has failed or was abandoned. To go back, ${downgrade}`);
+    await world.run({ kind: 'maintenance', mode: 'upgrade', ignorePreflight: ['upgrade-path'] });
+    expect(new Set(running())).toEqual(new Set([OLD]));
   });
 
   test('after two failed patches, neither is advised or retried', async () => {

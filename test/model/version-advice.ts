@@ -52,6 +52,8 @@ function readEdit(inventory: Inventory, text: string): Inventory {
   const [, version, hosts] = /[Dd]eclare (v[\w.]+\+k3s\d)(?: again)?(?: for ([^.]*?)(?:, and |\.))?/.exec(text) ?? [];
   const named = hosts?.match(/n\d/g)?.map((name) => [name, version]);
   if (named) return { ...inventory, versions: { ...inventory.versions, ...Object.fromEntries(named) } };
+  if (text.includes(' Declare a later release. '))
+    return { ...inventory, version: inventory.version.replace(/\d+(?=\+)/, (patch) => String(Number(patch) + 1)) };
   const minor = /Upgrade to (v1\.\d+) first/.exec(text)?.[1];
   const common = version ?? (minor && `${minor}.30+k3s1`);
   return common ? { ...inventory, version: common, versions: {} } : inventory;

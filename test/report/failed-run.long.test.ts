@@ -73,7 +73,7 @@ const SCENARIOS: readonly Scenario[] = [
       return 'rejoin mini2';
     },
     failingStep: 'await-voter mini2',
-    lines: ['The rejoin failed on mini2.', logged('mini2'), /^The cluster works: 2 of 2 .* On mini2, .* cordoned\. /],
+    lines: ['The rejoin failed on mini2.', logged('mini2'), /^The cluster works: 2 of 3 .* On mini2, .* cordoned\. /],
   },
   {
     name: 'a drain',

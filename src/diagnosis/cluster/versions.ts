@@ -7,8 +7,13 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
-import { findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade/faults.js';
-import { findManualUpgrade, listHaltedHosts, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { adviseDowngradeOf, findUpgradeFaults, findUpgradeIssues } from '../../state/upgrade/faults.js';
+import {
+  findManualUpgrade,
+  listHaltedHosts,
+  runsHaltedRelease,
+  upgradesOnApply,
+} from '../../state/upgrade/progress.js';
 import { listOf, namesOf } from '../../text/lists.js';
 import { type ClusterFinding, finding } from '../finding.js';
 
@@ -37,7 +42,10 @@ export function findVersionDifferences(
 /** An upgrade is advised only if its preflight checks would accept the declared version. */
 function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   const faults = hosts.flatMap((host) => findUpgradeFaults(facts, host));
-  if (faults.some(({ kind }) => kind === 'downgrade'))
+  const isDowngrade = faults.some(({ kind }) => kind === 'downgrade');
+  if (isDowngrade && runsHaltedRelease(facts, hosts))
+    return `That release has failed or was abandoned. To go back, ${adviseDowngradeOf(hosts)}`;
+  if (isDowngrade)
     return `Declare the version that runs. To downgrade k3s instead, see ${manualLink('docs/upgrade-k3s.md#go-back')}.`;
   const tooOld = hosts.find(({ node }) => isOlderThan(node?.version ?? '', OLDEST_SUPPORTED));
   if (tooOld !== undefined) return adviseOnOldVersion(tooOld.host);
@@ -50,9 +58,12 @@ function describeFix(facts: Facts, hosts: readonly HostFacts[]): string {
   if (issue !== undefined) return `${issue.cause} ${issue.fix}`;
   const manual = findManualUpgrade(facts);
   if (manual !== undefined) return `${explainManualRestart(manual)} ${adviseManualRestart('upgrade')}`;
+  if (listHaltedHosts(facts).some((host) => hosts.includes(host))) {
+    // The next playbook run would downgrade the servers if the version were reverted for them too.
+    const scope = hosts.some(({ desiredRole }) => desiredRole === 'server') ? '' : ' as a host variable of each';
+    return `That upgrade has failed or was abandoned. Declare the version that runs${scope}, or try again with ${commandFor('upgrade')}.`;
+  }
   if (!upgradesOnApply(facts))
     return `An apply does not upgrade k3s. Once the cluster is healthy, run ${commandFor('upgrade')}.`;
-  if (listHaltedHosts(facts).some((host) => hosts.includes(host)))
-    return `That upgrade has failed or was abandoned. Declare the version that runs, or try again with ${commandFor('upgrade')}.`;
   return `Once the cluster is healthy, run ${commandFor('apply')}, which upgrades k3s.`;
 }

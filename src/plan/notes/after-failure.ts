@@ -5,6 +5,7 @@ import { quoteCommands, uncordon } from '../../operations/remedy.js';
 import { type MemberState, quorumOf } from '../../state/etcd/members.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { rejoinTarget } from '../../state/run-kind.js';
 import type { ClusterHealth } from '../plan.js';
 
 const MEMBERSHIP: Readonly<Record<MemberState, string>> = {
@@ -97,6 +98,7 @@ export function assessHealth({ members, hosts, state }: Facts): ClusterHealth {
   return {
     isApiUp: members.isApiUp,
     servers: Math.max(members.voters.length, servers.length),
+    lacksMember: hasList && hosts.some((host) => host.name === rejoinTarget(state.intent) && !servers.includes(host)),
     healthy: servers.filter(({ isApiReady }) => isApiReady).length,
     unknown: unknown.map(({ name }) => name),
   };

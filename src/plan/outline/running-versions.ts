@@ -7,7 +7,7 @@ import type { HostFacts } from '../../state/host-facts.js';
 import { isDeferred } from '../../state/lost-hosts/absence.js';
 import { listObjects } from '../../state/pods/workloads.js';
 import { adviseDowngradeOf, findUpgradeFaults } from '../../state/upgrade/faults.js';
-import { hasUnfinishedUpgrade, runsNewerVersion } from '../../state/upgrade/progress.js';
+import { hasUnfinishedUpgrade, runsHaltedRelease, runsNewerVersion } from '../../state/upgrade/progress.js';
 import { formatList, namesOf } from '../../text/lists.js';
 
 /**
@@ -53,7 +53,7 @@ function mergeChanges(changes: readonly VersionChange[]): readonly VersionChange
 /** One warning for each distinct fault, located at the version of the first host that has it. */
 function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonly Warning[] {
   // The note on an unfinished upgrade says how to go back from it.
-  const downgrade = hasUnfinishedUpgrade(facts) ? null : describeDowngrade(hosts.filter(runsNewerVersion));
+  const downgrade = hasUnfinishedUpgrade(facts) ? null : describeDowngrade(facts, hosts.filter(runsNewerVersion));
   const faults = hosts.flatMap((host) =>
     findUpgradeFaults(facts, host).flatMap((fault) => {
       const message = fault.kind === 'downgrade' ? downgrade : fault.message;
@@ -67,11 +67,14 @@ function upgradePathWarnings(facts: Facts, hosts: readonly HostFacts[]): readonl
 }
 
 /** Null if no host runs a newer version than the declared one. */
-function describeDowngrade(hosts: readonly HostFacts[]): string | null {
+function describeDowngrade(facts: Facts, hosts: readonly HostFacts[]): string | null {
   const advice = adviseDowngradeOf(hosts);
   if (advice === null) return null;
   const running = formatList([...new Set(hosts.flatMap(({ node }) => node?.version ?? []))]);
-  return `The declared version is older than ${running}, which runs on ${listObjects(namesOf(hosts))}. Declare that version. To downgrade instead, ${advice}`;
+  const lead = runsHaltedRelease(facts, hosts)
+    ? 'To go back there too,'
+    : 'Declare that version. To downgrade instead,';
+  return `The declared version is older than ${running}, which runs on ${listObjects(namesOf(hosts))}. ${lead} ${advice}`;
 }
 
 /** The version change that the host still needs. `edit` is the one that the edit declares for it, if any. */

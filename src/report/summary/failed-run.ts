@@ -74,7 +74,8 @@ export function describeHealth(health: ClusterHealth | undefined): string {
   const doubt = unknown.length === 0 ? '' : `, and the state of ${formatList(unknown)} is unknown`;
   if (!isApiUp) return `The Kubernetes API ${unknown.length === 0 ? 'is down' : 'did not answer'}${doubt}.`;
   const works = healthy > 0 && healthy + unknown.length >= quorumOf(servers);
-  const share = `${healthy} of ${count(servers, 'server')} ${healthy === 1 || servers === 1 ? 'is' : 'are'} healthy`;
+  const all = servers + Number(health.lacksMember === true);
+  const share = `${healthy} of ${count(all, 'server')} ${healthy === 1 || all === 1 ? 'is' : 'are'} healthy`;
   return `The cluster ${works ? 'works' : 'may not work'}: ${share}${doubt}.`;
 }
 

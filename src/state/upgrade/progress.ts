@@ -79,6 +79,11 @@ export function isHalted(facts: Facts, version: string): boolean {
   return isAmong(version, currentMaintenance(facts)?.target) && hasUpgradeFailed(facts);
 }
 
+/** Whether the hosts have got a release that has failed on another node, so that it should not be declared again. */
+export function runsHaltedRelease(facts: Facts, hosts: readonly HostFacts[]): boolean {
+  return hosts.every(({ node }) => isHalted(facts, node?.version ?? ''));
+}
+
 /** The hosts that lack their declared version because the upgrade to it is halted. */
 export function listHaltedHosts(facts: Facts): readonly HostFacts[] {
   return facts.hosts.filter((host) => runsOlderVersion(host) && isHalted(facts, host.host.k3sVersion?.text ?? ''));

@@ -13,7 +13,14 @@ import { runsOlderVersion } from '../../../state/upgrade/progress.js';
 import { nextWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
 import { runsVersion } from '../node-restart-checks.js';
-import { declareAgainFor, describeApply, describeRestore, describeWayBack, isAgent } from './go-back.js';
+import {
+  adviseGoingBack,
+  declareAgainFor,
+  describeApply,
+  describeRestore,
+  describeWayBack,
+  isAgent,
+} from './go-back.js';
 import { findUnfinishedUpgrade, isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
@@ -73,6 +80,14 @@ function adviseGivingUp(
     );
     return `${declareAgainFor([host, ...waiting], previous)}${then}`;
   }
+  // An apply does not take back the nodes on which the release works.
+  if (hasNewerServer)
+    return adviseGoingBack(
+      facts,
+      command,
+      () => previous,
+      `declare ${spellForInventory(host.host, previous)} again, and `,
+    ).text;
   // If this release was to fix another, its revert would declare that one again.
   const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
   const isOnlyFailure = halted.every((each) => each === release || !isOlderThan(previous, each));
@@ -83,5 +98,5 @@ function adviseGivingUp(
 export function adviseOnOnlyServer({ name, isOnSqlite }: HostFacts, previous: string, restore: string | null): string {
   const backup = BACKUPS[isOnSqlite ? 'sqlite' : 'etcd'];
   const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${manualLink(backup.guide)}.`;
-  return `If the new release is at fault, put ${previous} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}. If that release no longer starts, ${fallback}`;
+  return `If the new release is at fault, declare a later patch of it, or put ${previous} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}. If that release no longer starts, ${fallback}`;
 }

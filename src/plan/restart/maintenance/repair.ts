@@ -100,7 +100,7 @@ export function planRepairInOutage(facts: Facts, blocked: NextSteps): NextSteps 
     mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite);
   const isOlder = isOlderThan(version, installed);
   if (isOlder && !isInPlace) {
-    const cause = `k3s ${installed} keeps exiting on ${host.name} and may have converted its datastore, so an apply does not install ${version}.`;
+    const cause = `k3s ${installed} keeps exiting on ${host.name}. An apply does not install ${version}, which may no longer read the datastore.`;
     return stop(refuse('no-majority', host, `${cause} ${adviseOnOnlyServer(host, version, null)}`));
   }
   const isEdited = isOlderThan(installed, version) && isOlderThan(host.entry.before?.k3sVersion?.text ?? '', version);

@@ -10717,8 +10717,8 @@ function refuseRemainingSteps(steps) {
     return { code: 'preflight', message, hosts: [...new Set(steps.map(({ host }) => host))] };
 }
 
-// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 14 modules
-var run_checks = __webpack_require__(47212);
+// EXTERNAL MODULE: ./lib/reconcile/preflight/run-checks.js + 15 modules
+var run_checks = __webpack_require__(60099);
 // EXTERNAL MODULE: ./lib/operations/step-result.js
 var step_result = __webpack_require__(36750);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-lock.js
@@ -41701,22 +41701,13 @@ function checkCgroups(scope, probes) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: () => (/* binding */ checkNewAgents),
 /* harmony export */   o: () => (/* binding */ adviseOnSkew)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
-/* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(88313);
-/* harmony import */ var _state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(25551);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68384);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
-/* harmony import */ var _check_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43719);
-
-
-
-
 
 
 
@@ -41725,14 +41716,14 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
     const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)(servers);
-    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
         return adviseCatchingUp(host, oldest);
-    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)).size < 2)
+    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
@@ -41743,44 +41734,11 @@ function adviseOnSkew(facts, name, installed) {
 }
 function adviseCatchingUp({ name, host }, version) {
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
+    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
         return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
-}
-function checkNewAgents(scope, starts, probes) {
-    const { facts } = scope;
-    const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .oldestOf */ .TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
-    return scope.changing.flatMap((host) => {
-        const { name, node, desiredRole } = host;
-        if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
-            return [];
-        const fail = (evidence, fix) => [
-            { ...(0,_check_js__WEBPACK_IMPORTED_MODULE_5__/* .createResultBuilder */ .Vt)('version-skew')('failure', [name], evidence), ...fix, bindsRepair: true },
-        ];
-        const unstarted = host.isMember ? (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .findUnstartedRelease */ .VR)(facts, host) : null;
-        if (unstarted !== null) {
-            const fix = `Keep ${name} a server until it works: declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, node?.version ?? '')} again, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ)}.`;
-            const actions = [{ kind: 'declare', host: name, role: 'server' }, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ];
-            return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
-        }
-        const installed = findInstalledRelease(host, starts, probes);
-        if (((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(installed) ?? 0) <= ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorReleaseOf */ .oG)(oldest) ?? Infinity))
-            return [];
-        const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
-        const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
-        return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
-    });
-}
-function findInstalledRelease(host, starts, probes) {
-    const start = starts.findLast((each) => each.host === host);
-    const image = start && (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(start.evidence, null)?.image;
-    if (image)
-        return image.state === 'ready' ? (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(image.version, '') : '';
-    const probed = (0,_state_observed_preflight_evidence_js__WEBPACK_IMPORTED_MODULE_8__/* .measured */ .j)(probes, host.name, ({ version }) => version);
-    return (0,_state_observed_known_js__WEBPACK_IMPORTED_MODULE_7__/* .valueOr */ .dd)(probed, host.node?.version ?? '');
 }
 
 
@@ -43001,7 +42959,7 @@ async function readLastApplied(servers, clients) {
 
 /***/ }),
 
-/***/ 47212:
+/***/ 60099:
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 
@@ -43762,7 +43720,7 @@ function acceptsCa(own, accepted) {
 }
 
 // EXTERNAL MODULE: ./lib/fleet/tools/advice.js
-var advice = __webpack_require__(65098);
+var tools_advice = __webpack_require__(65098);
 ;// CONCATENATED MODULE: ./lib/preflight/upgrade/binary.js
 
 
@@ -43830,7 +43788,7 @@ function describeFix({ facts }, { host }, { kind }) {
         case 'layout':
             if (facts.state.intent.maintenance?.followsApply)
                 return `Upgrade with your own command: see ${(0,manual/* manualLink */.RV)('docs/upgrade-k3s.md#upgrade-with-your-own-command')}.`;
-            return (0,advice/* upgradeOneHost */.dx)(host);
+            return (0,tools_advice/* upgradeOneHost */.dx)(host);
         case 'read-only':
             return ('Make the directory writable, then run this again. If k3s belongs to the operating system image, see ' +
                 `${(0,manual/* manualLink */.RV)('docs/maintenance.md#the-command')}.`);
@@ -43850,8 +43808,53 @@ function describeFix({ facts }, { host }, { kind }) {
 
 // EXTERNAL MODULE: ./lib/preflight/upgrade/known-issues.js
 var known_issues = __webpack_require__(27972);
+// EXTERNAL MODULE: ./lib/state/upgrade/progress.js
+var progress = __webpack_require__(27611);
 // EXTERNAL MODULE: ./lib/preflight/upgrade/skew.js
 var skew = __webpack_require__(8680);
+;// CONCATENATED MODULE: ./lib/preflight/upgrade/new-agents.js
+
+
+
+
+
+
+
+
+function checkNewAgents(scope, starts, probes) {
+    const { facts } = scope;
+    const staying = scope.servers.filter(({ desiredRole }) => desiredRole === 'server');
+    const oldest = (0,k3s_version/* oldestOf */.TW)([...staying, ...scope.joining].map(({ node }) => node?.version ?? ''));
+    return scope.changing.flatMap((host) => {
+        const { name, node, desiredRole } = host;
+        if (desiredRole !== 'agent' || !scope.has(host, 'prepare-service'))
+            return [];
+        const fail = (evidence, fix) => [
+            { ...(0,check/* createResultBuilder */.Vt)('version-skew')('failure', [name], evidence), ...fix, bindsRepair: true },
+        ];
+        const unstarted = host.isMember ? (0,progress/* findUnstartedRelease */.VR)(facts, host) : null;
+        if (unstarted !== null) {
+            const fix = `Keep ${name} a server until it works: declare ${(0,tools_advice/* spellForInventory */.kL)(host.host, node?.version ?? '')} again, and run ${(0,remedy/* quoteCommands */.PH)(remedy/* APPLY */.pJ)}.`;
+            const actions = [{ kind: 'declare', host: name, role: 'server' }, remedy/* APPLY */.pJ];
+            return fail(`k3s ${unstarted} has never started on ${name}, and would not as an agent.`, { fix, actions });
+        }
+        const installed = findInstalledRelease(host, starts, probes);
+        if (((0,k3s_version/* minorReleaseOf */.oG)(installed) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? Infinity))
+            return [];
+        const advice = host.isMember ? (0,skew/* adviseOnSkew */.o)(facts, name, installed) : null;
+        const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
+        return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
+    });
+}
+function findInstalledRelease(host, starts, probes) {
+    const start = starts.findLast((each) => each.host === host);
+    const image = start && (0,known/* valueOr */.dd)(start.evidence, null)?.image;
+    if (image)
+        return image.state === 'ready' ? (0,known/* valueOr */.dd)(image.version, '') : '';
+    const probed = (0,preflight_evidence/* measured */.j)(probes, host.name, ({ version }) => version);
+    return (0,known/* valueOr */.dd)(probed, host.node?.version ?? '');
+}
+
 // EXTERNAL MODULE: ./lib/state/volumes.js
 var volumes = __webpack_require__(52498);
 ;// CONCATENATED MODULE: ./lib/preflight/volumes.js
@@ -44177,7 +44180,7 @@ async function checkHosts(scope, clients, builds) {
     ]);
     const withImage = starts.filter(({ evidence }) => (0,known/* valueOr */.dd)(evidence, null)?.image !== null).map(({ host }) => host);
     const joiningWithoutImage = scope.joining.filter((host) => !withImage.includes(host));
-    const agentResults = (0,skew/* checkNewAgents */.R)(scope, starts, probes);
+    const agentResults = checkNewAgents(scope, starts, probes);
     const imageResults = checkImages(scope, starts, probes).filter(({ code, hosts }) => code !== 'version-skew' || !agentResults.some((each) => each.hosts[0] === hosts[0]));
     return [
         ...(0,preflight_cluster/* checkEtcdAlarms */.XE)(scope, probes),
@@ -44276,7 +44279,7 @@ async function findUnlistedMajority(facts, databases, clients) {
 /* harmony import */ var _state_observed_known_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88313);
 /* harmony import */ var _status_candidates_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(36386);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80314);
-/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47212);
+/* harmony import */ var _preflight_run_checks_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(60099);
 /* harmony import */ var _shared_queries_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90827);
 
 

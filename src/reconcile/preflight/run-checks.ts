@@ -17,7 +17,7 @@ import { checkImages, checkInspections } from '../../preflight/starts.js';
 import { checkTokens } from '../../preflight/tokens.js';
 import { checkBinaries } from '../../preflight/upgrade/binary.js';
 import { checkCgroups } from '../../preflight/upgrade/known-issues.js';
-import { checkNewAgents } from '../../preflight/upgrade/skew.js';
+import { checkNewAgents } from '../../preflight/upgrade/new-agents.js';
 import { listContainerChanges } from '../../preflight/volumes.js';
 import { valueOr } from '../../state/observed/known.js';
 import { NO_WORKLOADS } from '../../state/pods/workloads.js';

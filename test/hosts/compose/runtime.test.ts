@@ -85,7 +85,7 @@ test('the restart of a server records the servers of its new SAN list', async ()
 test('the stop before a migration to etcd backs up the stopped datastore', async () => {
   const { execute, read } = await server(`case "$*" in
     'run --rm --volumes-from a1 '*)
-      shift $(($# - 2))
+      until [ "$1" = check ] || [ "$1" = copy ] || [ "$1" = publish ]; do shift; done
       echo "$1" >>fleet-role.d/calls
       [ "$1" != publish ] || echo 'backup /copy' ;;
     *'config --no-interpolate'*) echo '{"services":{"k3s":{"command":"server"}}}' ;;

@@ -66,8 +66,8 @@ test.each([
   const [text = '', choices, ...details] = summary.replaceAll('`', '').split('\n\n');
   expect([title, text.split('  \n'), choices]).toEqual([headline, lines, list.join('\n')]);
   expect(marked(summary, { async: false })).toMatch(/^<p>[^\n]*<\/p>\n<ul>\n<li>To retry/);
-  expect(details.join()).toMatch(/The step "Wait for .*" failed: .*rejoin n2.*k3s-log.*waiting for etcd/s);
-  expect(details.join()).not.toMatch(/no space left|Continue it/);
+  expect(details.join()).toMatch(/The step "Wait for .*" failed: .*k3s-log.*waiting for etcd/s);
+  expect(details.join()).not.toMatch(/no space left|Continue it|rejoin n2/);
   expect(summaryOf(report)).toEqual([...lines, ...list]);
   expect(toTerminal(buildLogEnding(report), WIDE)).toMatch(/rejoin n2/);
   expect(toTerminal(buildLogEnding(report), WIDE).split('\n').slice(-5)).toEqual([...lines, ...list]);

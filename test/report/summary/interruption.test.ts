@@ -69,7 +69,7 @@ test.each([
   expect(details.join()).toMatch(/The step "Wait for .*" failed: .*k3s-log.*waiting for etcd/s);
   expect(details.join()).not.toMatch(/no space left|Continue it|rejoin n2/);
   expect(summaryOf(report)).toEqual([...lines, ...list]);
-  expect(toTerminal(buildLogEnding(report), WIDE)).toMatch(/rejoin n2/);
+  expect(toTerminal(buildLogEnding(report), WIDE)).toMatch(/The API server on n2 is not ready/);
   expect(toTerminal(buildLogEnding(report), WIDE).split('\n').slice(-5)).toEqual([...lines, ...list]);
 });
 

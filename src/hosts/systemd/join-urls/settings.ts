@@ -50,7 +50,9 @@ function withJoinSetting(service: K3sService, url: string, replacesClusterInit: 
   if (target === undefined) return null;
 
   const replace = (setting: Setting, file: SettingsFile): readonly Setting[] => {
-    if (url === '') return file.path === collectionFile?.path ? [CLUSTER_INIT] : [];
+    // A server that was the first one once has kept its cluster-init beside the URL.
+    const hasInit = file.settings.some((each) => each !== setting && each.flag === 'cluster-init');
+    if (url === '') return file.path === collectionFile?.path && !hasInit ? [CLUSTER_INIT] : [];
     const hasUrl = replacedFlag === 'server' && Boolean(setting.values[0]);
     return [hasUrl ? withValue(setting, url) : newSetting(file, 'server', url, setting)];
   };

@@ -261,3 +261,16 @@ test("the collection's only server keeps its join file, so that it can get a URL
     'https://new:6443',
   );
 });
+
+test("the collection's first server has cluster-init once after it gets a join URL and loses it again", () => {
+  const joinFile = '/etc/rancher/k3s/config.yaml.d/10-join.yaml';
+  const first = serviceOf(
+    {
+      [`${UNITS}/k3s.service`]: '[Service]\nExecStart=/usr/local/bin/k3s server\n',
+      [joinFile]: 'cluster-init: true\n',
+    },
+    'server',
+  );
+  const cleared = withJoinUrl(withJoinUrl(first, 'https://10.0.0.1:6443', false), '', false);
+  expect(written(cleared)[joinFile]).toBe('cluster-init: true\n');
+});

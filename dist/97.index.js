@@ -7119,8 +7119,9 @@ function withJoinSetting(service, url, replacesClusterInit) {
     if (target === undefined)
         return null;
     const replace = (setting, file) => {
+        const hasInit = file.settings.some((each) => each !== setting && each.flag === 'cluster-init');
         if (url === '')
-            return file.path === collectionFile?.path ? [CLUSTER_INIT] : [];
+            return file.path === collectionFile?.path && !hasInit ? [CLUSTER_INIT] : [];
         const hasUrl = replacedFlag === 'server' && Boolean(setting.values[0]);
         return [hasUrl ? withValue(setting, url) : newSetting(file, 'server', url, setting)];
     };

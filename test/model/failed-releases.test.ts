@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { describePurpose } from '../../src/report/summary/purpose.js';
 import { crashLoop, powerOff, reconnect } from './events.js';
 import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
@@ -95,6 +96,34 @@ describe.each([
     await world.commit({ ...world.inventory, versions: { n4: OLD, n5: OLD } });
     expect([(await apply()).succeeded, listOutOfService(world)]).toEqual([true, []]);
     expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, OLD]);
+  });
+
+  test('an agent is not told to catch up with a release that has failed', async () => {
+    const { world, merge, apply, breakRelease } = fleet();
+    breakRelease(MINOR, true);
+    await merge(MINOR);
+    await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
+    const fix = `The upgrade to ${MINOR} has failed or was abandoned. Declare a later release for n4`;
+    const { refusals } = (await apply()).plan;
+    expect(refusals.map(({ message }) => message)).toEqual(Array(2).fill(expect.stringContaining(fix)));
+    breakRelease('none');
+    await world.commit({ ...world.inventory, version: FIX });
+    await world.run({ kind: 'maintenance', mode: 'upgrade', host: 'n4' });
+    expect((await apply()).succeeded).toBe(true);
+  });
+
+  test('a revert that only deletes the record is not said to finish the upgrade', async () => {
+    const { merge } = fleet();
+    await merge(PATCH, failsAt('drain', 'n2'));
+    const { succeeded, plan } = await merge(OLD);
+    expect([succeeded, describePurpose(plan.parts.upgrade)]).toEqual([true, `Give up the upgrade to k3s ${PATCH}.`]);
+  });
+
+  test('the refusal in the outage of a server with SQLite does not speak of etcd', async () => {
+    const { merge, apply, breakRelease } = fleet('SA', { sqlite: true });
+    breakRelease(MINOR);
+    await merge(MINOR);
+    expect(textOf(await apply())).toMatch(/^No server of \S+ responds(?! with etcd)/);
   });
 
   test('an agent that catches up out of turn is rolled back too, and no merge retries it', async () => {
@@ -310,4 +339,12 @@ test('a run that dies before it records its SQLite backup does not leave that of
   await merge(MINOR, { verifyLock });
   const { message } = (await world.status()).problems.find(({ code }) => code === 'maintenance-pending');
   expect(message).toContain('the cluster has none on record');
+});
+
+test('a restart records its snapshot while the servers run different minor releases', async () => {
+  const fleet = new MaintainedFleet();
+  fleet.declared = MINOR;
+  await fleet.run('upgrade', { host: 'n2' });
+  await fleet.run('restart', { host: 'n3', failing: 'await-workloads' });
+  expect(fleet.record).toMatchObject({ mode: 'restart', snapshot: expect.stringMatching(/^n3:/) });
 });

@@ -1,5 +1,5 @@
-// The shape of a failed run's report, as the real Action and CLI give it on simulated hosts: what failed, why, the state
-// of the cluster, and at most two choices. `summary/interruption.test.ts` has the cases that need no hosts.
+// The shape of a failed run's report, as the real Action and CLI give it on simulated hosts: what failed, why, the
+// state of the cluster, and at most two choices. `summary/interruption.test.ts` has the cases that need no hosts.
 
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../src/operations/step.js';

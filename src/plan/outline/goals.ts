@@ -38,6 +38,8 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
   readonly versions: readonly string[];
   /** The releases that its hosts run beforehand. */
   readonly previousVersions: readonly string[];
+  /** The releases of an unfinished upgrade, if the inventory no longer declares them. */
+  readonly replacedTarget: string | null;
   readonly outcome: Outcome;
 }
 

@@ -6,10 +6,12 @@ import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { isGivenUp } from '../../state/lost-hosts/absence.js';
 import type { RecoveryRequest } from '../../state/recovery/request.js';
+import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { runOf } from '../../state/run-kind.js';
 import type { PlannedStep } from '../planned-step.js';
 import { mayHaveStarted } from '../recovery/abandon.js';
 import { computeOutcome } from '../restart/maintenance/outcome.js';
+import { retargetsRecord } from '../restart/maintenance/select-hosts.js';
 import {
   ADOPTION,
   type ApplyGoal,
@@ -60,6 +62,7 @@ export function computePurpose(
 function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: readonly PlannedStep[]): MaintenanceGoal {
   const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
   const hosts = listHostsOfSelectedSteps(steps, [stopsService]);
+  const record = currentMaintenance(facts);
   return {
     kind: request.abandons ? 'abandon-maintenance' : request.mode,
     hosts,
@@ -67,6 +70,7 @@ function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: reado
     request,
     versions: [...new Set(versions)],
     previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
+    replacedTarget: record !== null && retargetsRecord(facts, request, record) ? record.target : null,
     outcome: computeOutcome(facts, steps),
   };
 }

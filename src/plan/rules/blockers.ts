@@ -132,7 +132,8 @@ function refuseOutage(facts: Facts): Refusal {
     identity.kind === 'unknown' ? [identity.why] : [],
   );
   const detail = apiError === undefined ? '' : ` (${apiError})`;
-  const cause = `No server of ${state.desired.cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
+  const quorum = estimateMembership(facts).datastore === 'sqlite' ? '' : ' with etcd quorum';
+  const cause = `No server of ${state.desired.cluster.name} responds${quorum}${detail}, so no role can be changed.`;
   const refusal: Refusal = {
     code: 'no-majority',
     ...inlineCommands(withCause(cause, adviseOutage(facts))),

@@ -8,7 +8,6 @@ import { findUnstartedRelease } from '../../state/upgrade/progress.js';
 import { type CheckResult, createResultBuilder } from '../check.js';
 import type { Scope } from '../scope.js';
 import type { Start } from '../starts.js';
-
 import { adviseOnSkew, type Fix } from './skew.js';
 
 /**
@@ -33,8 +32,12 @@ export function checkNewAgents(scope: Scope, starts: readonly Start[], probes: H
     }
     const installed = findInstalledRelease(host, starts, probes);
     if ((minorReleaseOf(installed) ?? 0) <= (minorReleaseOf(oldest) ?? Infinity)) return [];
-    const advice = host.isMember ? adviseOnSkew(facts, name, installed) : null;
-    const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
+    // If the oldest server would be a new one that has missed an upgrade, that host has to catch up.
+    const behind = scope.joining.find((each) => each.node?.version === oldest);
+    const advice =
+      (host.isMember ? adviseOnSkew(facts, name, installed) : null) ??
+      (behind && adviseOnSkew(facts, behind.name, oldest));
+    const evidence = `${name} would be an agent with k3s ${installed}, while a server would run ${oldest}.`;
     return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
   });
 }

@@ -5,6 +5,7 @@ import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { serverVersions } from '../../state/upgrade/out-of-turn.js';
+import { isHalted } from '../../state/upgrade/progress.js';
 import type { CheckResult } from '../check.js';
 
 // A role change while the nodes run different minor releases, as after an upgrade that some of them have missed.
@@ -19,7 +20,7 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   const servers = [...serverVersions(facts).values()];
   const oldest = oldestOf(servers);
   const isBehind = isOlderThan(running, oldest) && !mayGoBackInPlace(oldest, running, true);
-  if (host.runningRole === 'agent' && isBehind) return adviseCatchingUp(host, oldest);
+  if (host.runningRole === 'agent' && isBehind) return adviseCatchingUp(facts, host, oldest);
   if (new Set(servers.map(minorReleaseOf)).size < 2) return null;
   const upgrade = { kind: 'maintenance', mode: 'upgrade' } as const;
   const reverts = facts.hosts
@@ -29,11 +30,16 @@ export function adviseOnSkew(facts: Facts, name: string, installed: string): Fix
   return { fix, actions: [...reverts, APPLY, upgrade] };
 }
 
-function adviseCatchingUp({ name, host }: HostFacts, version: string): Fix {
+function adviseCatchingUp(facts: Facts, { name, host }: HostFacts, version: string): Fix {
   const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name } as const;
   const declared = parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? '';
   const run = `run ${quoteCommands(upgrade)}, then run this again.`;
-  if (declared !== '' && (!isOlderThan(declared, version) || mayGoBackInPlace(version, declared, true)))
-    return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
+  const isEnough = declared !== '' && (!isOlderThan(declared, version) || mayGoBackInPlace(version, declared, true));
+  const release = isEnough ? declared : version;
+  if (isHalted(facts, release)) {
+    const fix = `The upgrade to ${release} has failed or was abandoned. Declare a later release for ${name}, and ${run}`;
+    return isEnough ? { fix, actions: [upgrade] } : { fix };
+  }
+  if (isEnough) return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
   return { fix: `Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
 }

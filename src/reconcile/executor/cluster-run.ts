@@ -33,7 +33,7 @@ export interface ClusterRun {
   readonly preflight: PreflightGate;
   /** What the steps and the cleanup add to the report. */
   readonly notes: Note[];
-  /** The run's etcd snapshots and SQLite backups that the release of the way back can read. */
+  /** The run's etcd snapshots and SQLite backups that the record of a restart or an upgrade may name. */
   readonly backups: Backup[];
   /** How often a step of each host has been put off, in batches that made no progress. */
   readonly postponements: Map<string, number>;

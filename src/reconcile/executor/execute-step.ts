@@ -121,12 +121,14 @@ function sparingWayBack(facts: Facts, step: Step & HostAction): Step & HostActio
   return { ...step, keepsRelease: recordedWayBack(facts).release, keepsBackups: !canGoBackFromNow(facts) };
 }
 
-function offerAsWayBack(backup: string, { facts, clients, backups }: StepContext): void {
-  if (canGoBackFromNow(facts)) backups.push({ backup, savedAt: clients.clock() });
+/** The record of a restart names its own backup, but that of an upgrade only one that the way back can read. */
+function offerToRecord(backup: string, { facts, clients, backups }: StepContext): void {
+  if (facts.state.intent.mode === 'restart' || canGoBackFromNow(facts))
+    backups.push({ backup, savedAt: clients.clock() });
 }
 
 function noteBackup(host: string, path: string, context: StepContext): void {
-  offerAsWayBack(`${host}:${path}`, context);
+  offerToRecord(`${host}:${path}`, context);
   const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
   context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
@@ -197,7 +199,7 @@ async function saveSnapshot(server: Host, context: StepContext): Promise<StepRes
   const message = isAboutToRewind(facts)
     ? describeUndo(facts, server.name, result.location)
     : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
-  offerAsWayBack(`${server.name}:${result.location}`, context);
+  offerToRecord(`${server.name}:${result.location}`, context);
   notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
   return OK;
 }

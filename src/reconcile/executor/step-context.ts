@@ -22,7 +22,7 @@ export interface StepContext {
   readonly observations: Map<string, HostObservation>;
   /** Receives what the step adds to the report. */
   readonly notes: Note[];
-  /** Receives each backup that the release of the way back can read. */
+  /** Receives each backup that the record of a restart or an upgrade may name. */
   readonly backups: Backup[];
 }
 

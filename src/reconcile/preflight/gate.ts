@@ -117,7 +117,7 @@ function listDrainedReplacements({ facts, joining }: Scope): readonly string[] {
   return namesOf(joining.filter((host) => host.did('drain') && isPendingReplacement(facts, host)));
 }
 
-/** A host whose check binds its repair may still be fenced and stopped, but neither leaves etcd nor gets its new role. */
+/** If a check binds its repair, a host may be fenced and stopped, but neither leaves etcd nor gets its new role. */
 function listBoundHosts({ results }: Preflight, { facts }: Scope, steps: readonly Step[]): readonly string[] {
   const prepared = steps.flatMap(({ action, host }) => (action === 'prepare-service' ? host : []));
   return results

@@ -98,8 +98,10 @@ export function describeUnfinishedAdoption({ cluster, adoptionAwaits }: ClusterP
   return `The adoption of ${cluster.name} is unfinished until the guards are active on ${formatList(adoptionAwaits)}.`;
 }
 
-function describeMaintenance({ kind, hosts, versions, request }: MaintenanceGoal, cluster: string): string {
-  if (hosts.length === 0) return `Finish the ${kind} of ${cluster}.`;
+function describeMaintenance(goal: MaintenanceGoal, cluster: string): string {
+  const { kind, hosts, versions, replacedTarget, request } = goal;
+  if (hosts.length === 0)
+    return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
   const order = hosts.length > 1 ? ', in that order' : '';
   if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
   const action =

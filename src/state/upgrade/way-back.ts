@@ -10,8 +10,8 @@ import { findFailedNode, isHalted, listTriedReleases } from './progress.js';
 // The *way back* of an upgrade is the last release that was verified on all servers, with a backup that this release
 // can read. The cluster stores it when an upgrade begins, and later attempts keep it until a release is verified.
 //
-// For example, v1.36.2 breaks the workloads of the only server, and so does v1.36.3. The way back is still v1.35.6, with
-// the backup from before the first attempt.
+// For example, v1.36.2 breaks the workloads of the only server, and so does v1.36.3. The way back is still v1.35.6,
+// with the backup from before the first attempt.
 
 /** What is on record for the unfinished upgrade, or else for the last one. */
 export function recordedWayBack(facts: Facts): WayBack {
@@ -21,7 +21,7 @@ export function recordedWayBack(facts: Facts): WayBack {
   return holder?.isMember || holder?.isOnSqlite ? stored : { ...stored, backup: null, savedAt: null };
 }
 
-/** Earlier releases of fleet-role stored only the backup. The release is that of a node which the upgrade has not finished. */
+/** Earlier releases of fleet-role stored only the backup, so the release is taken from a node that is not finished. */
 function readEarlierFormat(facts: Facts): WayBack {
   const { snapshot = null, active, pending = [] } = currentMaintenance(facts) ?? {};
   const unfinished = active?.version ?? facts.host(pending[0] ?? '')?.node?.version ?? '';
@@ -29,8 +29,8 @@ function readEarlierFormat(facts: Facts): WayBack {
 }
 
 /**
- * The way back of an upgrade that begins now. It has no backup yet if it can use a new one, because a run that is killed
- * before it records a SQLite backup must not leave one from months ago in its place.
+ * The way back of an upgrade that begins now. It has no backup yet if it can use a new one, because a run that is
+ * killed before it records a SQLite backup must not leave one from months ago in its place.
  */
 export function nextWayBack(facts: Facts): WayBack {
   const [release, recorded] = [findVerifiedRelease(facts), recordedWayBack(facts)];

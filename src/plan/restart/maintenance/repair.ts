@@ -20,8 +20,8 @@ import { halt, replaceRelease } from './roll-back.js';
 import { targetVersionOf } from './select-hosts.js';
 import { describeUnfinished, findNewTarget } from './unfinished.js';
 
-// If an upgrade has left a node down and another version is declared for it since, an apply installs that version before
-// it does anything else. It does so without `fleet_role_upgrade` too, because the apply could not succeed otherwise.
+// If an upgrade has left a node down and another version has since been declared for it, an apply installs that version
+// before anything else. It does so without `fleet_role_upgrade` too, because the apply could not succeed otherwise.
 //
 // For example, v1.36.2 keeps exiting on the server n2, and the operator merges the revert. Its apply gives n2 v1.35.6,
 // verifies the node, and deletes the record of the upgrade.

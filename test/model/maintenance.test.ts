@@ -5,7 +5,7 @@ import { known, valueOr } from '../../src/state/observed/known.js';
 import type { Observation } from '../../src/state/observed/observation.js';
 import { onSqlite, restart, stop } from './events.js';
 import { type Machine, machineOf, type State, withMachine } from './fleet.js';
-import { type Command, type Invocation, MaintainedFleet, OLD, playbook } from './maintenance.js';
+import { type Command, type Invocation, MaintainedFleet, NEW, OLD, playbook } from './maintenance.js';
 
 const ALL = ['n1', 'n2', 'n3', 'n4'];
 const UNTOUCHED = { restarted: [], upgraded: [], cordoned: [], pending: null };

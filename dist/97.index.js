@@ -11870,12 +11870,12 @@ function sparingWayBack(facts, step) {
         return step;
     return { ...step, keepsRelease: (0,way_back/* recordedWayBack */.N9)(facts).release, keepsBackups: !(0,way_back/* canGoBackFromNow */.uu)(facts) };
 }
-function offerAsWayBack(backup, { facts, clients, backups }) {
-    if ((0,way_back/* canGoBackFromNow */.uu)(facts))
+function offerToRecord(backup, { facts, clients, backups }) {
+    if (facts.state.intent.mode === 'restart' || (0,way_back/* canGoBackFromNow */.uu)(facts))
         backups.push({ backup, savedAt: clients.clock() });
 }
 function noteBackup(host, path, context) {
-    offerAsWayBack(`${host}:${path}`, context);
+    offerToRecord(`${host}:${path}`, context);
     const message = `A backup of the SQLite datastore and the token was saved on ${host}: ${path}.`;
     context.notes.push({ code: 'snapshot-saved', message, hosts: [host] });
 }
@@ -11933,7 +11933,7 @@ async function saveSnapshot(server, context) {
     const message = (0,rewind/* isAboutToRewind */.oR)(facts)
         ? (0,rewind/* describeUndo */.WJ)(facts, server.name, result.location)
         : `${subject} was saved on ${server.name}: ${result.location}.${pruning}`;
-    offerAsWayBack(`${server.name}:${result.location}`, context);
+    offerToRecord(`${server.name}:${result.location}`, context);
     notes.push({ code: 'snapshot-saved', message, hosts: [server.name] });
     return step_result.OK;
 }
@@ -33159,13 +33159,19 @@ var impact = __webpack_require__(46238);
 var observed_changes = __webpack_require__(12850);
 // EXTERNAL MODULE: ./lib/operations/step-properties.js
 var step_properties = __webpack_require__(33378);
+// EXTERNAL MODULE: ./lib/state/restart/maintenance-progress.js
+var maintenance_progress = __webpack_require__(24136);
 // EXTERNAL MODULE: ./lib/plan/recovery/abandon.js
 var abandon = __webpack_require__(67354);
 // EXTERNAL MODULE: ./lib/plan/restart/maintenance/outcome.js
 var outcome = __webpack_require__(6899);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/select-hosts.js
+var select_hosts = __webpack_require__(93041);
 // EXTERNAL MODULE: ./lib/plan/outline/goals.js
 var outline_goals = __webpack_require__(76250);
 ;// CONCATENATED MODULE: ./lib/plan/outline/purpose.js
+
+
 
 
 
@@ -33196,6 +33202,7 @@ function computePurpose(facts, changes, steps) {
 function maintenanceGoal(facts, request, steps) {
     const versions = steps.flatMap((step) => ('version' in step && step.version ? [step.version] : []));
     const hosts = (0,step_properties/* listHostsOfSelectedSteps */.dv)(steps, [step_properties/* stopsService */.Zm]);
+    const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     return {
         kind: request.abandons ? 'abandon-maintenance' : request.mode,
         hosts,
@@ -33203,6 +33210,7 @@ function maintenanceGoal(facts, request, steps) {
         request,
         versions: [...new Set(versions)],
         previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
+        replacedTarget: record !== null && (0,select_hosts/* retargetsRecord */.X4)(facts, request, record) ? record.target : null,
         outcome: (0,outcome/* computeOutcome */.S)(facts, steps),
     };
 }
@@ -40038,7 +40046,8 @@ function refuseOutage(facts) {
     const { hosts, state } = facts;
     const [apiError] = [...state.observed.servers.values()].flatMap(({ identity }) => identity.kind === 'unknown' ? [identity.why] : []);
     const detail = apiError === undefined ? '' : ` (${apiError})`;
-    const cause = `No server of ${state.desired.cluster.name} responds with etcd quorum${detail}, so no role can be changed.`;
+    const quorum = (0,voters/* estimateMembership */.B7)(facts).datastore === 'sqlite' ? '' : ' with etcd quorum';
+    const cause = `No server of ${state.desired.cluster.name} responds${quorum}${detail}, so no role can be changed.`;
     const refusal = {
         code: 'no-majority',
         ...(0,operations_advice/* inlineCommands */.i5)((0,operations_advice/* withCause */.wD)(cause, (0,advice/* adviseOutage */.w)(facts))),
@@ -41704,11 +41713,13 @@ function checkCgroups(scope, probes) {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   o: () => (/* binding */ adviseOnSkew)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26884);
 /* harmony import */ var _state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68384);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
+
 
 
 
@@ -41717,14 +41728,14 @@ function checkCgroups(scope, probes) {
 function adviseOnSkew(facts, name, installed) {
     const host = facts.host(name);
     const running = host?.node?.version;
-    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .versionsDiffer */ .Oi)(running, installed))
+    if (!running || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .versionsDiffer */ .Oi)(running, installed))
         return null;
     const servers = [...(0,_state_upgrade_out_of_turn_js__WEBPACK_IMPORTED_MODULE_3__/* .serverVersions */ .H)(facts).values()];
-    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .oldestOf */ .TW)(servers);
-    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
+    const oldest = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .oldestOf */ .TW)(servers);
+    const isBehind = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(running, oldest) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(oldest, running, true);
     if (host.runningRole === 'agent' && isBehind)
-        return adviseCatchingUp(host, oldest);
-    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorReleaseOf */ .oG)).size < 2)
+        return adviseCatchingUp(facts, host, oldest);
+    if (new Set(servers.map(_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorReleaseOf */ .oG)).size < 2)
         return null;
     const upgrade = { kind: 'maintenance', mode: 'upgrade' };
     const reverts = facts.hosts
@@ -41733,11 +41744,17 @@ function adviseOnSkew(facts, name, installed) {
     const fix = `Only some servers have been upgraded. Revert the role change, and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade)} before you make it again.`;
     return { fix, actions: [...reverts, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .APPLY */ .pJ, upgrade] };
 }
-function adviseCatchingUp({ name, host }, version) {
+function adviseCatchingUp(facts, { name, host }, version) {
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
-    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
+    const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+    const isEnough = declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true));
+    const release = isEnough ? declared : version;
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, release)) {
+        const fix = `The upgrade to ${release} has failed or was abandoned. Declare a later release for ${name}, and ${run}`;
+        return isEnough ? { fix, actions: [upgrade] } : { fix };
+    }
+    if (isEnough)
         return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
     return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
@@ -43842,8 +43859,10 @@ function checkNewAgents(scope, starts, probes) {
         const installed = findInstalledRelease(host, starts, probes);
         if (((0,k3s_version/* minorReleaseOf */.oG)(installed) ?? 0) <= ((0,k3s_version/* minorReleaseOf */.oG)(oldest) ?? Infinity))
             return [];
-        const advice = host.isMember ? (0,skew/* adviseOnSkew */.o)(facts, name, installed) : null;
-        const evidence = `${name} would be an agent with k3s ${installed}, while the servers run ${oldest} or later.`;
+        const behind = scope.joining.find((each) => each.node?.version === oldest);
+        const advice = (host.isMember ? (0,skew/* adviseOnSkew */.o)(facts, name, installed) : null) ??
+            (behind && (0,skew/* adviseOnSkew */.o)(facts, behind.name, oldest));
+        const evidence = `${name} would be an agent with k3s ${installed}, while a server would run ${oldest}.`;
         return fail(evidence, advice ?? { fix: `Install the same k3s version on ${name} as on the oldest server.` });
     });
 }
@@ -48324,9 +48343,10 @@ function describeUnfinishedAdoption({ cluster, adoptionAwaits }) {
         return null;
     return `The adoption of ${cluster.name} is unfinished until the guards are active on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(adoptionAwaits)}.`;
 }
-function describeMaintenance({ kind, hosts, versions, request }, cluster) {
+function describeMaintenance(goal, cluster) {
+    const { kind, hosts, versions, replacedTarget, request } = goal;
     if (hosts.length === 0)
-        return `Finish the ${kind} of ${cluster}.`;
+        return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
     const order = hosts.length > 1 ? ', in that order' : '';
     if (request.allowsUnchanged)
         return `Run your command for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_4__/* .formatList */ .ki)(hosts)}${order}.`;

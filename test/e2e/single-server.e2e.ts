@@ -7,7 +7,7 @@ import { instances, runInNode } from './host-state.js';
 import { ManagedFleet } from './managed-fleet.js';
 import { expectResult, stages } from './scenario.js';
 import { expectMergeToBackUp, expectWayBack, readRestoreCommands } from './sqlite-backup.js';
-import { expectCrashToBeRolledBack } from './version-merges.js';
+import { expectCrashToBeRolledBack, expectRevertToEndOutage } from './version-merges.js';
 
 const tool = 'collection-mac';
 
@@ -18,7 +18,7 @@ const DATASTORES = [
 
 /** The real kubelet reports another version only if that differs in nothing but the k3s revision. */
 const nextRevision = (version: string): string => version.replace('+k3s1', '+k3s2');
-const crashingRevision = (version: string): string => version.replace('+k3s1', '+k3s3');
+const crashingRevision = (version: string, revision = 3): string => version.replace('+k3s1', `+k3s${revision}`);
 const asTag = (version: string): string => version.replace('+', '-');
 
 // In the default suite, `mac-faults` adopts and restarts an only server on etcd.
@@ -74,7 +74,15 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     expect(await rejectedOptions([machine])).toEqual([]);
   });
 
-  if (datastore !== 'sqlite') return;
+  if (datastore !== 'sqlite') {
+    stage('the merge of a revert ends the outage that a killed run has left', async () => {
+      const [{ version }] = await nodeStates(managed.fleet);
+      const crashing = crashingRevision(version, 4);
+      await publishBaseImageWith(managed.fleet.machine('mini-1'), asTag(crashing), crashingRelease(crashing));
+      await expectRevertToEndOutage({ managed, inputs: {}, declare }, crashing);
+    });
+    return;
+  }
 
   stage('a merge upgrades it, and a deleted object comes back from the backup', async () => {
     const { fleet } = managed;
@@ -102,8 +110,10 @@ test.runIf(inject('isFullSuite'))('under systemd, a server and its agent are upg
   await declare(version);
   expectResult(await managed.dispatch({}), 'applied');
 
-  mirror.publish(crashingRevision(version), crashingRelease(crashingRevision(version)));
-  await expectCrashToBeRolledBack(subject, crashingRevision(version));
+  const crashing = [crashingRevision(version), crashingRevision(version, 4)];
+  for (const each of crashing) mirror.publish(each, crashingRelease(each));
+  await expectCrashToBeRolledBack(subject, crashing[0]);
+  await expectRevertToEndOutage(subject, crashing[1]);
   const backup = await expectMergeToBackUp(subject, nextRevision(version));
   const { restore, start } = readRestoreCommands('systemd', backup);
   await expectWayBack(subject, version, restore + start);

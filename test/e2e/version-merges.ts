@@ -1,9 +1,11 @@
 import { expect } from 'vitest';
 import type { ActionResult, RunActionOptions } from '../helpers/action.js';
+import { until } from '../helpers/command.js';
 import { plainEvent } from '../helpers/events.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { servers } from '../test-fleet/tools/tool.js';
 import { listOutagesWhileWriting, nodeStates, whileWriting } from './api-writer.js';
+import { untilScriptsEnd } from './host-state.js';
 import type { ManagedFleet, Proposal } from './managed-fleet.js';
 import { REVIEWED } from './merges.js';
 import { describeRun, expectResult, stepsOf } from './scenario.js';
@@ -81,6 +83,32 @@ export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'c
   expect(managed.lastCheckRun.conclusion).toBe('success');
   await expectHealthy(subject, working);
   return failed;
+}
+
+/** Merges a release that crashes on the only server, kills the run before it can roll back, and merges the revert. */
+export async function expectRevertToEndOutage(subject: Omit<UpgradingFleet, 'countStarts'>, crashing: string) {
+  const { managed, declare } = subject;
+  const { fleet } = managed;
+  const [{ version: working }] = await nodeStates(fleet);
+  const { compose } = fleet.toolOf('mini-1');
+  const log = compose === undefined ? 'journalctl --unit=k3s --lines=50' : `docker logs ${compose.container}`;
+  const hasCrashed = async () =>
+    (await fleet.machine('mini-1').try(`${log} 2>&1 | grep -F 'panic: ${crashing} cannot start'`)).code === 0;
+
+  const proposal = await managed.propose(() => declare(crashing));
+  let isDown = false;
+  const [killed] = await Promise.all([
+    merge(subject, proposal, { killWhen: () => isDown }),
+    until('k3s has crashed', hasCrashed, 600_000).then(() => {
+      isDown = true;
+    }),
+  ]);
+  await untilScriptsEnd(fleet);
+  expect([killed.exitCode, await fleet.kubectl('get nodes')], killed.log).toEqual([null, null]);
+
+  expectResult(await merge(subject, await managed.propose(() => declare(working))), 'applied');
+  expect(managed.lastCheckRun.conclusion).toBe('success');
+  await expectHealthy(subject, working);
 }
 
 /** Like `expectCrashToBeRolledBack`, while a client writes. Returns the name of the only server that has been down. */

@@ -31,7 +31,7 @@ inspect_image() {
 }
 
 # select_image PROJECT SERVICE STAGED PREVIOUS VERSION: `load_service` for an upgrade, which the functions below need.
-# The service's own image has the version already if it was pulled under a new name, or if an earlier run has renamed it.
+# The service's own image has the version already if it was pulled under a new name, or if an earlier run renamed it.
 select_image() {
   load_service "$1" "$2"
   staged=$3

@@ -10648,6 +10648,9 @@ class PreflightGate {
     get latest() {
         return this.#checked?.preflight ?? check/* NOT_RUN */.OG;
     }
+    get boundHosts() {
+        return this.latest.results.flatMap(({ effect, bindsRepair, hosts }) => effect === 'blocks' && bindsRepair ? hosts : []);
+    }
     async check(scope) {
         const changingHosts = new Set(scope.changing.map(({ name }) => name));
         const followsServerRestart = scope.restartedServers.length > 0;
@@ -10685,8 +10688,8 @@ class PreflightGate {
         const hasRetryableRefusal = scope.refusals.some(({ retryable }) => retryable);
         if (this.#repairableHosts === null && !hasRetryableRefusal)
             this.#repairableHosts = brokenHosts;
-        const bound = listBoundHosts(this.latest, scope, next.steps);
-        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !bound.includes(name));
+        const held = this.boundHosts.filter((name) => wouldChangeRole(scope, next.steps, name));
+        const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !held.includes(name));
         return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
     }
     #mayRepair(host) {
@@ -10699,11 +10702,9 @@ function hasPassedFor({ preflight, changingHosts }, hosts) {
 function listDrainedReplacements({ facts, joining }) {
     return (0,lists/* namesOf */.eZ)(joining.filter((host) => host.did('drain') && (0,dead_voters/* isPendingReplacement */.yi)(facts, host)));
 }
-function listBoundHosts({ results }, { facts }, steps) {
-    const prepared = steps.flatMap(({ action, host }) => (action === 'prepare-service' ? host : []));
-    return results
-        .flatMap(({ effect, bindsRepair, hosts }) => (effect === 'blocks' && bindsRepair ? hosts : []))
-        .filter((name) => facts.host(name)?.isMember || prepared.includes(name));
+function wouldChangeRole({ facts }, steps, name) {
+    const isPrepared = steps.some(({ action, host }) => action === 'prepare-service' && host === name);
+    return isPrepared || facts.host(name)?.isMember === true;
 }
 function blocksAnyOf({ results }, names) {
     return results.some(({ effect, hosts }) => effect === 'blocks' && hosts.some((name) => names.includes(name)));
@@ -12473,7 +12474,8 @@ async function rollBackUpgrade(run, converge) {
     await rollBack(run, { hosts: [host], upgrade }, converge);
 }
 async function rollBackRoleChanges(run, formerAgents, converge) {
-    const hosts = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+    const begun = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+    const hosts = begun.filter((name) => !run.preflight.boundHosts.includes(name));
     if (hosts.length > 0)
         await rollBack(run, { hosts }, converge);
 }
@@ -38467,20 +38469,22 @@ function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
 /* harmony export */   oj: () => (/* binding */ describeApply),
 /* harmony export */   yh: () => (/* binding */ isAgent)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(31747);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96278);
 /* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(24136);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27611);
 /* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(4181);
-/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(61042);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85315);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93041);
+/* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80314);
+/* harmony import */ var _text_time_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61042);
+/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60217);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85315);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93041);
+
 
 
 
@@ -38499,7 +38503,7 @@ const GO_BACK = 'docs/upgrade-k3s.md#go-back';
 function findPreviousVersion(facts, { active, target }, failed) {
     const own = isAgent(failed) && active?.host === failed.name ? active.version : undefined;
     const version = own ?? (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_7__/* .recordedWayBack */ .N9)(facts).release;
-    return target?.split(', ').some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, each)) ? version : null;
+    return target?.split(', ').some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(version, each)) ? version : null;
 }
 function isAgent(host) {
     return !host.isMember && !host.isUp('server');
@@ -38507,16 +38511,16 @@ function isAgent(host) {
 function declareAgainFor(hosts, version) {
     const [{ host }] = hosts;
     const variable = host.k3sVersion?.variable ?? (0,_fleet_tools_tools_js__WEBPACK_IMPORTED_MODULE_1__/* .toolOf */ .wS)(host).versionVariable;
-    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
+    return `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} again for ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .formatList */ .ki)((0,_text_lists_js__WEBPACK_IMPORTED_MODULE_12__/* .namesOf */ .eZ)(hosts), hosts.length)} only (as the host variable ${variable})`;
 }
 function describeWayBack(facts, record, upgrade) {
-    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
+    const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts) ?? (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record)[0];
     const previous = failed ? findPreviousVersion(facts, record, failed) : null;
     if (previous === null || failed === undefined || record.usesCommand)
         return `see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`;
-    const affected = [...new Set([failed, ...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .listUnfinishedHosts */ .zK)(facts, record)])];
+    const affected = [...new Set([failed, ...(0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .listUnfinishedHosts */ .zK)(facts, record)])];
     const [first, ...others] = affected.filter(({ entry }) => !entry.leaving);
-    if (first === undefined || !affected.every(isAgent) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(failed) === null) {
+    if (first === undefined || !affected.every(isAgent) || (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(failed) === null) {
         const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(failed.host, previous)} again, and `;
         return adviseGoingBack(facts, upgrade, () => previous, edit).text;
     }
@@ -38527,7 +38531,7 @@ function describeWayBack(facts, record, upgrade) {
 function findServerPastReturn(facts, previousOf) {
     return facts.hosts.find((host) => {
         const [running, previous] = [host.node?.version ?? '', previousOf(host)];
-        return !isAgent(host) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, running) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(running, previous, host.isMember);
+        return !isAgent(host) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, running) && !(0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .mayGoBackInPlace */ .rc)(running, previous, host.isMember);
     });
 }
 function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
@@ -38542,7 +38546,7 @@ function adviseGoingBack(facts, upgrade, previousOf, edit = '') {
     }
     if (isApplyEnough(facts, previousOf))
         return { text: `${edit}${describeApply(edit !== '')}`, remedy: (0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .remedyOf */ .SM)(_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ) };
-    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
+    const isDowngrade = facts.hosts.some((host) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previousOf(host), host.node?.version ?? ''));
     const downgrade = isDowngrade ? { ...upgrade, ignorePreflight: (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .withIgnoredChecks */ .Mt)('upgrade-path') } : upgrade;
     return {
         text: `${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(downgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(GO_BACK)}.`,
@@ -38554,23 +38558,25 @@ function describeApply(followsEdit) {
     return followsEdit ? (0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_4__/* .byFrontEnd */ .wh)({ action: 'merge that.', cli: run }) : run;
 }
 function awaitsRepair(facts, host) {
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
+    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .listTriedReleases */ .JG)(facts, host).length === 0 || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.usesCommand)
         return false;
     if (!(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isDown */ .Pj)(facts, host) || host.isApiReady || host.isTakenOut)
         return false;
-    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkRole */ .R1)(facts, host).length === 0;
+    if (host.isMember && !host.hasEtcdDatastore)
+        return false;
+    return !host.entry.leaving && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkRole */ .R1)(facts, host).length === 0 && (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_8__/* .hostBlocker */ .vy)(facts, host) === null;
 }
 function isApplyEnough(facts, previousOf) {
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const repaired = failed !== undefined && awaitsRepair(facts, failed) ? failed : undefined;
-    const continues = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.host === null && failed?.isInService !== false;
+    const continues = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .upgradesOnApply */ .$c)(facts) && (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.host === null && failed?.isInService !== false;
     if (repaired === undefined && !continues)
         return false;
     return facts.hosts.every((host) => {
         const [running, wanted] = [host.node?.version ?? '', previousOf(host)];
-        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(wanted, running))
+        if ((0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(wanted, running))
             return host === repaired;
-        return !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(running, wanted) || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, wanted);
+        return !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(running, wanted) || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, wanted);
     });
 }
 function describeMissingBackup({ name, isOnSqlite }) {
@@ -38583,20 +38589,20 @@ function describeRestore(facts, { release, backup, savedAt } = (0,_state_upgrade
         return null;
     const { name, guide } = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
     const seconds = Math.max(0, ((facts.state.observed.time ?? 0) - (savedAt ?? 0)) / 1000);
-    const age = savedAt === null ? 'whose age is not on record' : `which is ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_13__/* .formatAge */ .nV)(seconds)} old`;
+    const age = savedAt === null ? 'whose age is not on record' : `which is ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatAge */ .nV)(seconds)} old`;
     return `go back to ${release} by the ${name} ${backup}, ${age}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const running = server.node?.version ?? '';
     const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findFailedNode */ .zu)(facts);
     const servers = facts.hosts.filter((host) => host !== server && !isAgent(host));
-    const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running));
+    const haveServersFinished = servers.every((host) => (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, running));
     const cause = `${server.name} has run ${running}, so its datastore cannot go back in place.`;
-    const [first, ...others] = facts.hosts.filter((host) => isAgent(host) && !host.entry.leaving && (host === failed || !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, running)));
+    const [first, ...others] = facts.hosts.filter((host) => isAgent(host) && !host.entry.leaving && (host === failed || !(0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, running)));
     if (first !== undefined && (failed === undefined || isAgent(failed)) && haveServersFinished) {
         const agents = [first, ...others];
-        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again for the cluster, and ${declareAgainFor(agents, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(first) ?? '')}, and `;
-        const declaredOf = (host) => (agents.includes(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '') : '');
+        const edit = `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(server.host, running)} again for the cluster, and ${declareAgainFor(agents, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(first) ?? '')}, and `;
+        const declaredOf = (host) => (agents.includes(host) ? ((0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host) ?? '') : '');
         return `${cause} To take the agents back, ${adviseGoingBack(facts, upgrade, declaredOf, edit).text}`;
     }
     const restore = describeRestore(facts);
@@ -38614,15 +38620,15 @@ function adviseOnHalted(facts, halted) {
 function strandedReleaseNotes(facts) {
     return facts.hosts.flatMap((host) => {
         const release = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .findUnstartedRelease */ .VR)(facts, host);
-        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_12__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
+        if (release === null || (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_13__/* .currentMaintenance */ .hy)(facts)?.active?.host === host.name)
             return [];
         const previous = host.node?.version ?? '';
         const declare = isAgent(host) || findServerPastReturn(facts, () => previous)
             ? declareAgainFor([host], previous)
             : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again`;
-        const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host) ?? '';
-        const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorReleaseOf */ .oG)(declared);
-        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .targetVersionOf */ .FO)(host)) || isFixDeclared ? '' : `${declare}, and `;
+        const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host) ?? '';
+        const isFixDeclared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(release, declared) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorReleaseOf */ .oG)(release) === (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorReleaseOf */ .oG)(declared);
+        const edit = (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .runsVersion */ .hu)(host, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .targetVersionOf */ .FO)(host)) || isFixDeclared ? '' : `${declare}, and `;
         const upgrade = { kind: 'maintenance', mode: 'upgrade', host: host.name };
         const commands = awaitsRepair(facts, host) && (edit || !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_6__/* .isHalted */ .xx)(facts, declared)) ? [_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ] : [upgrade, _operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .APPLY */ .pJ];
         const message = `An upgrade has left ${release} on ${host.name}, where it does not start. To replace it, ${edit}run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteCommands */ .PH)(...commands)}.`;
@@ -38661,24 +38667,22 @@ function computeOutcome(facts, steps) {
 /* harmony export */   dr: () => (/* binding */ planRepairOfFailedNode)
 /* harmony export */ });
 /* harmony import */ var _diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32653);
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(24136);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(24136);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
 /* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27611);
 /* harmony import */ var _host_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66305);
-/* harmony import */ var _rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60217);
-/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13989);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
-/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56093);
-/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(75913);
-/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(68571);
-/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(69411);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(3681);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(64738);
-/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93041);
-/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(2862);
-
+/* harmony import */ var _node_restart_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13989);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85315);
+/* harmony import */ var _node_restart_finish_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56093);
+/* harmony import */ var _build_restart_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75913);
+/* harmony import */ var _failed_node_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68571);
+/* harmony import */ var _failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69411);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(3681);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(64738);
+/* harmony import */ var _select_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93041);
+/* harmony import */ var _unfinished_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(2862);
 
 
 
@@ -38701,75 +38705,75 @@ function planRepairOfFailedNode(facts) {
         return null;
     const repaired = facts.hosts.find((host) => host.node?.beforeRestart?.target && host.did('record-node'));
     const host = repaired ?? facts.hosts.find((each) => hasOtherRelease(facts, each) && checkPath(facts, each).length === 0);
-    const version = host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host);
+    const version = host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host);
     if (!host || !version)
         return null;
     const why = `An upgrade has left the node down, and the inventory now declares k3s ${version}.`;
-    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version);
+    const action = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version);
     if (repaired === undefined) {
-        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_9__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
+        const snapshot = (0,_build_restart_js__WEBPACK_IMPORTED_MODULE_8__/* .planSnapshot */ ._b)(facts, { mode: 'upgrade' }, [host]);
         if (snapshot.length > 0)
             return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .runSteps */ .rl)(snapshot);
-        const { version: previous, address } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .stateBeforeRestart */ .OG)(facts, host);
+        const { version: previous, address } = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .stateBeforeRestart */ .OG)(facts, host);
         const record = { action: 'record-node', before: { version: previous, address, target: version } };
-        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, version));
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
+        const failed = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).filter((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, version));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .halt */ .yj)(facts, failed.join(', ')), record, action);
     }
     const end = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) === host ? [{ action: 'end-maintenance' }] : [];
-    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
-    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_8__/* .finishRestart */ .B)(facts, host), ...end);
+    const verification = (0,_node_restart_js__WEBPACK_IMPORTED_MODULE_5__/* .verifyRestart */ .Nb)(facts, { host, why, action }, host.node?.beforeRestart ?? {});
+    return verification ?? (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, ...(0,_node_restart_finish_js__WEBPACK_IMPORTED_MODULE_7__/* .finishRestart */ .B)(facts, host), ...end);
 }
 function hasOtherRelease(facts, host) {
-    const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host);
-    if (declared === null || host.wasStarted || !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_12__/* .awaitsRepair */ .Xg)(facts, host))
+    const declared = (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host);
+    if (declared === null || host.wasStarted || !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_11__/* .awaitsRepair */ .Xg)(facts, host))
         return false;
-    if (facts.state.intent.failedHosts !== undefined || (0,_rules_host_blockers_js__WEBPACK_IMPORTED_MODULE_5__/* .hostBlocker */ .vy)(facts, host) !== null)
+    if (facts.state.intent.failedHosts !== undefined)
         return false;
     const tried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host);
-    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
-    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(declared, previous))
-        return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, declared));
-    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, declared));
+    const previous = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '';
+    if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(declared, previous))
+        return tried.some((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, declared));
+    return !(0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isHalted */ .xx)(facts, declared) && tried.every((each) => (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, declared));
 }
 function checkPath(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts);
-    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_12__/* .findServerPastReturn */ .T4)(facts, (each) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(each) ?? '');
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts);
+    const server = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_11__/* .findServerPastReturn */ .T4)(facts, (each) => (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(each) ?? '');
     if (server === undefined)
-        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_10__/* .checkPathOfFailedNode */ .M)(facts, host);
+        return (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .runsNewerVersion */ .iM)(host) ? [] : (0,_failed_node_js__WEBPACK_IMPORTED_MODULE_9__/* .checkPathOfFailedNode */ .M)(facts, host);
     if (record !== null)
-        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
+        return [{ ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] }];
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host]);
 }
 function checkFailedUpgrade(facts, host) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_16__/* .currentMaintenance */ .hy)(facts);
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_15__/* .currentMaintenance */ .hy)(facts);
     if (record === null || host.wasStarted || !host.keepsExiting || (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .findFailedNode */ .zu)(facts) !== host)
         return null;
     const [obstacle] = hasOtherRelease(facts, host) ? checkPath(facts, host) : [];
     if (obstacle !== undefined)
         return obstacle;
-    const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .versionsDiffer */ .Oi)(each, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host) ?? ''));
-    if ((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried)
-        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_15__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
+    const isTried = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .listTriedReleases */ .JG)(facts, host).some((each) => !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .versionsDiffer */ .Oi)(each, (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host) ?? ''));
+    if ((0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .findNewTarget */ .vl)(facts, record) !== null && !isTried)
+        return { ...(0,_unfinished_js__WEBPACK_IMPORTED_MODULE_14__/* .describeUnfinished */ .ds)(facts, record), hosts: [host.name] };
     return (0,_diagnosis_views_end_state_js__WEBPACK_IMPORTED_MODULE_0__/* .checkHostEndStates */ .am)(facts, [host])[0] ?? null;
 }
 function planRepairInOutage(facts, blocked) {
     const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
-    const [installed, version] = [host?.current?.installedRelease, host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .targetVersionOf */ .FO)(host)];
+    const [installed, version] = [host?.current?.installedRelease, host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host)];
     if (!host || !installed || !version || host.wasStarted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
         return null;
     const isInPlace = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, installed, !host.isOnSqlite);
-    const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(version, installed);
+    const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, installed);
     if (isOlder && !isInPlace) {
         const cause = `k3s ${installed} keeps exiting on ${host.name}. An apply does not install ${version}, which may no longer read the datastore.`;
-        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
+        return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
-    const isEdited = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(installed, version) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_17__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
+    const isEdited = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(installed, version) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
     if (!isInPlace || !(isOlder || isEdited))
         return null;
     const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
-    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_13__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
+    return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
 }
 
 

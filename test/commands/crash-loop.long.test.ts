@@ -24,22 +24,19 @@ test('after a release has crashed a server, the advice leads to its log and back
   for (const words of ['status', 'drift', 'apply']) {
     const screen = await fails(words);
     expect(screen, words).toMatch(/keeps exiting on node2.*journalctl/);
-    expect(screen, words).toContain('upgrade-k3s.md#go-back');
-    expect(screen, words).not.toMatch(/run:? "?fleet-role apply|timed out/);
+    const [own, wayBack] = screen.split('If the new release is at fault, ');
+    expect(wayBack, words).toMatch(/^declare v1.33.6\+k3s1 again, and run "fleet-role apply"/);
+    expect(own, words).not.toMatch(/run:? "?fleet-role apply|timed out/);
   }
   expect(await fails('upgrade node1')).toContain('It covers every host, but this run is for node1.');
   expect(await fails('restart')).toContain('No restart can begin until it is over.');
 
   session.edit('-    k3s_version: v1.33.7+k3s3\n+    k3s_version: v1.33.6+k3s1\n');
   session.commit();
-  for (const words of ['status', 'apply']) {
-    const screen = await fails(words);
-    expect(screen, words).toContain('The inventory now declares v1.33.6+k3s1.');
-    expect(screen.match(/"fleet-role upgrade[^"]*"/g), words).toEqual([
-      '"fleet-role upgrade --ignore-preflight upgrade-path"',
-    ]);
-  }
-  expect(await fails('upgrade')).toMatch(/Refused .*On node2, v1.33.7\+k3s3 to v1.33.6\+k3s1 is a downgrade/);
+  const status = await fails('status');
+  expect(status).toContain('The inventory now declares v1.33.6+k3s1. To install that, run "fleet-role apply".');
+  // The fault is the machine's own, so the old release crashes too.
+  expect(await fails('apply --yes')).toMatch(/failed on node2.*k3s on node2 logged/);
   await session.run('upgrade --abandon');
   expect(await fails('upgrade')).toMatch(/Refused .*keeps exiting on node2/);
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describePurpose } from '../../src/report/summary/purpose.js';
-import { crashLoop, powerOff, reconnect } from './events.js';
+import { crashLoop, loseDatastore, powerOff, reconnect } from './events.js';
 import { hasKubelet, machineOf, withMachine } from './fleet.js';
 import { withLost, withRoles } from './history.js';
 import { MaintainedFleet, NEW, playbook } from './maintenance.js';
@@ -289,6 +289,32 @@ describe.each([
     expect(textOf(await apply())).toContain(`n3 would be an agent with k3s ${MINOR}`);
     await followAdvice(world);
     expect(machineOf(world.state, 'n3')).toMatchObject({ agent: 'runs', k3s: { running: OLD } });
+  });
+
+  test("after a recovery, the rollback of another host's failure does not start such a former server either", async () => {
+    const { world, apply, happen } = fleet();
+    happen(powerOff, 'n2', 'n3');
+    await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
+    await world.run({ kind: 'recover', host: 'n1', forceUnreachable: true });
+    happen((state, name) => withMachine(state, name, { k3s: { installed: MINOR, running: OLD, starts: 1 } }), 'n3');
+    happen(reconnect, 'n2', 'n3');
+    const { effects } = await apply(failsAt('await-voter', 'n2'));
+    const actions = effects.flatMap(({ step }) => (step.host === 'n3' ? step.action : []));
+    expect(actions, world.story.join('\n')).toContain('set-datastore-aside');
+    expect(actions).not.toContain('start-service');
+  });
+
+  test('a rejoin does not send a server that has also lost its datastore to an apply, which would send it back', async () => {
+    const { world, merge, declare, happen, breakRelease } = fleet();
+    breakRelease(MINOR);
+    await merge(MINOR);
+    happen(loseDatastore, 'n2');
+    await declare(OLD);
+    expect(textOf(await world.run({ kind: 'rejoin', host: 'n2' }))).toContain(
+      'To install that, run "fleet-role upgrade"',
+    );
+    await followAdvice(world);
+    expect(listOutOfService(world)).toEqual([]);
   });
 
   test('the advice after a killed rollback ends with a working cluster', async () => {

@@ -85,7 +85,8 @@ export async function followAdvice(world: World, { startsWithDrift = false } = {
     const advice = run?.succeeded === false ? run.plan.refusals : problems.filter((each) => each.severity === severity);
     // No log cures a release that crashes, so the operator reads on to the warning about the upgrade.
     const aboutUpgrade = problems.filter(({ code }) => code === 'maintenance-pending' && world.inventory.version);
-    await operator.follow(isApplied ? asleep : [...advice, ...aboutUpgrade]);
+    // If the apply has failed on a node since, that warning is outdated.
+    await operator.follow(isApplied ? asleep : [...advice, ...(run?.plan.failedUpgrade ? [] : aboutUpgrade)]);
     if (round < MAX_ROUNDS && operator.situation !== before) continue;
     world.story.push(...advice.map(({ code, message }) => `${code}: ${message}`));
     throw new Violation('dead end', [...new Set(advice.map(({ code }) => code))].join(', '));
@@ -354,12 +355,14 @@ class Operator {
     // The command line accepts only a declared server.
     const needsServer = command.kind === 'rejoin' || (command.kind === 'recover' && !command.abandon);
     if (needsServer && !this.#world.inventory.servers.includes(command.host)) return false;
-    const wasStale = this.#world.isStale;
+    const { isStale: wasStale, appliedCommit } = this.#world;
     const outcome = await this.run(command);
     const { succeeded, plan } = outcome;
     if (wasStale) checkNothingUndone(command, outcome);
     // An action ahead of the command, such as waking a machine, may have failed or have brought a new fault to light.
-    if (isFirst && actions[0] === command) checkNotRedirected(command, outcome);
+    // An apply that records its commit has done what it was advised for, even if its upgrade is then refused.
+    const hasRecorded = this.#world.appliedCommit !== appliedCommit;
+    if (isFirst && actions[0] === command && !hasRecorded) checkNotRedirected(command, outcome);
     if (!succeeded && depth < 5) await this.follow(plan.refusals, depth + 1);
     return succeeded;
   }

@@ -38,7 +38,9 @@ export async function rollBackRoleChanges(
   formerAgents: readonly string[],
   converge: Converge,
 ): Promise<void> {
-  const hosts = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+  const begun = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
+  // A rollback makes a host an agent, and runs no checks. An earlier one may have found its release unfit for that.
+  const hosts = begun.filter((name) => !run.preflight.boundHosts.includes(name));
   if (hosts.length > 0) await rollBack(run, { hosts }, converge);
 }
 

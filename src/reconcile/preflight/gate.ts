@@ -55,6 +55,13 @@ export class PreflightGate {
     return this.#checked?.preflight ?? NOT_RUN;
   }
 
+  /** The hosts that must not get their new role, even by a repair or a rollback. */
+  get boundHosts(): readonly string[] {
+    return this.latest.results.flatMap(({ effect, bindsRepair, hosts }) =>
+      effect === 'blocks' && bindsRepair ? hosts : [],
+    );
+  }
+
   /** Runs the checks for the plan in `scope`, unless their earlier results still hold. */
   async check(scope: Scope): Promise<void> {
     const changingHosts = new Set(scope.changing.map(({ name }) => name));
@@ -97,8 +104,8 @@ export class PreflightGate {
     // The first block without a retryable refusal limits the run to the hosts that are broken at that moment.
     if (this.#repairableHosts === null && !hasRetryableRefusal) this.#repairableHosts = brokenHosts;
 
-    const bound = listBoundHosts(this.latest, scope, next.steps);
-    const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !bound.includes(name));
+    const held = this.boundHosts.filter((name) => wouldChangeRole(scope, next.steps, name));
+    const hostsToRepair = brokenHosts.filter((name) => this.#mayRepair(name) && !held.includes(name));
     return { steps: selectRepairSteps(next.steps, hostsToRepair), refused: scope.refusals };
   }
 
@@ -117,12 +124,10 @@ function listDrainedReplacements({ facts, joining }: Scope): readonly string[] {
   return namesOf(joining.filter((host) => host.did('drain') && isPendingReplacement(facts, host)));
 }
 
-/** If a check binds its repair, a host may be fenced and stopped, but neither leaves etcd nor gets its new role. */
-function listBoundHosts({ results }: Preflight, { facts }: Scope, steps: readonly Step[]): readonly string[] {
-  const prepared = steps.flatMap(({ action, host }) => (action === 'prepare-service' ? host : []));
-  return results
-    .flatMap(({ effect, bindsRepair, hosts }) => (effect === 'blocks' && bindsRepair ? hosts : []))
-    .filter((name) => facts.host(name)?.isMember || prepared.includes(name));
+/** A host whose repair is bound may still be fenced and stopped, but neither leaves etcd nor gets its new role. */
+function wouldChangeRole({ facts }: Scope, steps: readonly Step[], name: string): boolean {
+  const isPrepared = steps.some(({ action, host }) => action === 'prepare-service' && host === name);
+  return isPrepared || facts.host(name)?.isMember === true;
 }
 
 function blocksAnyOf({ results }: Preflight, names: readonly string[]): boolean {

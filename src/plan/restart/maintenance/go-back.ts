@@ -28,6 +28,7 @@ import {
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { formatList, namesOf } from '../../../text/lists.js';
 import { formatAge } from '../../../text/time.js';
+import { hostBlocker } from '../../rules/host-blockers.js';
 import { checkRole, runsVersion } from '../node-restart-checks.js';
 import { listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
 
@@ -127,7 +128,9 @@ export function describeApply(followsEdit: boolean): string {
 export function awaitsRepair(facts: Facts, host: HostFacts): boolean {
   if (listTriedReleases(facts, host).length === 0 || currentMaintenance(facts)?.usesCommand) return false;
   if (!isDown(facts, host) || host.isApiReady || host.isTakenOut) return false;
-  return !host.entry.leaving && checkRole(facts, host).length === 0;
+  // A member without its datastore has no blocker during its own rejoin, but has one in an apply.
+  if (host.isMember && !host.hasEtcdDatastore) return false;
+  return !host.entry.leaving && checkRole(facts, host).length === 0 && hostBlocker(facts, host) === null;
 }
 
 /** An apply repairs the node that is down. It downgrades no other, and installs no release that is halted. */

@@ -8,7 +8,6 @@ import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/m
 import { runOf } from '../../../state/run-kind.js';
 import { findFailedNode, isHalted, listTriedReleases, runsNewerVersion } from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
-import { hostBlocker } from '../../rules/host-blockers.js';
 import { verifyRestart } from '../node-restart.js';
 import { refuse } from '../node-restart-checks.js';
 import { finishRestart } from '../node-restart-finish.js';
@@ -54,7 +53,7 @@ export function planRepairOfFailedNode(facts: Facts): NextSteps | null {
 function hasOtherRelease(facts: Facts, host: HostFacts): boolean {
   const declared = targetVersionOf(host);
   if (declared === null || host.wasStarted || !awaitsRepair(facts, host)) return false;
-  if (facts.state.intent.failedHosts !== undefined || hostBlocker(facts, host) !== null) return false;
+  if (facts.state.intent.failedHosts !== undefined) return false;
   const tried = listTriedReleases(facts, host);
   // A run may be killed on its way back, so the node's previous release can be installed any number of times.
   const previous = stateBeforeRestart(facts, host).version ?? '';

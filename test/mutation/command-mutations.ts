@@ -480,21 +480,21 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
     file: 'src/plan/restart/maintenance/roll-back.ts',
     from: 'mayGoBackInPlace(release, version, !host.isOnSqlite)',
     to: 'true',
-    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd with three servers a crashing minor' },
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a crashing minor release is not rolled back' },
   },
   {
     name: 'upgrade: an only server goes back from a minor release in an outage',
     file: 'src/plan/restart/maintenance/repair.ts',
     from: 'mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite)',
     to: 'true',
-    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd a revert does not take an only server back' },
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a revert does not take an only server back' },
   },
   {
     name: 'upgrade: an unreadable backup becomes the way back',
     file: 'src/reconcile/executor/execute-step.ts',
-    from: 'if (canGoBackFromNow(facts)) backups',
-    to: 'backups',
-    test: { file: 'test/model/failed-releases.test.ts', name: 'systemd with an only server with SQLite, three failed' },
+    from: '|| canGoBackFromNow(facts)) backups',
+    to: '|| true) backups',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'three failed releases keep the way back' },
   },
 ];
 

@@ -41752,15 +41752,12 @@ function adviseCatchingUp(facts, { name, host }, version) {
     const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name };
     const declared = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseK3sVersion */ .$t)(host.k3sVersion?.text ?? '')?.text ?? '';
     const run = `run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteCommands */ .PH)(upgrade)}, then run this again.`;
-    const isEnough = declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true));
-    const release = isEnough ? declared : version;
-    if ((0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, release)) {
-        const fix = `The upgrade to ${release} has failed or was abandoned. Declare a later release for ${name}, and ${run}`;
-        return isEnough ? { fix, actions: [upgrade] } : { fix };
-    }
-    if (isEnough)
-        return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
-    return { fix: `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
+    const warning = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .isHalted */ .xx)(facts, version)
+        ? `The upgrade to ${version} has failed or was abandoned, so first fix any fault that it had on ${name}. `
+        : '';
+    if (declared !== '' && (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isOlderThan */ .UM)(declared, version) || (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, declared, true)))
+        return { fix: `${warning}To let ${name} catch up, ${run}`, actions: [upgrade] };
+    return { fix: `${warning}Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host, version)} for ${name}, and ${run}` };
 }
 
 

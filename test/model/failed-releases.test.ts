@@ -98,18 +98,18 @@ describe.each([
     expect(running()).toEqual([MINOR, MINOR, MINOR, OLD, OLD]);
   });
 
-  test('an agent is not told to catch up with a release that has failed', async () => {
+  test('the advice to let an agent catch up says that the release has failed', async () => {
     const { world, merge, apply, breakRelease } = fleet();
     breakRelease(MINOR, true);
     await merge(MINOR);
     await world.commit(withRoles(world.inventory, { n3: 'agent', n4: 'server' }));
-    const fix = `The upgrade to ${MINOR} has failed or was abandoned. Declare a later release for n4`;
+    const fix = `The upgrade to ${MINOR} has failed or was abandoned, so first fix any fault that it had on n4. To let n4`;
     const { refusals } = (await apply()).plan;
     expect(refusals.map(({ message }) => message)).toEqual(Array(2).fill(expect.stringContaining(fix)));
     breakRelease('none');
-    await world.commit({ ...world.inventory, version: FIX });
     await world.run({ kind: 'maintenance', mode: 'upgrade', host: 'n4' });
-    expect((await apply()).succeeded).toBe(true);
+    await apply();
+    expect(machineOf(world.state, 'n4')).toMatchObject({ server: 'runs', k3s: { running: MINOR } });
   });
 
   test('a revert that only deletes the record is not said to finish the upgrade', async () => {

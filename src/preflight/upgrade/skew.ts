@@ -34,12 +34,11 @@ function adviseCatchingUp(facts: Facts, { name, host }: HostFacts, version: stri
   const upgrade = { kind: 'maintenance', mode: 'upgrade', host: name } as const;
   const declared = parseK3sVersion(host.k3sVersion?.text ?? '')?.text ?? '';
   const run = `run ${quoteCommands(upgrade)}, then run this again.`;
-  const isEnough = declared !== '' && (!isOlderThan(declared, version) || mayGoBackInPlace(version, declared, true));
-  const release = isEnough ? declared : version;
-  if (isHalted(facts, release)) {
-    const fix = `The upgrade to ${release} has failed or was abandoned. Declare a later release for ${name}, and ${run}`;
-    return isEnough ? { fix, actions: [upgrade] } : { fix };
-  }
-  if (isEnough) return { fix: `To let ${name} catch up, ${run}`, actions: [upgrade] };
-  return { fix: `Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
+  // An agent that catches up gets no newer release than the servers run, so a later one cannot be advised instead.
+  const warning = isHalted(facts, version)
+    ? `The upgrade to ${version} has failed or was abandoned, so first fix any fault that it had on ${name}. `
+    : '';
+  if (declared !== '' && (!isOlderThan(declared, version) || mayGoBackInPlace(version, declared, true)))
+    return { fix: `${warning}To let ${name} catch up, ${run}`, actions: [upgrade] };
+  return { fix: `${warning}Declare ${spellForInventory(host, version)} for ${name}, and ${run}` };
 }

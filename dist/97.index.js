@@ -12145,8 +12145,8 @@ async function replaceRestoredRecord(facts, cluster) {
     const { members, state } = facts;
     const { apiServers, record } = members;
     const outdated = record !== null && (0,progress/* upgradesOnApply */.$c)(facts) ? facts.hosts.filter(progress/* runsOlderVersion */.BE) : [];
-    const haltedUpgrade = outdated.length > 0 ? (0,progress/* formatTarget */.P4)(outdated.map(({ host }) => host)) : undefined;
-    if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
+    const haltedUpgrade = (0,progress/* formatHalted */.eW)(facts, (0,progress/* formatTarget */.P4)(outdated.map(({ host }) => host)));
+    if (record?.maintenance !== undefined || outdated.length > 0) {
         const ended = await cluster.recordMaintenance(apiServers, null, { haltedUpgrade });
         if (!ended.ok)
             return ended;
@@ -38588,9 +38588,13 @@ function describeRestore(facts, { release, backup, savedAt } = (0,_state_upgrade
     if (backup === null)
         return null;
     const { name, guide } = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_2__/* .BACKUPS */ .Gk[facts.members.datastore ?? 'etcd'];
-    const seconds = Math.max(0, ((facts.state.observed.time ?? 0) - (savedAt ?? 0)) / 1000);
-    const age = savedAt === null ? 'whose age is not on record' : `which is ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatAge */ .nV)(seconds)} old`;
-    return `go back to ${release} by the ${name} ${backup}, ${age}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
+    return `go back to ${release} by the ${name} ${backup}, ${describeAge(facts, savedAt)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_3__/* .manualLink */ .RV)(guide)}.`;
+}
+function describeAge({ state }, savedAt) {
+    if (savedAt === null)
+        return 'whose age is not on record';
+    const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
+    return `saved ${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatAge */ .nV)(seconds)} ago (${(0,_text_time_js__WEBPACK_IMPORTED_MODULE_14__/* .formatTime */ .fU)(savedAt / 1000)})`;
 }
 function adviseKeepingRelease(facts, server, upgrade) {
     const running = server.node?.version ?? '';

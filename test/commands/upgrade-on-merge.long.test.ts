@@ -404,17 +404,25 @@ describe('an apply', { timeout: 120_000 }, () => {
   });
 
   test('sends a minor release that a server has run back by snapshot, and does not repeat it afterwards', async () => {
-    const { session, declare, running, run } = await fleet(SYSTEMD);
-    declare(OLD, MINOR);
+    const { session, declare, breakRelease, running, run } = await fleet(SYSTEMD);
+    breakRelease(NEW);
+    declare(OLD, NEW);
+    session.commit();
+    await run('apply', 1);
+    declare(NEW, MINOR);
     session.commit();
     const screen = await run('apply', 1, { failing: 'await-workloads' });
     expect(screen).toMatch(
-      /go back to v1.34.0\+k3s1 by the snapshot node2:\S+, which is \d+ \w+ old: see \S+#go-back-by-snapshot/,
+      /go back to v1.34.0\+k3s1 by the snapshot node2:\S+, saved \d+ \w+ ago \(.+? UTC\): see \S+#go-back-by-snapshot/,
     );
     session.state = putBack(session.state, 'node2', OLD);
     const snapshot = /fleet-role-node2-\d+/.exec(screen)?.[0];
     await session.run(`recover node2 --snapshot ${snapshot} --allow-rollback`, { answer: () => 'k3s_cluster' });
     expect(await run('apply', 1)).toContain(`The upgrade to ${MINOR} has failed or was abandoned`);
+    // The revert of that commit declares the patch that had failed before it.
+    declare(MINOR, NEW);
+    session.commit();
+    expect(await run('apply', 1)).toContain(`The upgrade to ${NEW} has failed or was abandoned`);
     expect(running()).toEqual(all(OLD));
   });
 });

@@ -206,7 +206,7 @@ describe.each([
     const revert = await merge(OLD);
     expect(courseOf(revert)).toBe('');
     expect(textOf(revert)).toMatch(
-      /go back to v1.34.7\+k3s1 by the snapshot n2:\/snapshots\/1, which is \d+ minutes old/,
+      /go back to v1.34.7\+k3s1 by the snapshot n2:\/snapshots\/1, saved \d+ minutes ago \([\d-]+ [\d:]+ UTC\)/,
     );
   });
 

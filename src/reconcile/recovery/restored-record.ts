@@ -5,7 +5,7 @@
 import type { ClusterApi } from '../../cluster/cluster.js';
 import { OK, type StepResult } from '../../operations/step-result.js';
 import type { Facts } from '../../state/facts.js';
-import { formatTarget, runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
+import { formatHalted, formatTarget, runsOlderVersion, upgradesOnApply } from '../../state/upgrade/progress.js';
 
 /** The caller holds the lock. */
 export async function replaceRestoredRecord(facts: Facts, cluster: ClusterApi): Promise<StepResult> {
@@ -13,9 +13,9 @@ export async function replaceRestoredRecord(facts: Facts, cluster: ClusterApi): 
   const { apiServers, record } = members;
   // The restore may be the way back from an upgrade whose version is still declared. No merge may repeat that upgrade.
   const outdated = record !== null && upgradesOnApply(facts) ? facts.hosts.filter(runsOlderVersion) : [];
-  const haltedUpgrade = outdated.length > 0 ? formatTarget(outdated.map(({ host }) => host)) : undefined;
+  const haltedUpgrade = formatHalted(facts, formatTarget(outdated.map(({ host }) => host)));
   // A restart or an upgrade that was in progress at the time of the snapshot no longer describes the hosts.
-  if (record?.maintenance !== undefined || haltedUpgrade !== undefined) {
+  if (record?.maintenance !== undefined || outdated.length > 0) {
     const ended = await cluster.recordMaintenance(apiServers, null, { haltedUpgrade });
     if (!ended.ok) return ended;
   }

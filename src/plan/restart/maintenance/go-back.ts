@@ -27,7 +27,7 @@ import {
 } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { formatList, namesOf } from '../../../text/lists.js';
-import { formatAge } from '../../../text/time.js';
+import { formatAge, formatTime } from '../../../text/time.js';
 import { hostBlocker } from '../../rules/host-blockers.js';
 import { checkRole, runsVersion } from '../node-restart-checks.js';
 import { listUnfinishedHosts, targetVersionOf } from './select-hosts.js';
@@ -156,9 +156,14 @@ function describeMissingBackup({ name, isOnSqlite }: HostFacts): string {
 export function describeRestore(facts: Facts, { release, backup, savedAt } = recordedWayBack(facts)): string | null {
   if (backup === null) return null;
   const { name, guide } = BACKUPS[facts.members.datastore ?? 'etcd'];
-  const seconds = Math.max(0, ((facts.state.observed.time ?? 0) - (savedAt ?? 0)) / 1000);
-  const age = savedAt === null ? 'whose age is not on record' : `which is ${formatAge(seconds)} old`;
-  return `go back to ${release} by the ${name} ${backup}, ${age}: see ${manualLink(guide)}.`;
+  return `go back to ${release} by the ${name} ${backup}, ${describeAge(facts, savedAt)}: see ${manualLink(guide)}.`;
+}
+
+/** A check run may be read days after it was written, so the age comes with the time. */
+function describeAge({ state }: Facts, savedAt: number | null): string {
+  if (savedAt === null) return 'whose age is not on record';
+  const seconds = Math.max(0, (state.observed.time ?? 0) - savedAt) / 1000;
+  return `saved ${formatAge(seconds)} ago (${formatTime(savedAt / 1000)})`;
 }
 
 /** The version was reverted, although `server` cannot go back in place. */

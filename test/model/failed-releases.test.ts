@@ -82,6 +82,35 @@ describe.each([
     expect([courseOf(revert), textOf(revert)]).toEqual(['', expect.stringMatching(/by hand.*restore the/)]);
   });
 
+  test.each([true, false])('outside a merge, an only server gets a later patch from an upgrade', async (sqlite) => {
+    const { world, merge, upgrade, breakRelease, running } = fleet('SA', { sqlite });
+    breakRelease(MINOR);
+    await merge(MINOR);
+    world.pause();
+    const refused = await merge(FIX);
+    expect([courseOf(refused), textOf(refused)]).toEqual(['', expect.stringContaining('"fleet-role upgrade"')]);
+    expect([(await upgrade()).succeeded, running(), listOutOfService(world)]).toEqual([true, [FIX, FIX], []]);
+  });
+
+  test('an upgrade does the same if no upgrade is on record', async () => {
+    const { world, declare, upgrade, breakRelease, running } = fleet('SA');
+    breakRelease(OLD);
+    world.state = withMachine(world.state, 'n1', { server: 'loops' });
+    await declare(PATCH);
+    expect([(await upgrade()).succeeded, running()]).toEqual([true, [PATCH, PATCH]]);
+  });
+
+  test('a later patch that does not start on the only server either is a failure, with a way back', async () => {
+    const { world, merge, declare, breakRelease } = fleet('SA', { sqlite: true });
+    breakRelease(MINOR);
+    await merge(MINOR);
+    breakRelease(FIX);
+    await declare(FIX);
+    const run = await world.run({ kind: 'apply' }, { isPush: true });
+    expect(run.plan.failedUpgrade).toMatchObject({ host: 'n1', release: FIX });
+    expect(textOf(run)).toMatch(/on n1 logged: .*To give this release up, declare the last one that worked/s);
+  });
+
   test('a patch that brings another minor release of etcd is not rolled back', async () => {
     const { merge, breakRelease } = fleet('SSS', { version: 'v1.33.10+k3s1' });
     breakRelease('v1.33.11+k3s1');
@@ -157,18 +186,32 @@ describe.each([
     expect(courseOf(await merge(PATCH))).toBe('');
   });
 
+  test('a server that is back on a patch which has failed elsewhere is not advised to keep it', async () => {
+    const { merge, breakRelease } = fleet();
+    await merge(
+      PATCH,
+      ahead('restart-service', 'n3', (state) => ({ ...state, brokenRelease: PATCH })),
+    );
+    breakRelease(LATER_PATCH);
+    const { restored, choices } = (await merge(LATER_PATCH)).plan.failedUpgrade;
+    expect([restored, choices[1]]).toEqual([PATCH, expect.stringMatching(/declare v1.34.7.* upgrade-path/)]);
+  });
+
   test('a node that does not answer after its restart is left alone', async () => {
     const sleep = ahead('await-ready', 'n4', (state) => powerOff(state, 'n4'));
     const { plan } = await fleet().merge(PATCH, sleep);
     expect(plan.steps.filter(({ isRollback }) => isRollback)).toEqual([]);
   });
 
-  test('a rollback that does not help is not reported as a return to service', async () => {
-    const run = await fleet().merge(
+  test('if the old release does not start either, neither a return to service nor a second revert is claimed', async () => {
+    const { merge } = fleet();
+    const run = await merge(
       PATCH,
       ahead('await-ready', 'n2', (state) => crashLoop(state, 'n2', 'server')),
     );
     expect([run.plan.failedUpgrade.restored, textOf(run)]).toEqual([null, expect.stringContaining('did not finish')]);
+    const revert = await merge(OLD);
+    expect([courseOf(revert), revert.succeeded, revert.plan.failedUpgrade]).toEqual(['n2', false, undefined]);
   });
 
   test.each([OLD, FIX])('a merge of %s repairs a server that a minor release has left down', async (version) => {
@@ -193,8 +236,21 @@ describe.each([
     await merge(MINOR);
     breakRelease(FIX);
     expect((await merge(FIX)).plan.failedUpgrade).toMatchObject({ host: 'n2', release: FIX });
-    expect([courseOf(await apply()), courseOf(await merge(MINOR))]).toEqual(['', '']);
+    const later = await apply();
+    expect(textOf(later)).toMatch(/now declares v1.35.5\+k3s1, which has failed.*at fault, declare v1.34.7/);
+    expect([courseOf(later), courseOf(await merge(MINOR))]).toEqual(['', '']);
     expect((await merge(OLD)).succeeded).toBe(true);
+  });
+
+  test('a fix whose workloads fail in the repair reaches other nodes only by an upgrade', async () => {
+    const { merge, apply, upgrade, breakRelease, running } = fleet();
+    breakRelease(MINOR);
+    await merge(MINOR);
+    const { plan } = await merge(FIX, failsAt('await-workloads', 'n2'));
+    expect(plan.steps.find(({ state }) => state === 'failed')).toMatchObject({ ifUnready: 'fails' });
+    const later = await apply();
+    expect([later.succeeded, courseOf(later)]).toEqual([false, '']);
+    expect([(await upgrade()).succeeded, new Set(running())]).toEqual([true, new Set([FIX])]);
   });
 
   test('a revert is refused with the snapshot and its age if another server has the minor release', async () => {

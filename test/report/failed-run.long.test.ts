@@ -174,3 +174,9 @@ describe.each(SCENARIOS)('$name', { timeout: 180_000 }, (scenario) => {
     expectShape(scenario, ending.split(/\n\n|\n::/)[0] ?? '', retry);
   });
 });
+
+test('the details tell a failed step of the rollback from the one that it followed', { timeout: 180_000 }, async () => {
+  const operator = new Operator('on Macs');
+  const screen = await operator.run(await move(operator), { fails: true, ...failAt(SCENARIOS[1]) });
+  expect(unwrap(screen)).toMatch(/- The step "Start .* - The rollback's step "Start /);
+});

@@ -53,7 +53,7 @@ export function toFailure(failure: RunFailure, advice: string): Failure {
     host: step.host,
     reason,
     // A step's name is an imperative, which would read as advice if it began the sentence.
-    cause: `The step "${describeStep(step)}" failed: ${reason}`,
+    cause: `${step.isRollback ? "The rollback's step" : 'The step'} "${describeStep(step)}" failed: ${reason}`,
     fix: advice,
     precedesCancellation,
   };

@@ -1,6 +1,7 @@
-import { PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
+import { isOlderThan } from '../../fleet/k3s-version.js';
+import { mayGoBackInPlace, PUT_BACK_GUIDE } from '../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../messages/manual.js';
-import { flagOf } from '../../messages/option-names.js';
+import { commandFor, flagOf } from '../../messages/option-names.js';
 import { type Advice, advise, inlineCommands, withFallback } from '../../operations/advice.js';
 import { quoteCommands, type RemedyAction, STATUS } from '../../operations/remedy.js';
 import { quorumOf } from '../../state/etcd/members.js';
@@ -88,7 +89,15 @@ function isOnlyServer(facts: Facts, host: HostFacts): boolean {
  */
 export function suggestFailedUpgrade(servers: readonly HostFacts[]): string {
   if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null)) return '';
-  return `If that began with an upgrade, put the old release back on ${listOf(servers)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
+  const forward = servers.some(isLaterPatchDeclared)
+    ? `install the declared release with ${commandFor('upgrade')}, or `
+    : '';
+  return `If that began with an upgrade, ${forward}put the old release back on ${listOf(servers)}: see ${manualLink(PUT_BACK_GUIDE)}. `;
+}
+
+function isLaterPatchDeclared({ host, current, isOnSqlite }: HostFacts): boolean {
+  const [installed, declared] = [current?.installedRelease ?? '', host.k3sVersion?.text ?? ''];
+  return isOlderThan(installed, declared) && mayGoBackInPlace(declared, installed, !isOnSqlite);
 }
 
 export function listLastResort(unreachable: readonly HostFacts[], rebuild: Advice): readonly RemedyAction[] {

@@ -1,8 +1,9 @@
+import { isOlderThan } from '../../fleet/k3s-version.js';
 import type { ClusterAction } from '../../operations/step.js';
-import type { ClusterState } from '../../state/cluster-state.js';
 import { listTakenOutHosts } from '../../state/drain.js';
 import type { Facts } from '../../state/facts.js';
 import type { HostFacts } from '../../state/host-facts.js';
+import { stateBeforeRestart } from '../../state/restart/maintenance-progress.js';
 import { ignoresCheck } from '../../state/restart/overridable-checks.js';
 import { rolloutScope } from '../../state/restart/rollout.js';
 import { isDriftCheck, isNodeOperation, runOf } from '../../state/run-kind.js';
@@ -29,7 +30,7 @@ export function finishRestart(facts: Facts, host: HostFacts): readonly ClusterAc
 
 function buildWorkloadWait(facts: Facts, host: HostFacts): AwaitWorkloads {
   const { state } = facts;
-  let wait: AwaitWorkloads = { action: 'await-workloads', ifUnready: decideIfUnready(state, host) };
+  let wait: AwaitWorkloads = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
   if (ignoresCheck(state.intent, 'pod-placement')) wait = { ...wait, acceptsStranded: true };
   if (host.node?.unschedulable && !host.isCordonedByUs) wait = { ...wait, staysCordoned: true };
   // The baseline of a returning node may count pods of a node that was taken out after it.
@@ -38,7 +39,8 @@ function buildWorkloadWait(facts: Facts, host: HostFacts): AwaitWorkloads {
 }
 
 /** What the run does about workloads that do not recover. */
-function decideIfUnready(state: ClusterState, host: HostFacts): AwaitWorkloads['ifUnready'] {
+function decideIfUnready(facts: Facts, host: HostFacts): AwaitWorkloads['ifUnready'] {
+  const { state } = facts;
   if (ignoresCheck(state.intent, 'workloads')) {
     // The operator adds this override after a wait has timed out, so that wait is not repeated. The nodes that this run
     // starts or uncordons still get their time.
@@ -47,5 +49,7 @@ function decideIfUnready(state: ClusterState, host: HostFacts): AwaitWorkloads['
   // A restart that harms workloads would harm them on the next node too, so it stops the run. A role change has to
   // finish, because half of it leaves an even number of servers.
   const isRollout = rolloutScope(state) !== 'none' && host.node?.beforeRestart !== undefined;
-  return isNodeOperation(state.intent) || isRollout ? 'fails' : 'warns';
+  const hasNewRelease =
+    host.did('restart-service') && isOlderThan(stateBeforeRestart(facts, host).version ?? '', host.node?.version ?? '');
+  return isNodeOperation(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }

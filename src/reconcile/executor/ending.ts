@@ -4,7 +4,7 @@ import type { Step } from '../../operations/step.js';
 export type RunFailure =
   | {
       readonly kind: 'step';
-      readonly step: Step;
+      readonly step: Step & { readonly isRollback?: boolean };
       readonly reason: string;
       /** The run had not been cancelled when the step failed, so the report shows a cause of its own. */
       readonly precedesCancellation?: boolean;

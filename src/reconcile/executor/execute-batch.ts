@@ -127,7 +127,7 @@ async function executeStepsOfHost(run: ClusterRun, batch: Batch, host: string, s
     reportProgress(run);
 
     if (!result.ok) {
-      handleFailure(run, batch, step, result.reason);
+      handleFailure(run, batch, running, result.reason);
       // The only server has been stopped for its backup, so it starts again even if it could not be prepared for etcd.
       if ('toEtcd' in step) continue;
       break;

@@ -34,7 +34,13 @@ import type { Assessment } from '../assess/assess.js';
 import type { ApplyOptions, ApplyResult } from './apply-options.js';
 import { acquireLock, type ClusterRun, createRun, releaseLock } from './cluster-run.js';
 import { executeBatch } from './execute-batch.js';
-import { listRunningAgents, rollBackRoleChanges, rollBackUpgrade, uncordonAbandonedNodes } from './run-cleanup.js';
+import {
+  failUpgradeIfDown,
+  listRunningAgents,
+  rollBackRoleChanges,
+  rollBackUpgrade,
+  uncordonAbandonedNodes,
+} from './run-cleanup.js';
 import { noteFailureLogs, noteNodeStates, noteRemainingWork } from './run-notes.js';
 import { buildFinalPlan, reportProgress } from './run-progress.js';
 import { recordHaltedUpgrade, recordOutcome, recordRestore } from './run-record.js';
@@ -195,9 +201,10 @@ async function holdBackForPreflight({ view, steps, lock, preflight }: ClusterRun
  */
 async function finish(run: ClusterRun, formerAgents: readonly string[]): Promise<void> {
   const { outcome, view } = run;
+  const upgrade = outcome.allowed.continues && outcome.ending !== 'finished' ? failUpgradeIfDown(run) : null;
   // The logs come first, because the rollback may delete the unit that failed.
   if (outcome.allowed.diagnoses) await noteFailureLogs(run);
-  if (outcome.allowed.continues && outcome.ending !== 'finished') await rollBackUpgrade(run, converge);
+  if (outcome.allowed.continues && upgrade !== null) await rollBackUpgrade(run, upgrade, converge);
   if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
     await rollBackRoleChanges(run, formerAgents, converge);
   if (outcome.allowed.uncordons) await uncordonAbandonedNodes(run);

@@ -4,8 +4,10 @@
 // For example, n4 was drained for a promotion, and its server fails to start. The rollback makes n4 an agent again.
 
 import type { Refusal } from '../../operations/refusal.js';
-import { findUnfinishedUpgrade, needsUpgradeRollback } from '../../plan/restart/maintenance/roll-back.js';
+import { findUnfinishedUpgrade, isSafeToRollBack } from '../../plan/restart/maintenance/roll-back.js';
 import { hostsToRollBack, listNodesToUncordon } from '../../plan/role-change/rollback.js';
+import type { NodeUpgrade } from '../../state/cluster-state.js';
+import { isDown } from '../../state/upgrade/progress.js';
 import { hostLimit } from '../clients.js';
 import { type ClusterRun, createStepContext } from './cluster-run.js';
 import { executeStep } from './execute-step.js';
@@ -19,17 +21,25 @@ export function listRunningAgents({ view }: ClusterRun): readonly string[] {
 
 type Converge = (run: ClusterRun) => Promise<readonly Refusal[]>;
 
-/** Puts the previous release back on a node where the new one has not come up. */
-export async function rollBackUpgrade(run: ClusterRun, converge: Converge): Promise<void> {
-  const { view, outcome, steps } = run;
-  const upgrade = findUnfinishedUpgrade(view.start.facts, view.facts(), steps.started);
-  if (upgrade === null || !needsUpgradeRollback(view.facts(), upgrade)) return;
-  const { host, release } = upgrade;
-  // k3s may have exited only after the waits, which ends the run with a refusal that the rollback would make untrue.
-  const last = steps.started.findLast((step) => step.host === host);
-  if (last !== undefined && !outcome.failedHosts.includes(host))
-    outcome.failAndSkipHost(last, `k3s ${release} did not keep running on ${host}.`);
-  await rollBack(run, { hosts: [host], upgrade }, converge);
+/**
+ * k3s may exit only after the waits, or fail to bring the API back, so that the run ends with a refusal. Its release
+ * has failed all the same. Returns the upgrade that has left its node down, if one has.
+ */
+export function failUpgradeIfDown({ view, outcome, steps }: ClusterRun): NodeUpgrade | null {
+  const facts = view.facts();
+  const upgrade = findUnfinishedUpgrade(view.start.facts, facts, steps.started);
+  const host = facts.host(upgrade?.host ?? '');
+  if (upgrade === null || host === undefined || !isDown(facts, host)) return null;
+  const last = steps.started.findLast((step) => step.host === host.name);
+  if (last !== undefined && !outcome.failedHosts.includes(host.name))
+    outcome.failAndSkipHost(last, `k3s ${upgrade.release} did not keep running on ${host.name}.`);
+  return upgrade;
+}
+
+/** Puts the previous release back on a node where the new one has not come up, if that is safe. */
+export async function rollBackUpgrade(run: ClusterRun, upgrade: NodeUpgrade, converge: Converge): Promise<void> {
+  const host = run.view.facts().host(upgrade.host);
+  if (host && isSafeToRollBack(host, upgrade)) await rollBack(run, { hosts: [host.name], upgrade }, converge);
 }
 
 /** Rolls back the role changes that a failed step has interrupted. */

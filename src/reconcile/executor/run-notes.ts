@@ -15,9 +15,9 @@ import type { ClusterRun } from './cluster-run.js';
 export async function noteFailureLogs({ view, steps, outcome, notes, options }: ClusterRun): Promise<void> {
   const facts = view.facts();
   const failedStarts = steps.started.filter((step) => step.state === 'failed' && expectsRunningService(step));
-  // A server that exits after its start can take the API down, and with it the lock, before any step has failed.
+  // k3s may exit after its start has succeeded. The failure is then a later step's, or the loss of the lock.
   const lastStart = steps.started.findLast(expectsRunningService);
-  const hasExited = !facts.members.isApiUp && facts.host(lastStart?.host ?? '')?.keepsExiting;
+  const hasExited = facts.host(lastStart?.host ?? '')?.keepsExiting;
   if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited) failedStarts.push(lastStart);
   for (const step of failedStarts) {
     const host = facts.hosts.find(({ name }) => name === step.host);

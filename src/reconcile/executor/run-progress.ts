@@ -29,7 +29,7 @@ export function buildFinalPlan(run: ClusterRun): ClusterPlan {
   const plan = assemblePlan(run, view.computeOutline(steps), steps, withFixesOfRefusedApply(view.state, refusals));
   // The run that holds the lock has gone on since this one observed the cluster.
   const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
-  return withFailedUpgrade({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1));
+  return withFailedUpgrade({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1), failedHosts);
 }
 
 function assemblePlan(

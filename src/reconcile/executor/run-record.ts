@@ -7,6 +7,7 @@
 import { workAfterPartialRun, workAfterSuccess } from '../../plan/apply/pending-work.js';
 import { isConverged } from '../../plan/next-steps.js';
 import { unguardedServers } from '../../plan/plan.js';
+import { findUnfinishedUpgrade, isRepairBackwards } from '../../plan/restart/maintenance/roll-back.js';
 import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
@@ -47,18 +48,29 @@ export async function recordRestore({ view, outcome, options }: ClusterRun): Pro
 }
 
 /**
- * A node can fail after its upgrade has been recorded as finished. It may work again by the next merge, whose apply
- * would then see nothing wrong with the release, so the failure is stored.
+ * A node can fail after its upgrade has been recorded as finished, or on a later release with which an apply repairs
+ * it. It may work again by the next merge, whose apply would then see nothing wrong with the release, so the failure is
+ * stored.
  */
-export async function recordHaltedUpgrade({ view, lock, outcome, options }: ClusterRun): Promise<void> {
+export async function recordHaltedUpgrade(run: ClusterRun): Promise<void> {
+  const { view, lock, outcome, options } = run;
   const facts = view.facts();
   const record = currentMaintenance(facts);
-  if (!lock.isHeld || record === null || record.active !== null) return;
-  if (findFailedNode(facts) === undefined || !(await lock.verifyOrAbort()).ok) return;
-  const haltedUpgrade = formatHalted(facts, record.target);
+  const failed = findFailedRelease(run);
+  if (!lock.isHeld || failed === null || !facts.members.isApiUp || !(await lock.verifyOrAbort()).ok) return;
+  const haltedUpgrade = formatHalted(facts, failed);
   const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
   if (!result.ok)
     outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
+}
+
+/** Null if no release has failed, or if the record shows that by its node in progress. */
+function findFailedRelease({ view, steps, outcome }: ClusterRun): string | null {
+  const [start, now] = [view.start.facts, view.facts()];
+  const repair = start.state.intent.maintenance ? null : findUnfinishedUpgrade(start, now, steps.started);
+  if (repair && outcome.failedHosts.includes(repair.host) && !isRepairBackwards(start, repair)) return repair.release;
+  const record = currentMaintenance(now);
+  return record?.active === null && findFailedNode(now) !== undefined ? record.target : null;
 }
 
 /** Stores the pending work if it has changed. Returns false after a failure, which ends the run. */

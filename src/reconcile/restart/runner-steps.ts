@@ -6,7 +6,7 @@ import { failed, OK, type StepResult } from '../../operations/step-result.js';
 import type { HostFacts } from '../../state/host-facts.js';
 import { valueOr } from '../../state/observed/known.js';
 import { listObjects } from '../../state/pods/workloads.js';
-import { formatHalted, resumesHaltedUpgrade } from '../../state/upgrade/progress.js';
+import { formatHalted, isOperatorsUpgrade } from '../../state/upgrade/progress.js';
 import { waitFor } from '../../system/wait.js';
 import { hostLimit } from '../clients.js';
 import { createInterruptSignal, type StepContext } from '../executor/step-context.js';
@@ -26,7 +26,7 @@ export function executeRunnerStep(
       return awaitDeadline(step.deadline, context);
     case 'record-maintenance': {
       const { record, wayBack, halts } = step;
-      const resumed = resumesHaltedUpgrade(context.facts) ? record.target : null;
+      const resumed = isOperatorsUpgrade(context.facts) ? record.target : null;
       const haltedUpgrade = formatHalted(context.facts, halts, resumed);
       return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
     }

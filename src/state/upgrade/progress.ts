@@ -113,8 +113,8 @@ export function isDown({ state }: Facts, host: HostFacts): boolean {
   return host.runningRole === 'server' && !host.isApiReady && !isUnknown;
 }
 
-/** By upgrading the whole cluster, the operator takes back the halt of an earlier upgrade. */
-export function resumesHaltedUpgrade({ state }: Facts): boolean {
+/** Whether the operator has asked to upgrade the whole cluster. Only such a run may install a halted release. */
+export function isOperatorsUpgrade({ state }: Facts): boolean {
   const { maintenance: request, revertsUpgrade } = state.intent;
   if (revertsUpgrade !== undefined) return false;
   return request?.host === null && COMMANDS[request.mode].upgrades && !request.followsApply;

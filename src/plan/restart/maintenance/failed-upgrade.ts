@@ -1,7 +1,8 @@
-import { isOlderThan } from '../../../fleet/k3s-version.js';
+import { isOlderThan, oldestOf } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { BACKUPS, PUT_BACK_GUIDE } from '../../../fleet/upgrade/upgrade-path.js';
 import { manualLink } from '../../../messages/manual.js';
+import { byFrontEnd } from '../../../messages/option-names.js';
 import type { Note } from '../../../operations/refusal.js';
 import { MANUAL, type MaintenanceCommand, quoteCommands } from '../../../operations/remedy.js';
 import type { WayBack } from '../../../operations/restart-record.js';
@@ -9,8 +10,8 @@ import type { NodeUpgrade } from '../../../state/cluster-state.js';
 import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance } from '../../../state/restart/maintenance-progress.js';
-import { runsOlderVersion } from '../../../state/upgrade/progress.js';
-import { nextWayBack } from '../../../state/upgrade/way-back.js';
+import { isHalted, runsOlderVersion } from '../../../state/upgrade/progress.js';
+import { nextWayBack, recordedWayBack } from '../../../state/upgrade/way-back.js';
 import type { ClusterPlan } from '../../plan.js';
 import { runsVersion } from '../node-restart-checks.js';
 import {
@@ -21,7 +22,7 @@ import {
   describeWayBack,
   isAgent,
 } from './go-back.js';
-import { findUnfinishedUpgrade, isSafeToRollBack } from './roll-back.js';
+import { findUnfinishedUpgrade, isRepairBackwards, isSafeToRollBack } from './roll-back.js';
 
 // The two choices after a run has failed on the node that it was upgrading: to try again, or to give the release up.
 
@@ -31,11 +32,13 @@ export function withFailedUpgrade(
   start: Facts,
   end: Facts,
   saved: Omit<WayBack, 'release'> | undefined,
+  failedHosts: readonly string[],
 ): ClusterPlan {
   const upgrade = findUnfinishedUpgrade(start, end, plan.steps);
   const host = end.host(upgrade?.host ?? '');
-  const hasFailed = plan.steps.some((step) => step.host === host?.name && (step.state === 'failed' || step.isRollback));
-  if (upgrade === null || host === undefined || !hasFailed) return plan;
+  if (upgrade === null || host === undefined || !failedHosts.includes(host.name)) return plan;
+  // If the release that a node had before does not start either, the host is at fault, and there is none to give up.
+  if (isRepairBackwards(start, upgrade)) return plan;
   const isBack = plan.steps.some(
     (step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done',
   );
@@ -64,13 +67,16 @@ export function withFailedUpgrade(
 function adviseGivingUp(
   facts: Facts,
   host: HostFacts,
-  { release, before: { version: previous } }: NodeUpgrade,
+  { release, before: { version: own } }: NodeUpgrade,
   command: MaintenanceCommand,
   isRestored: boolean,
 ): string {
   const record = currentMaintenance(facts);
   if (record?.active?.host === host.name) return describeWayBack(facts, record, command);
-  if (previous === undefined) return 'revert its commit.';
+  // No Node could be read before the run, because an earlier release had taken the API down.
+  if (own === undefined) return `declare the last one that worked, and ${describeApply(true)}`;
+  // This server may have got a release that then failed on the next one.
+  const previous = !isAgent(host) && isHalted(facts, own) ? oldestOf([own, recordedWayBack(facts).release]) : own;
   const then = isRestored ? '.' : `, and ${describeApply(true)}`;
   // After a revert, the next playbook run would downgrade the servers.
   const hasNewerServer = facts.hosts.some((each) => !isAgent(each) && isOlderThan(previous, each.node?.version ?? ''));
@@ -98,5 +104,6 @@ function adviseGivingUp(
 export function adviseOnOnlyServer({ name, isOnSqlite }: HostFacts, previous: string, restore: string | null): string {
   const backup = BACKUPS[isOnSqlite ? 'sqlite' : 'etcd'];
   const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${manualLink(backup.guide)}.`;
-  return `If the new release is at fault, declare a later patch of it, or put ${previous} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}. If that release no longer starts, ${fallback}`;
+  const forward = `${byFrontEnd({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
+  return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${manualLink(PUT_BACK_GUIDE)}. If that release no longer starts, ${fallback}`;
 }

@@ -6,7 +6,13 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import { runOf } from '../../../state/run-kind.js';
-import { findFailedNode, isHalted, listTriedReleases, runsNewerVersion } from '../../../state/upgrade/progress.js';
+import {
+  findFailedNode,
+  isHalted,
+  isOperatorsUpgrade,
+  listTriedReleases,
+  runsNewerVersion,
+} from '../../../state/upgrade/progress.js';
 import { batch, type NextSteps, runSteps, stop } from '../../host-plan.js';
 import { verifyRestart } from '../node-restart.js';
 import { refuse } from '../node-restart-checks.js';
@@ -88,22 +94,25 @@ export function checkFailedUpgrade(facts: Facts, host: HostFacts): Refusal | nul
 
 /**
  * While the only server is down, no record shows which releases have failed. It therefore gets an older patch release
- * than it has, but a newer one only from the edit that declares it. `blocked` is what the apply does otherwise.
+ * than it has, but a newer one only from `upgrade` or the merge that declares it. `blocked` is the plan otherwise.
  */
 export function planRepairInOutage(facts: Facts, blocked: NextSteps): NextSteps | null {
   const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
   const [installed, version] = [host?.current?.installedRelease, host && targetVersionOf(host)];
-  if (!host || !installed || !version || host.wasStarted || runOf(facts.state).kind !== 'apply') return null;
+  const request = facts.state.intent.maintenance;
+  const isUpgrade = isOperatorsUpgrade(facts) && !request?.usesCommand && !request?.abandons;
+  if (!host || !installed || !version || host.wasStarted) return null;
+  if (!isUpgrade && runOf(facts.state).kind !== 'apply') return null;
   if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore) return null;
   const isInPlace =
     mayGoBackInPlace(installed, version, !host.isOnSqlite) && mayGoBackInPlace(version, installed, !host.isOnSqlite);
   const isOlder = isOlderThan(version, installed);
   if (isOlder && !isInPlace) {
-    const cause = `k3s ${installed} keeps exiting on ${host.name}. An apply does not install ${version}, which may no longer read the datastore.`;
+    const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
     return stop(refuse('no-majority', host, `${cause} ${adviseOnOnlyServer(host, version, null)}`));
   }
-  const isEdited = isOlderThan(installed, version) && isOlderThan(host.entry.before?.k3sVersion?.text ?? '', version);
-  if (!isInPlace || !(isOlder || isEdited)) return null;
+  const isRequested = isUpgrade || isOlderThan(host.entry.before?.k3sVersion?.text ?? '', version);
+  if (!isInPlace || !(isOlder || (isRequested && isOlderThan(installed, version)))) return null;
   const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
   return batch(host.name, why, { ...replaceRelease(host, version), restoresApi: true });
 }

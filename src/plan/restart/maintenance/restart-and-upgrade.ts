@@ -32,6 +32,7 @@ import {
 } from './checks.js';
 import { checkPathOfFailedNode } from './failed-node.js';
 import { planOutOfTurn } from './out-of-turn.js';
+import { planRepairInOutage } from './repair.js';
 import {
   buildInvocation,
   continuesRecord,
@@ -66,11 +67,12 @@ export function planMaintenance(facts: Facts, contacted: readonly HostFacts[], r
   // Giving up comes before the blockers, so that it also works in an unhealthy cluster.
   if (record !== null && request.abandons) return planAbandonment(facts, record);
   const blockers = nodeOperationBlockers(facts);
-  if (blockers.length > 0) return stop(blockers);
+  if (blockers.length > 0) return planRepairInOutage(facts, stop(blockers)) ?? stop(blockers);
   if (request.abandons) return stop([]);
   const named = facts.host(request.host ?? '');
   if (named?.entry.isOutOfTurn) return planOutOfTurn(facts, request, named);
-  const hasBegun = facts.state.observed.done.length > 0;
+  // The restart that ends the outage of an only server precedes the work on the record.
+  const hasBegun = facts.state.observed.done.some(({ action }) => action !== 'restart-service');
   const needsOperator = request.followsApply && !hasBegun ? checkUnattended(facts) : [];
   if (needsOperator.length > 0) return stop(needsOperator);
   // There is no record either because this run has not begun, or because it has ended.

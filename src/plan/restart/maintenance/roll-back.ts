@@ -6,7 +6,7 @@ import type { Facts } from '../../../state/facts.js';
 import type { HostFacts } from '../../../state/host-facts.js';
 import { currentMaintenance, stateBeforeRestart } from '../../../state/restart/maintenance-progress.js';
 import { serverVersions } from '../../../state/upgrade/out-of-turn.js';
-import { findFailedNode, isDown } from '../../../state/upgrade/progress.js';
+import { findFailedNode } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
 import { batch, type NextSteps, stop } from '../../host-plan.js';
 import type { PlannedStep } from '../../planned-step.js';
@@ -38,9 +38,10 @@ export function findUnfinishedUpgrade(start: Facts, now: Facts, steps: readonly 
   return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
 
-export function needsUpgradeRollback(facts: Facts, upgrade: NodeUpgrade): boolean {
-  const host = facts.host(upgrade.host);
-  return host !== undefined && isDown(facts, host) && isSafeToRollBack(host, upgrade);
+/** Whether an apply has repaired the node with an earlier release. `start` is the state before that run. */
+export function isRepairBackwards(start: Facts, { host, release, before }: NodeUpgrade): boolean {
+  const previous = before.version ?? start.host(host)?.current?.installedRelease ?? '';
+  return start.state.intent.maintenance === undefined && !isOlderThan(previous, release);
 }
 
 /** A new minor release of Kubernetes or etcd may have converted a server's datastore before it exited. */

@@ -21,7 +21,9 @@ import { isDriftCheck } from '../../../state/run-kind.js';
 import {
   findFailedNode,
   findUnstartedRelease,
+  formatTarget,
   hasUpgradeFailed,
+  listHaltedHosts,
   runsNewerVersion,
 } from '../../../state/upgrade/progress.js';
 import { recordedWayBack } from '../../../state/upgrade/way-back.js';
@@ -92,13 +94,16 @@ function adviseOnRecord(
   request: MaintenanceRequest | undefined,
 ): RecordAdvice {
   const newTarget = findNewTarget(facts, record);
-  if (newTarget !== null) return adviseOnNewTarget(facts, record, newTarget);
+  // The release that was to fix the recorded one may have failed too, which leaves the same two choices.
+  const isNewTargetHalted = listHaltedHosts(facts).some((host) => formatTarget([host.host]) === newTarget);
+  if (newTarget !== null && !isNewTargetHalted) return adviseOnNewTarget(facts, record, newTarget);
   // The record is that of the way back, which cannot simply continue while it would downgrade nodes.
   const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(runsNewerVersion);
   if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
     return adviseInstallingDeclared(facts, record, 'To continue,');
 
-  const sentences = request === undefined ? [] : [describeDifference(record, request)];
+  const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
+  if (request !== undefined) sentences.push(describeDifference(record, request));
   const stoppedAt = findFailedNode(facts) ?? facts.host(record.active?.host ?? '');
   const condition = stoppedAt?.keepsExiting
     ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`

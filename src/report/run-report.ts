@@ -88,6 +88,8 @@ export interface Failure extends Pick<Diagnostic, 'cause' | 'fix'> {
   readonly alternative?: string | undefined;
   /** Running the command again is not the fix, or not all of it, so a terminal prints `fix` in its place. */
   readonly isFinal?: boolean;
+  /** The run has stopped before a step that the operator has yet to confirm, so there is nothing to fix. */
+  readonly isUnconfirmed?: boolean;
   /** The step failed before any cancellation, and thus for a cause of its own. A cancelled run reports only these. */
   readonly precedesCancellation?: boolean;
 }

@@ -72,7 +72,7 @@ test.each([
 test('a plan that was confirmed in an outage covers no drain, and the next apply asks for it', async () => {
   const session = await editedInOutage(MOVE);
   const screen = flat(await session.run('apply', { exitCode: 1 }));
-  expect(screen).toContain('The API is back.');
+  expect(screen).toMatch(/ has stopped\.\sThe API is back\..*- To continue, run:/s);
   expect(screen).not.toContain('Drained');
   expect(await session.run('apply')).toContain('Applied: Promote n4 to server and demote n3 to agent.');
 });

@@ -197,6 +197,17 @@ describe.each([
     expect([restored, choices[1]]).toEqual([PATCH, expect.stringMatching(/declare v1.34.7.* upgrade-path/)]);
   });
 
+  test('a refused merge does not advise a failed patch that the first server has', async () => {
+    const { merge, declare, upgrade, apply, breakRelease } = fleet();
+    await declare(PATCH);
+    await upgrade({ host: 'n1' });
+    await apply(failsAt('drain', 'n2'));
+    await upgrade({ abandon: true });
+    breakRelease(LATER_PATCH);
+    await merge(LATER_PATCH);
+    expect(textOf(await apply())).toContain(`Declare ${OLD} again or a later release.`);
+  });
+
   test('a node that does not answer after its restart is left alone', async () => {
     const sleep = ahead('await-ready', 'n4', (state) => powerOff(state, 'n4'));
     const { plan } = await fleet().merge(PATCH, sleep);

@@ -490,6 +490,13 @@ const BACKUPS_AND_UPGRADES: readonly Mutation[] = [
     test: { file: 'test/model/failed-releases.test.ts', name: 'a revert does not take an only server back' },
   },
   {
+    name: 'upgrade: a merge spreads a release that has failed in a repair',
+    file: 'src/reconcile/executor/run-record.ts',
+    from: 'return repair.release;',
+    to: 'return null;',
+    test: { file: 'test/model/failed-releases.test.ts', name: 'a fix whose workloads fail in the repair' },
+  },
+  {
     name: 'upgrade: an unreadable backup becomes the way back',
     file: 'src/reconcile/executor/execute-step.ts',
     from: '|| canGoBackFromNow(facts)) backups',

@@ -44,8 +44,15 @@ function findOwnCommand({ event: { mode }, settings }: CommandContext): FleetRol
 /** Words a failure of the executor for the report. */
 export function toFailure(failure: RunFailure, advice: string): Failure {
   if (failure.kind !== 'step') {
+    const { kind, reason } = failure;
     // Running the command again does not repair servers that hold different data.
-    return { step: null, cause: failure.reason, fix: advice, isFinal: failure.kind === 'diverged' };
+    return {
+      step: null,
+      cause: reason,
+      fix: advice,
+      isFinal: kind === 'diverged',
+      isUnconfirmed: kind === 'unconfirmed',
+    };
   }
   const { step, reason, precedesCancellation = false } = failure;
   return {

@@ -29,7 +29,9 @@ const OPERATIONS: Readonly<Partial<Record<Goal['kind'], string>>> = {
 };
 
 /** Such as `The promotion failed on n4, which is back in service.` */
-export function describeWhatFailed({ plan: { mode } }: RunReport, plan: ClusterPlan, host: string | undefined): string {
+export function describeWhatFailed(report: RunReport, plan: ClusterPlan, host: string | undefined): string {
+  const { mode } = report.plan;
+  if (report.failures[0]?.isUnconfirmed) return `The ${mode} has stopped.`;
   if (plan.failedUpgrade !== undefined) {
     const { release, host: failed, restored } = plan.failedUpgrade;
     return `The upgrade to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;

@@ -129,7 +129,7 @@ function listChoices(report: RunReport, whole: ClusterPlan, invocation?: Invocat
   const wayBack = failure?.alternative ?? describeWayBack(plan);
   let retry: string | Item = failure?.fix ?? `To continue, run ${report.repeat ?? SAME_COMMAND}.`;
   if (invocation !== undefined && plan === whole && !failure?.isFinal) {
-    const lead = failure === undefined ? 'To continue,' : 'To retry, fix that and';
+    const lead = failure === undefined || failure.isUnconfirmed ? 'To continue,' : 'To retry, fix that and';
     const words = ['fleet-role', report.plan.mode, ...(invocation.host === null ? [] : [invocation.host])];
     const { title = '', lines } = retryBlock(lead, shellWords(words), invocation.retry);
     retry = { code: null, text: title, commands: lines.map((command) => ({ host: null, command })), hasOptions: true };

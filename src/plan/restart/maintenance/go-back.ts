@@ -1,4 +1,4 @@
-import { isOlderThan, minorReleaseOf } from '../../../fleet/k3s-version.js';
+import { isOlderThan, minorReleaseOf, oldestOf } from '../../../fleet/k3s-version.js';
 import { spellForInventory } from '../../../fleet/tools/advice.js';
 import { toolOf } from '../../../fleet/tools/tools.js';
 import { BACKUPS, mayGoBackInPlace } from '../../../fleet/upgrade/upgrade-path.js';
@@ -189,8 +189,10 @@ export function adviseKeepingRelease(facts: Facts, server: HostFacts, upgrade: M
 
 /** The next playbook run installs what is declared, so that must not be older than what a datastore needs. */
 export function adviseOnHalted(facts: Facts, halted: readonly [HostFacts, ...HostFacts[]]): string {
-  const previous = halted[0].node?.version ?? '';
-  if (halted.every(isAgent)) return `Declare a later release, or ${declareAgainFor(halted, previous)}.`;
+  if (halted.every(isAgent))
+    return `Declare a later release, or ${declareAgainFor(halted, halted[0].node?.version ?? '')}.`;
+  // Some servers may have got an earlier release that then failed on the next one.
+  const previous = oldestOf(halted.flatMap((host) => (isAgent(host) ? [] : (host.node?.version ?? []))));
   if (findServerPastReturn(facts, () => previous) !== undefined) return 'Declare a later release.';
   return `Declare ${spellForInventory(halted[0].host, previous)} again or a later release.`;
 }

@@ -11725,7 +11725,7 @@ function executeRunnerStep(step, host, context) {
             return awaitDeadline(step.deadline, context);
         case 'record-maintenance': {
             const { record, wayBack, halts } = step;
-            const resumed = (0,progress/* resumesHaltedUpgrade */.lT)(context.facts) ? record.target : null;
+            const resumed = (0,progress/* isOperatorsUpgrade */.Ch)(context.facts) ? record.target : null;
             const haltedUpgrade = (0,progress/* formatHalted */.eW)(context.facts, halts, resumed);
             return storeMaintenance(record, host, context, { haltedUpgrade, wayBack });
         }
@@ -12116,7 +12116,7 @@ function buildFinalPlan(run) {
     const steps = run.steps.listAll(givenUp.omitFailedSteps(run.steps.started));
     const plan = assemblePlan(run, view.computeOutline(steps), steps, (0,plan_next_apply/* withFixesOfRefusedApply */.Fs)(view.state, refusals));
     const health = outcome.hasFailure('lock-unavailable') ? undefined : assessHealth(view.facts());
-    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1));
+    return (0,failed_upgrade/* withFailedUpgrade */.E)({ ...plan, health }, view.start.facts, view.facts(), run.backups.at(-1), failedHosts);
 }
 function assemblePlan(run, outline, steps, refusals) {
     const plan = { ...run.steps.remaining, ...outline, steps, refusals, notes: collectNotes(run) };
@@ -12134,6 +12134,8 @@ function collectNotes({ steps, view, notes }) {
 
 // EXTERNAL MODULE: ./lib/plan/next-steps.js + 9 modules
 var next_steps = __webpack_require__(27018);
+// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
+var roll_back = __webpack_require__(64738);
 // EXTERNAL MODULE: ./lib/state/lost-hosts/deferred-work.js
 var deferred_work = __webpack_require__(73165);
 // EXTERNAL MODULE: ./lib/state/observed/last-applied-record.js
@@ -12193,6 +12195,7 @@ function adviseOnDivergence() {
 
 
 
+
 async function recordOutcome(run) {
     const { outcome, view } = run;
     if (outcome.ending === 'finished')
@@ -12221,17 +12224,25 @@ async function recordRestore({ view, outcome, options }) {
     if (!result.ok)
         outcome.fail({ kind: 'not-recorded', reason: `Could not replace the restored apply record: ${result.reason}` });
 }
-async function recordHaltedUpgrade({ view, lock, outcome, options }) {
+async function recordHaltedUpgrade(run) {
+    const { view, lock, outcome, options } = run;
     const facts = view.facts();
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
-    if (!lock.isHeld || record === null || record.active !== null)
+    const failed = findFailedRelease(run);
+    if (!lock.isHeld || failed === null || !facts.members.isApiUp || !(await lock.verifyOrAbort()).ok)
         return;
-    if ((0,progress/* findFailedNode */.zu)(facts) === undefined || !(await lock.verifyOrAbort()).ok)
-        return;
-    const haltedUpgrade = (0,progress/* formatHalted */.eW)(facts, record.target);
+    const haltedUpgrade = (0,progress/* formatHalted */.eW)(facts, failed);
     const result = await options.cluster.recordMaintenance(facts.members.apiServers, record, { haltedUpgrade });
     if (!result.ok)
         outcome.fail({ kind: 'not-recorded', reason: `Could not record the failed upgrade: ${result.reason}` });
+}
+function findFailedRelease({ view, steps, outcome }) {
+    const [start, now] = [view.start.facts, view.facts()];
+    const repair = start.state.intent.maintenance ? null : (0,roll_back/* findUnfinishedUpgrade */.x8)(start, now, steps.started);
+    if (repair && outcome.failedHosts.includes(repair.host) && !(0,roll_back/* isRepairBackwards */._$)(start, repair))
+        return repair.release;
+    const record = (0,maintenance_progress/* currentMaintenance */.hy)(now);
+    return record?.active === null && (0,progress/* findFailedNode */.zu)(now) !== undefined ? record.target : null;
 }
 async function recordPendingWork(run, pending) {
     const { view, lock, observer, outcome, options } = run;
@@ -12371,7 +12382,7 @@ async function executeStepsOfHost(run, batch, host, steps) {
         run.steps.finish(running, result);
         reportProgress(run);
         if (!result.ok) {
-            handleFailure(run, batch, step, result.reason);
+            handleFailure(run, batch, running, result.reason);
             if ('toEtcd' in step)
                 continue;
             break;
@@ -12450,9 +12461,8 @@ function handleFailure({ view, givenUp, outcome, options }, batch, step, reason)
         outcome.failAndSkipHost(step, reason);
 }
 
-// EXTERNAL MODULE: ./lib/plan/restart/maintenance/roll-back.js
-var roll_back = __webpack_require__(64738);
 ;// CONCATENATED MODULE: ./lib/reconcile/executor/run-cleanup.js
+
 
 
 
@@ -12462,16 +12472,21 @@ function listRunningAgents({ view }) {
     const agents = view.facts().hosts.filter(({ runningRole }) => runningRole === 'agent');
     return agents.map(({ name }) => name);
 }
-async function rollBackUpgrade(run, converge) {
-    const { view, outcome, steps } = run;
-    const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, view.facts(), steps.started);
-    if (upgrade === null || !(0,roll_back/* needsUpgradeRollback */.Kx)(view.facts(), upgrade))
-        return;
-    const { host, release } = upgrade;
-    const last = steps.started.findLast((step) => step.host === host);
-    if (last !== undefined && !outcome.failedHosts.includes(host))
-        outcome.failAndSkipHost(last, `k3s ${release} did not keep running on ${host}.`);
-    await rollBack(run, { hosts: [host], upgrade }, converge);
+function failUpgradeIfDown({ view, outcome, steps }) {
+    const facts = view.facts();
+    const upgrade = (0,roll_back/* findUnfinishedUpgrade */.x8)(view.start.facts, facts, steps.started);
+    const host = facts.host(upgrade?.host ?? '');
+    if (upgrade === null || host === undefined || !(0,progress/* isDown */.Pj)(facts, host))
+        return null;
+    const last = steps.started.findLast((step) => step.host === host.name);
+    if (last !== undefined && !outcome.failedHosts.includes(host.name))
+        outcome.failAndSkipHost(last, `k3s ${upgrade.release} did not keep running on ${host.name}.`);
+    return upgrade;
+}
+async function rollBackUpgrade(run, upgrade, converge) {
+    const host = run.view.facts().host(upgrade.host);
+    if (host && (0,roll_back/* isSafeToRollBack */.Xl)(host, upgrade))
+        await rollBack(run, { hosts: [host.name], upgrade }, converge);
 }
 async function rollBackRoleChanges(run, formerAgents, converge) {
     const begun = hostsToRollBack(run.view.facts(), run.givenUp.omitHostSteps(run.steps.started), formerAgents);
@@ -12560,7 +12575,7 @@ async function noteFailureLogs({ view, steps, outcome, notes, options }) {
     const facts = view.facts();
     const failedStarts = steps.started.filter((step) => step.state === 'failed' && (0,step_properties/* expectsRunningService */.fk)(step));
     const lastStart = steps.started.findLast(step_properties/* expectsRunningService */.fk);
-    const hasExited = !facts.members.isApiUp && facts.host(lastStart?.host ?? '')?.keepsExiting;
+    const hasExited = facts.host(lastStart?.host ?? '')?.keepsExiting;
     if (failedStarts.length === 0 && outcome.failures.length > 0 && lastStart && hasExited)
         failedStarts.push(lastStart);
     for (const step of failedStarts) {
@@ -12737,10 +12752,11 @@ async function holdBackForPreflight({ view, steps, lock, preflight }, next) {
 }
 async function finish(run, formerAgents) {
     const { outcome, view } = run;
+    const upgrade = outcome.allowed.continues && outcome.ending !== 'finished' ? failUpgradeIfDown(run) : null;
     if (outcome.allowed.diagnoses)
         await noteFailureLogs(run);
-    if (outcome.allowed.continues && outcome.ending !== 'finished')
-        await rollBackUpgrade(run, converge);
+    if (outcome.allowed.continues && upgrade !== null)
+        await rollBackUpgrade(run, upgrade, converge);
     if (outcome.allowed.continues && view.policy.afterFailure === 'rolls-back')
         await rollBackRoleChanges(run, formerAgents, converge);
     if (outcome.allowed.uncordons)
@@ -12884,14 +12900,21 @@ function findOwnCommand({ event: { mode }, settings }) {
 }
 function toFailure(failure, advice) {
     if (failure.kind !== 'step') {
-        return { step: null, cause: failure.reason, fix: advice, isFinal: failure.kind === 'diverged' };
+        const { kind, reason } = failure;
+        return {
+            step: null,
+            cause: reason,
+            fix: advice,
+            isFinal: kind === 'diverged',
+            isUnconfirmed: kind === 'unconfirmed',
+        };
     }
     const { step, reason, precedesCancellation = false } = failure;
     return {
         step: `${step.action} ${step.host}`,
         host: step.host,
         reason,
-        cause: `The step "${(0,step_descriptions/* describeStep */.E)(step)}" failed: ${reason}`,
+        cause: `${step.isRollback ? "The rollback's step" : 'The step'} "${(0,step_descriptions/* describeStep */.E)(step)}" failed: ${reason}`,
         fix: advice,
         precedesCancellation,
     };
@@ -18406,6 +18429,7 @@ function adviseListingAllServers() {
 /* harmony export */   q5: () => (/* binding */ hasManagedHost),
 /* harmony export */   w6: () => (/* binding */ listVotersWithFault)
 /* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16812);
 /* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96278);
@@ -18416,11 +18440,12 @@ function adviseListingAllServers() {
 /* harmony import */ var _state_etcd_server_faults_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(11747);
 /* harmony import */ var _state_etcd_voters_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(41165);
 /* harmony import */ var _text_lists_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80314);
-/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(69549);
+/* harmony import */ var _text_sentences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(69549);
 /* harmony import */ var _advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74189);
-/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(38044);
+/* harmony import */ var _advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(38044);
 /* harmony import */ var _advice_stale_identity_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66194);
 /* harmony import */ var _recovery_source_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(594);
+
 
 
 
@@ -18484,29 +18509,36 @@ function isOnlyServer(facts, host) {
 function suggestFailedUpgrade(servers) {
     if (!servers.some((host) => host.service('server')?.isCrashLooping && host.host.k3sVersion !== null))
         return '';
-    return `If that began with an upgrade, put the old release back on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(servers)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
+    const forward = servers.some(isLaterPatchDeclared)
+        ? `install the declared release with ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .commandFor */ .Fw)('upgrade')}, or `
+        : '';
+    return `If that began with an upgrade, ${forward}put the old release back on ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(servers)}: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_1__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .PUT_BACK_GUIDE */ .pz)}. `;
+}
+function isLaterPatchDeclared({ host, current, isOnSqlite }) {
+    const [installed, declared] = [current?.installedRelease ?? '', host.k3sVersion?.text ?? ''];
+    return (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_13__/* .isOlderThan */ .UM)(installed, declared) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_0__/* .mayGoBackInPlace */ .rc)(declared, installed, !isOnSqlite);
 }
 function listLastResort(unreachable, rebuild) {
     if (unreachable.length === 0)
         return rebuild.shown;
     const forced = rebuild.shown.map((action) => action.kind === 'recover' ? { ...action, forceUnreachable: true } : action);
-    return [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .powerOff */ .DI), ...forced];
+    return [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .powerOff */ .DI), ...forced];
 }
 function adviseWithoutMajority({ unreachable, rebuild, lastResort }) {
     if (unreachable.length === 0)
         return { ...rebuild, text: `Rebuild the control plane ${rebuild.text}` };
-    const reach = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_14__/* .capitalize */ .ZH)(describeHowToReach(unreachable));
+    const reach = (0,_text_sentences_js__WEBPACK_IMPORTED_MODULE_15__/* .capitalize */ .ZH)(describeHowToReach(unreachable));
     const them = unreachable.length === 1 ? 'it' : 'them';
     const text = `${reach}. Only if that is impossible, keep ${them} powered off and add ${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_2__/* .flagOf */ .iP)('force-unreachable')} ` +
         `to rebuild the control plane ${rebuild.text}`;
-    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), fallback: lastResort } };
+    return { text, shown: rebuild.shown, remedy: { actions: unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), fallback: lastResort } };
 }
 function adviseReconnectBeforeAdoption({ unreachable, running, rebuild, lastResort }) {
     const logs = running.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6);
     const text = `If you can, first ${describeHowToReach(unreachable)} and run this again: ` +
         `no host has recorded which datastore is the cluster's. ${describeLastResort(rebuild)} ` +
         'Otherwise, check that TCP port 2380 is open between the servers, and fix the errors in their logs:';
-    const actions = [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ];
+    const actions = [...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .STATUS */ .XQ];
     return { text, shown: logs, remedy: { actions, fallback: [...logs, ...lastResort] } };
 }
 function adviseFixingCrashes(outage, crashing) {
@@ -18523,7 +18555,7 @@ function adviseFixingCrashes(outage, crashing) {
     if (!hasSurvivor)
         parts.push('check that TCP port 2380 is open between the servers, and');
     parts.push('fix the error in the k3s log:');
-    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6));
+    const advice = (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(parts.join(' '), ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...crashing.map(_advice_host_commands_js__WEBPACK_IMPORTED_MODULE_8__/* .readLog */ .x6));
     return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)(advice, ...lastResort);
 }
 function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayLackVoters) {
@@ -18536,7 +18568,7 @@ function adviseCheckingPeers({ unreachable, running, rebuild, lastResort }, mayL
     }
     const bringBack = `Bring back ${(0,_text_lists_js__WEBPACK_IMPORTED_MODULE_11__/* .listOf */ .c3)(unreachable)}, which may still be in etcd whatever the inventory declares.`;
     const text = `${describeLastResort(rebuild)} ${bringBack} ${check}`;
-    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_13__/* .reconnect */ .M6), ...logs), ...lastResort);
+    return (0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .withFallback */ .hv)((0,_operations_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .advise */ .TH)(text, ...unreachable.map(_advice_manual_actions_js__WEBPACK_IMPORTED_MODULE_14__/* .reconnect */ .M6), ...logs), ...lastResort);
 }
 function describeLastResort(rebuild) {
     return `Only if a majority is permanently lost, run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(...rebuild.shown)}.`;
@@ -34419,19 +34451,20 @@ function planOutOfTurn(facts, request, host) {
 
 
 
+
 function planMaintenance(facts, contacted, request) {
     const record = (0,maintenance_progress/* currentMaintenance */.hy)(facts);
     if (record !== null && request.abandons)
         return planAbandonment(facts, record);
     const blockers = nodeOperationBlockers(facts);
     if (blockers.length > 0)
-        return (0,host_plan/* stop */.ds)(blockers);
+        return (0,maintenance_repair/* planRepairInOutage */.bm)(facts, (0,host_plan/* stop */.ds)(blockers)) ?? (0,host_plan/* stop */.ds)(blockers);
     if (request.abandons)
         return (0,host_plan/* stop */.ds)([]);
     const named = facts.host(request.host ?? '');
     if (named?.entry.isOutOfTurn)
         return planOutOfTurn(facts, request, named);
-    const hasBegun = facts.state.observed.done.length > 0;
+    const hasBegun = facts.state.observed.done.some(({ action }) => action !== 'restart-service');
     const needsOperator = request.followsApply && !hasBegun ? (0,after_apply/* checkUnattended */.Je)(facts) : [];
     if (needsOperator.length > 0)
         return (0,host_plan/* stop */.ds)(needsOperator);
@@ -38379,17 +38412,18 @@ function checkPathOfFailedNode(facts, host) {
 /* harmony export */   E: () => (/* binding */ withFailedUpgrade),
 /* harmony export */   f: () => (/* binding */ adviseOnOnlyServer)
 /* harmony export */ });
-/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(50278);
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(50278);
 /* harmony import */ var _fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65098);
 /* harmony import */ var _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87199);
 /* harmony import */ var _messages_manual_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16812);
-/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26884);
-/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(24136);
-/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27611);
-/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(4181);
-/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85315);
-/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(3681);
-/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64738);
+/* harmony import */ var _messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96278);
+/* harmony import */ var _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(26884);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(24136);
+/* harmony import */ var _state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27611);
+/* harmony import */ var _state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4181);
+/* harmony import */ var _node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85315);
+/* harmony import */ var _go_back_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(3681);
+/* harmony import */ var _roll_back_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(64738);
 
 
 
@@ -38401,11 +38435,13 @@ function checkPathOfFailedNode(facts, host) {
 
 
 
-function withFailedUpgrade(plan, start, end, saved) {
-    const upgrade = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_8__/* .findUnfinishedUpgrade */ .x8)(start, end, plan.steps);
+
+function withFailedUpgrade(plan, start, end, saved, failedHosts) {
+    const upgrade = (0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .findUnfinishedUpgrade */ .x8)(start, end, plan.steps);
     const host = end.host(upgrade?.host ?? '');
-    const hasFailed = plan.steps.some((step) => step.host === host?.name && (step.state === 'failed' || step.isRollback));
-    if (upgrade === null || host === undefined || !hasFailed)
+    if (upgrade === null || host === undefined || !failedHosts.includes(host.name))
+        return plan;
+    if ((0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .isRepairBackwards */ ._$)(start, upgrade))
         return plan;
     const isBack = plan.steps.some((step) => step.isRollback && step.action === 'await-workloads' && step.state === 'done');
     const restored = isBack ? (upgrade.before.version ?? null) : null;
@@ -38413,41 +38449,43 @@ function withFailedUpgrade(plan, start, end, saved) {
     let command = { kind: 'maintenance', mode: 'upgrade', ...(named !== null && { host: named }) };
     if (ignorePreflight.length > 0)
         command = { ...command, ignorePreflight };
-    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteCommands */ .PH)(command)}.`;
+    const retry = `To retry, fix that and run ${(0,_operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteCommands */ .PH)(command)}.`;
     const { isApiUp } = end.members;
-    const restore = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_5__/* .nextWayBack */ .K6)(start), ...saved });
-    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isSafeToRollBack */ .Xl)(host, upgrade) && upgrade.before.version !== undefined;
+    const restore = (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeRestore */ .mZ)(end, { ...(0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .nextWayBack */ .K6)(start), ...saved });
+    const needsHands = !isApiUp && !(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_9__/* .isSafeToRollBack */ .Xl)(host, upgrade) && upgrade.before.version !== undefined;
     const wayBack = needsHands
         ? adviseOnOnlyServer(host, upgrade.before.version ?? '', restore)
         : `To give this release up, ${adviseGivingUp(end, host, upgrade, command, restored !== null)}`;
     const notes = isApiUp
         ? []
-        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_3__/* .MANUAL */ .vE }];
+        : [{ code: 'maintenance-pending', message: wayBack, hosts: [host.name], remedy: _operations_remedy_js__WEBPACK_IMPORTED_MODULE_4__/* .MANUAL */ .vE }];
     const failedUpgrade = { host: host.name, release: upgrade.release, restored, choices: [retry, wayBack] };
     return { ...plan, failedUpgrade, notes: [...plan.notes, ...notes] };
 }
-function adviseGivingUp(facts, host, { release, before: { version: previous } }, command, isRestored) {
-    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMaintenance */ .hy)(facts);
+function adviseGivingUp(facts, host, { release, before: { version: own } }, command, isRestored) {
+    const record = (0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_10__/* .currentMaintenance */ .hy)(facts);
     if (record?.active?.host === host.name)
-        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeWayBack */ .In)(facts, record, command);
-    if (previous === undefined)
-        return 'revert its commit.';
-    const then = isRestored ? '.' : `, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .describeApply */ .oj)(true)}`;
-    const hasNewerServer = facts.hosts.some((each) => !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isAgent */ .yh)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, each.node?.version ?? ''));
-    if ((0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .isAgent */ .yh)(host) && hasNewerServer) {
-        const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_4__/* .runsOlderVersion */ .BE)(each) && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .runsVersion */ .hu)(each, previous));
-        return `${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
+        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeWayBack */ .In)(facts, record, command);
+    if (own === undefined)
+        return `declare the last one that worked, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApply */ .oj)(true)}`;
+    const previous = !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(host) && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .isHalted */ .xx)(facts, own) ? (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)([own, (0,_state_upgrade_way_back_js__WEBPACK_IMPORTED_MODULE_6__/* .recordedWayBack */ .N9)(facts).release]) : own;
+    const then = isRestored ? '.' : `, and ${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .describeApply */ .oj)(true)}`;
+    const hasNewerServer = facts.hosts.some((each) => !(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(each) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each.node?.version ?? ''));
+    if ((0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .isAgent */ .yh)(host) && hasNewerServer) {
+        const waiting = facts.hosts.filter((each) => each !== host && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsOlderVersion */ .BE)(each) && (0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .runsVersion */ .hu)(each, previous));
+        return `${(0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .declareAgainFor */ .eh)([host, ...waiting], previous)}${then}`;
     }
     if (hasNewerServer)
-        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_7__/* .adviseGoingBack */ .EI)(facts, command, () => previous, `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again, and `).text;
+        return (0,_go_back_js__WEBPACK_IMPORTED_MODULE_8__/* .adviseGoingBack */ .EI)(facts, command, () => previous, `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again, and `).text;
     const halted = facts.members.record?.haltedUpgrade?.split(', ') ?? [];
-    const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, each));
+    const isOnlyFailure = halted.every((each) => each === release || !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isOlderThan */ .UM)(previous, each));
     return isOnlyFailure ? `revert its commit${then}` : `declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(host.host, previous)} again${then}`;
 }
 function adviseOnOnlyServer({ name, isOnSqlite }, previous, restore) {
     const backup = _fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .BACKUPS */ .Gk[isOnSqlite ? 'sqlite' : 'etcd'];
     const fallback = restore ?? `restore the ${backup.name} from before the upgrade: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(backup.guide)}.`;
-    return `If the new release is at fault, declare a later patch of it, or put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
+    const forward = `${(0,_messages_option_names_js__WEBPACK_IMPORTED_MODULE_3__/* .byFrontEnd */ .wh)({ action: 'merge', cli: 'upgrade to' })} a later patch of it`;
+    return `If the new release is at fault, ${forward}, or put ${previous} back on ${name} by hand: see ${(0,_messages_manual_js__WEBPACK_IMPORTED_MODULE_2__/* .manualLink */ .RV)(_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .PUT_BACK_GUIDE */ .pz)}. If that release no longer starts, ${fallback}`;
 }
 
 
@@ -38614,9 +38652,9 @@ function adviseKeepingRelease(facts, server, upgrade) {
     return `${cause} ${keep}${restore === null ? '' : ` Otherwise, ${restore}`}`;
 }
 function adviseOnHalted(facts, halted) {
-    const previous = halted[0].node?.version ?? '';
     if (halted.every(isAgent))
-        return `Declare a later release, or ${declareAgainFor(halted, previous)}.`;
+        return `Declare a later release, or ${declareAgainFor(halted, halted[0].node?.version ?? '')}.`;
+    const previous = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_11__/* .oldestOf */ .TW)(halted.flatMap((host) => (isAgent(host) ? [] : (host.node?.version ?? []))));
     if (findServerPastReturn(facts, () => previous) !== undefined)
         return 'Declare a later release.';
     return `Declare ${(0,_fleet_tools_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .spellForInventory */ .kL)(halted[0].host, previous)} again or a later release.`;
@@ -38763,18 +38801,22 @@ function checkFailedUpgrade(facts, host) {
 function planRepairInOutage(facts, blocked) {
     const host = facts.hosts.find(({ current }) => current?.installedRelease !== undefined);
     const [installed, version] = [host?.current?.installedRelease, host && (0,_select_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .targetVersionOf */ .FO)(host)];
-    if (!host || !installed || !version || host.wasStarted || (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
+    const request = facts.state.intent.maintenance;
+    const isUpgrade = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_3__/* .isOperatorsUpgrade */ .Ch)(facts) && !request?.usesCommand && !request?.abandons;
+    if (!host || !installed || !version || host.wasStarted)
+        return null;
+    if (!isUpgrade && (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(facts.state).kind !== 'apply')
         return null;
     if (blocked.refused.some(({ code }) => code !== 'no-majority') || !host.hasRecordedDatastore)
         return null;
     const isInPlace = (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(installed, version, !host.isOnSqlite) && (0,_fleet_upgrade_upgrade_path_js__WEBPACK_IMPORTED_MODULE_1__/* .mayGoBackInPlace */ .rc)(version, installed, !host.isOnSqlite);
     const isOlder = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(version, installed);
     if (isOlder && !isInPlace) {
-        const cause = `k3s ${installed} keeps exiting on ${host.name}. An apply does not install ${version}, which may no longer read the datastore.`;
+        const cause = `k3s ${installed} keeps exiting on ${host.name}. fleet-role does not install ${version}, which may no longer read the datastore.`;
         return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .stop */ .ds)((0,_node_restart_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .refuse */ .TR)('no-majority', host, `${cause} ${(0,_failed_upgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .adviseOnOnlyServer */ .f)(host, version, null)}`));
     }
-    const isEdited = (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(installed, version) && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
-    if (!isInPlace || !(isOlder || isEdited))
+    const isRequested = isUpgrade || (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(host.entry.before?.k3sVersion?.text ?? '', version);
+    if (!isInPlace || !(isOlder || (isRequested && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_16__/* .isOlderThan */ .UM)(installed, version))))
         return null;
     const why = `k3s ${installed} keeps exiting, and the inventory declares ${version}.`;
     return (0,_host_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .batch */ .vA)(host.name, why, { ...(0,_roll_back_js__WEBPACK_IMPORTED_MODULE_12__/* .replaceRelease */ .S_)(host, version), restoresApi: true });
@@ -38787,10 +38829,10 @@ function planRepairInOutage(facts, blocked) {
 /***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Kx: () => (/* binding */ needsUpgradeRollback),
 /* harmony export */   SV: () => (/* binding */ planUpgradeRollback),
 /* harmony export */   S_: () => (/* binding */ replaceRelease),
 /* harmony export */   Xl: () => (/* binding */ isSafeToRollBack),
+/* harmony export */   _$: () => (/* binding */ isRepairBackwards),
 /* harmony export */   x8: () => (/* binding */ findUnfinishedUpgrade),
 /* harmony export */   yj: () => (/* binding */ halt)
 /* harmony export */ });
@@ -38830,9 +38872,9 @@ function findUnfinishedUpgrade(start, now, steps) {
     const before = running && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(running, last.version) ? { ...recorded, version: running } : recorded;
     return { host: host.name, release: last.version, before, doneCount: now.state.observed.done.length };
 }
-function needsUpgradeRollback(facts, upgrade) {
-    const host = facts.host(upgrade.host);
-    return host !== undefined && (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_2__/* .isDown */ .Pj)(facts, host) && isSafeToRollBack(host, upgrade);
+function isRepairBackwards(start, { host, release, before }) {
+    const previous = before.version ?? start.host(host)?.current?.installedRelease ?? '';
+    return start.state.intent.maintenance === undefined && !(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(previous, release);
 }
 function isSafeToRollBack(host, { release, before: { version = '' } }) {
     if (!(0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isOlderThan */ .UM)(version, release))
@@ -39051,12 +39093,15 @@ function describeUnfinished(facts, record, request) {
 }
 function adviseOnRecord(facts, record, request) {
     const newTarget = findNewTarget(facts, record);
-    if (newTarget !== null)
+    const isNewTargetHalted = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .listHaltedHosts */ .UU)(facts).some((host) => (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTarget */ .P4)([host.host]) === newTarget);
+    if (newTarget !== null && !isNewTargetHalted)
         return adviseOnNewTarget(facts, record, newTarget);
     const isGoingBack = record.target !== null && !record.usesCommand && facts.hosts.some(_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .runsNewerVersion */ .iM);
     if (isGoingBack && request === undefined && !mayPredateUpgrade(facts))
         return adviseInstallingDeclared(facts, record, 'To continue,');
-    const sentences = request === undefined ? [] : [describeDifference(record, request)];
+    const sentences = isNewTargetHalted ? [`The inventory now declares ${newTarget}, which has failed.`] : [];
+    if (request !== undefined)
+        sentences.push(describeDifference(record, request));
     const stoppedAt = (0,_state_upgrade_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .findFailedNode */ .zu)(facts) ?? facts.host(record.active?.host ?? '');
     const condition = stoppedAt?.keepsExiting
         ? `Once you have fixed the error in the k3s log of ${stoppedAt.name}`
@@ -39350,10 +39395,14 @@ function checkSameNode({ state: { intent } }, host, before, isUpgrade) {
 /* harmony export */   B: () => (/* binding */ finishRestart),
 /* harmony export */   E: () => (/* binding */ awaitsWorkloads)
 /* harmony export */ });
+/* harmony import */ var _fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50278);
 /* harmony import */ var _state_drain_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29483);
+/* harmony import */ var _state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24136);
 /* harmony import */ var _state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(36084);
 /* harmony import */ var _state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17916);
 /* harmony import */ var _state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35855);
+
+
 
 
 
@@ -39370,7 +39419,7 @@ function finishRestart(facts, host) {
 }
 function buildWorkloadWait(facts, host) {
     const { state } = facts;
-    let wait = { action: 'await-workloads', ifUnready: decideIfUnready(state, host) };
+    let wait = { action: 'await-workloads', ifUnready: decideIfUnready(facts, host) };
     if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'pod-placement'))
         wait = { ...wait, acceptsStranded: true };
     if (host.node?.unschedulable && !host.isCordonedByUs)
@@ -39379,12 +39428,14 @@ function buildWorkloadWait(facts, host) {
         wait = { ...wait, takenOut: 'other' };
     return wait;
 }
-function decideIfUnready(state, host) {
+function decideIfUnready(facts, host) {
+    const { state } = facts;
     if ((0,_state_restart_overridable_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .ignoresCheck */ .Y)(state.intent, 'workloads')) {
         return host.wasStarted || host.isCordonedByUs ? 'warns' : 'skips';
     }
     const isRollout = (0,_state_restart_rollout_js__WEBPACK_IMPORTED_MODULE_1__/* .rolloutScope */ .w)(state) !== 'none' && host.node?.beforeRestart !== undefined;
-    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout ? 'fails' : 'warns';
+    const hasNewRelease = host.did('restart-service') && (0,_fleet_k3s_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isOlderThan */ .UM)((0,_state_restart_maintenance_progress_js__WEBPACK_IMPORTED_MODULE_5__/* .stateBeforeRestart */ .OG)(facts, host).version ?? '', host.node?.version ?? '');
+    return (0,_state_run_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .isNodeOperation */ .os)(state.intent) || isRollout || hasNewRelease ? 'fails' : 'warns';
 }
 
 
@@ -47785,7 +47836,10 @@ const OPERATIONS = {
     'purge-keys': 'deletion of the keys',
     upgrade: 'upgrade',
 };
-function describeWhatFailed({ plan: { mode } }, plan, host) {
+function describeWhatFailed(report, plan, host) {
+    const { mode } = report.plan;
+    if (report.failures[0]?.isUnconfirmed)
+        return `The ${mode} has stopped.`;
     if (plan.failedUpgrade !== undefined) {
         const { release, host: failed, restored } = plan.failedUpgrade;
         return `The upgrade to ${release} failed on ${failed}${restored === null ? '' : `, which is back on ${restored}`}.`;
@@ -47933,7 +47987,7 @@ function listChoices(report, whole, invocation) {
     const wayBack = failure?.alternative ?? describeWayBack(plan);
     let retry = failure?.fix ?? `To continue, run ${report.repeat ?? unfinished_run/* SAME_COMMAND */.DR}.`;
     if (invocation !== undefined && plan === whole && !failure?.isFinal) {
-        const lead = failure === undefined ? 'To continue,' : 'To retry, fix that and';
+        const lead = failure === undefined || failure.isUnconfirmed ? 'To continue,' : 'To retry, fix that and';
         const words = ['fleet-role', report.plan.mode, ...(invocation.host === null ? [] : [invocation.host])];
         const { title = '', lines } = (0,block/* retryBlock */.c0)(lead, (0,remedy/* shellWords */.CH)(words), invocation.retry);
         retry = { code: null, text: title, commands: lines.map((command) => ({ host: null, command })), hasOptions: true };
@@ -53072,6 +53126,7 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   AH: () => (/* binding */ findManualUpgrade),
 /* harmony export */   BE: () => (/* binding */ runsOlderVersion),
 /* harmony export */   CJ: () => (/* binding */ runsHaltedRelease),
+/* harmony export */   Ch: () => (/* binding */ isOperatorsUpgrade),
 /* harmony export */   JG: () => (/* binding */ listTriedReleases),
 /* harmony export */   P4: () => (/* binding */ formatTarget),
 /* harmony export */   Pj: () => (/* binding */ isDown),
@@ -53081,7 +53136,6 @@ function outOfTurnEntry(state, members, named) {
 /* harmony export */   eW: () => (/* binding */ formatHalted),
 /* harmony export */   iM: () => (/* binding */ runsNewerVersion),
 /* harmony export */   k2: () => (/* binding */ hasUnfinishedUpgrade),
-/* harmony export */   lT: () => (/* binding */ resumesHaltedUpgrade),
 /* harmony export */   xx: () => (/* binding */ isHalted),
 /* harmony export */   zu: () => (/* binding */ findFailedNode)
 /* harmony export */ });
@@ -53164,7 +53218,7 @@ function isDown({ state }, host) {
     const isUnknown = host.unknownReadiness !== null || state.observed.servers.get(host.name)?.kubectlError !== undefined;
     return host.runningRole === 'server' && !host.isApiReady && !isUnknown;
 }
-function resumesHaltedUpgrade({ state }) {
+function isOperatorsUpgrade({ state }) {
     const { maintenance: request, revertsUpgrade } = state.intent;
     if (revertsUpgrade !== undefined)
         return false;

@@ -11787,6 +11787,7 @@ function observeProcesses(hosts, { clients, observations }) {
 
 
 
+
 async function executeStep(step, context) {
     const host = context.facts.hosts.find(({ name }) => name === step.host);
     if (host === undefined)
@@ -11872,7 +11873,9 @@ function sparingWayBack(facts, step) {
     return { ...step, keepsRelease: (0,way_back/* recordedWayBack */.N9)(facts).release, keepsBackups: !(0,way_back/* canGoBackFromNow */.uu)(facts) };
 }
 function offerToRecord(backup, { facts, clients, backups }) {
-    if (facts.state.intent.mode === 'restart' || (0,way_back/* canGoBackFromNow */.uu)(facts))
+    const { maintenance } = facts.state.intent;
+    const isRestart = maintenance !== undefined && !command_properties/* COMMANDS */.Lo[maintenance.mode].upgrades;
+    if (isRestart || (0,way_back/* canGoBackFromNow */.uu)(facts))
         backups.push({ backup, savedAt: clients.clock() });
 }
 function noteBackup(host, path, context) {

@@ -6,6 +6,7 @@ import { explainTimeout } from '../../diagnosis/views/waits.js';
 import type { Host } from '../../fleet/fleet.js';
 import { manualLink } from '../../messages/manual.js';
 import { formatIgnoreOption } from '../../messages/option-names.js';
+import { COMMANDS } from '../../operations/command-properties.js';
 import type { Note } from '../../operations/refusal.js';
 import type { HostAction, Step } from '../../operations/step.js';
 import { isHostStep, isRunnerStep, restartsService } from '../../operations/step-properties.js';
@@ -123,8 +124,9 @@ function sparingWayBack(facts: Facts, step: Step & HostAction): Step & HostActio
 
 /** The record of a restart names its own backup, but that of an upgrade only one that the way back can read. */
 function offerToRecord(backup: string, { facts, clients, backups }: StepContext): void {
-  if (facts.state.intent.mode === 'restart' || canGoBackFromNow(facts))
-    backups.push({ backup, savedAt: clients.clock() });
+  const { maintenance } = facts.state.intent;
+  const isRestart = maintenance !== undefined && !COMMANDS[maintenance.mode].upgrades;
+  if (isRestart || canGoBackFromNow(facts)) backups.push({ backup, savedAt: clients.clock() });
 }
 
 function noteBackup(host: string, path: string, context: StepContext): void {

@@ -209,7 +209,8 @@ const UNINSPECTED = {
 function withoutEngine(host: ReachedHost, state: EngineFault['state']): ReachedHost {
   const unread = unknown(`Docker is ${state}`);
   const engine = { state, product: 'Colima', command: state === 'hung' ? 'colima restart' : 'colima start' } as const;
-  return { ...host, ...UNINSPECTED, engine, services: unread, datastore: unread, tombstone: unread };
+  const volume = { datastore: unread, tombstone: unread, hasUnmigratedSqlite: false };
+  return { ...host, ...UNINSPECTED, engine, services: unread, ...volume };
 }
 
 function withoutContainers(host: ReachedHost, role: Role): ReachedHost {

@@ -1,6 +1,11 @@
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
 import { crashingRelease, Mirror, standInRelease } from '../helpers/mirror.js';
-import { DIRECTORY, publishBaseImage, publishBaseImageWith } from '../test-fleet/tools/collection-compose.js';
+import {
+  DIRECTORY,
+  publishBaseImage,
+  publishBaseImageWith,
+  withoutBaseImage,
+} from '../test-fleet/tools/collection-compose.js';
 import { rejectedOptions } from '../test-fleet/tools/collection-mac.js';
 import { nodeStates } from './api-writer.js';
 import { instances, runInNode } from './host-state.js';
@@ -69,8 +74,7 @@ describe.for(inject('isFullSuite') ? DATASTORES : DATASTORES.slice(0, 1))('a Mac
     await declare(version);
     expectResult(await managed.dispatch({}), 'unchanged');
     await publishBaseImageWith(machine, asTag(crashing), crashingRelease(crashing));
-    const { log } = await expectCrashToBeRolledBack({ managed, inputs: {}, declare }, crashing);
-    expect(log.match(/Building the image/g)).toHaveLength(1);
+    await withoutBaseImage(machine, () => expectCrashToBeRolledBack({ managed, inputs: {}, declare }, crashing));
     expect(await rejectedOptions([machine])).toEqual([]);
   });
 

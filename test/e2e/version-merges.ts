@@ -51,7 +51,6 @@ export async function expectMergeToUpgrade(
 
 /**
  * Merges a release on which k3s exits at start, then an unrelated edit, and then the revert that the report advises.
- * Returns the run that has failed.
  */
 export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'countStarts'>, crashing: string) {
   const { managed, declare } = subject;
@@ -82,7 +81,6 @@ export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'c
   expectResult(await merge(subject, revert), 'unchanged');
   expect(managed.lastCheckRun.conclusion).toBe('success');
   await expectHealthy(subject, working);
-  return failed;
 }
 
 /** Merges a release that crashes on the only server, kills the run before it can roll back, and merges the revert. */

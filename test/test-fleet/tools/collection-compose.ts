@@ -123,6 +123,14 @@ export async function publishBaseImageWith(machine: Machine, pin: string, progra
   );
 }
 
+/** Runs `work` while the host cannot build the release that the fleet was installed with. */
+export async function withoutBaseImage(machine: Machine, work: () => Promise<unknown>): Promise<void> {
+  const rename = (from: string, to: string) => machine.run(`docker tag ${from} ${to} && docker rmi ${from}`);
+  await rename(`${BASE_IMAGE}:${K3S_PIN}`, 'withheld');
+  await work();
+  await rename('withheld', `${BASE_IMAGE}:${K3S_PIN}`);
+}
+
 /** The collection rejects a network mode on a native host, so each host has its own. */
 function inventory(cluster: Cluster): string {
   const { nodes, hasController = true } = cluster;

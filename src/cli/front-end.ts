@@ -7,7 +7,7 @@ import type { Logger } from '../messages/logger.js';
 import { commandNamed, needsHosts } from '../operations/command-properties.js';
 import { readAnsibleConfig } from './ansible-config.js';
 import type { Options } from './arguments.js';
-import { readOutcomesWithGh } from './check-runs.js';
+import { listRunsWithGh } from './check-runs.js';
 import type { Output } from './output.js';
 import { readPassword } from './passwords.js';
 import { absolutePath, resolvePaths } from './paths.js';
@@ -56,7 +56,7 @@ export async function prepareFrontEnd(
   let operator: Operator = { isInteractive, vaultPasswordFile: vault.file };
   if (ssh.workstation !== undefined) operator = { ...operator, workstation: ssh.workstation };
   if (isInteractive)
-    operator = { ...operator, findApplyOutcome: readOutcomesWithGh(readInput('repository') || null, logger) };
+    operator = { ...operator, listEarlierRuns: listRunsWithGh(readInput('repository') || null, logger) };
   // A destructive command asks for confirmation even with --yes.
   const asksToConfirm = !options.yes || commandNamed(options.mode)?.isDestructive;
   if (isInteractive && asksToConfirm) operator = { ...operator, confirm };

@@ -17,5 +17,7 @@ export async function explain(context: CommandContext): Promise<RunReport> {
   const { fleets, settings } = context;
   const explanation = fleets.inventory && explainHost(fleets.head, fleets.inventory, settings.host ?? '');
   if (explanation === null) throw new Error(`${settings.host} is in the fleet but has no explanation`);
-  return { ...(await planMerge(context)), explanation };
+  // The earlier runs on GitHub have no bearing on a host's role.
+  const io = { ...context.io, listEarlierRuns: undefined };
+  return { ...(await planMerge({ ...context, io })), explanation };
 }

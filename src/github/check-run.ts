@@ -1,6 +1,7 @@
 import type { Logger } from '../messages/logger.js';
 import type { Annotation } from '../report/formats/annotations.js';
 import type { Verdict } from '../report/verdict.js';
+import { memoizeByText } from '../state/memoize.js';
 import { describeApiError, isDenied } from './api-errors.js';
 import type { GitHub } from './client.js';
 import { listMarkedRuns, type MarkedRun } from './lost-runs.js';
@@ -11,7 +12,7 @@ export interface CheckRunOutput {
   readonly title: string;
   /** Markdown. */
   readonly summary: string;
-  /** The record of a pull request's plan, or the mark of a run that is taking steps. */
+  /** The record of a pull request's plan, the state records of a run, or the mark of a run that is taking steps. */
   readonly text?: string;
 }
 
@@ -187,6 +188,19 @@ export class CheckRun {
       return false;
     }
   }
+}
+
+type ApiCheckRuns = Awaited<ReturnType<GitHub['rest']['checks']['listForRef']>>['data']['check_runs'];
+export type ListCheckRuns = (commit: string) => Promise<ApiCheckRuns>;
+
+/** Asks about each commit once, although every cluster and every host may need its check runs. */
+export function createCheckRunReader(
+  github: GitHub,
+  { owner, repo }: Pick<CheckRunTarget, 'owner' | 'repo'>,
+): ListCheckRuns {
+  return memoizeByText((ref) =>
+    github.paginate(github.rest.checks.listForRef, { owner, repo, ref, filter: 'all', per_page: 100 }),
+  );
 }
 
 /** Closes a check run that the main step left open: with the run's result if it has one, or else as cancelled. */

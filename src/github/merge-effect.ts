@@ -5,6 +5,7 @@ import { parseDocument } from 'yaml';
 import { branchName } from '../git/refs.js';
 import { type CommitFiles, normalizePath } from '../inventory/paths.js';
 import type { MergeEffect } from '../report/run-report.js';
+import { memoizeByText } from '../state/memoize.js';
 import { type PushFilter, passesFilter } from './push-filter.js';
 
 interface Step {
@@ -81,13 +82,15 @@ async function readWorkflows(
   const contents = await files.read([...files.entries.keys()].filter(isWorkflowPath));
   const workflows = [...contents].flatMap(([path, bytes]) => {
     const text = new TextDecoder().decode(bytes);
-    return path === running || text.includes('fleet-role') ? parseWorkflow(text) : [];
+    return path === running || text.includes('fleet-role') ? parseOnce(text) : [];
   });
   // Each inventory of a repository can have a workflow of its own, with another route.
   const path = inventory && normalizePath(inventory);
   if (!workflows.some(({ inventories }) => inventories.includes(path))) return workflows;
   return workflows.filter(({ inventories }) => inventories.length === 0 || inventories.includes(path));
 }
+
+const parseOnce = memoizeByText(parseWorkflow);
 
 function parseWorkflow(text: string): Workflow {
   try {

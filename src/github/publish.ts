@@ -30,6 +30,8 @@ export interface Destinations {
   readonly checkRun: CheckRun | null;
   /** The number of the pull request that is planned. */
   readonly pullRequest?: number | undefined;
+  /** Set if the run leaves state records: their text. */
+  readonly stateRecords?: string | undefined;
   readonly logger: Logger;
   readonly terminal: TerminalOptions;
   /** The URL of the message reference, if known. */
@@ -100,11 +102,12 @@ async function publishCheckRun(
   report: RunReport,
   { conclusion }: Verdict,
   annotate: boolean,
-  { checkRun, logger, docs, pullRequest }: Destinations,
+  { checkRun, logger, docs, pullRequest, stateRecords }: Destinations,
 ): Promise<void> {
   const reportKind = COMMANDS[report.plan.mode].report;
   const annotations = annotate && reportKind !== 'explanation' ? buildAnnotations(report.plan, report.testMerge) : [];
   let output = checkRunOutput(report, docs);
+  if (stateRecords !== undefined) output = { ...output, text: stateRecords };
   // The apply after the merge reads this record, to see which changes were reviewed.
   if (reportKind === 'proposal' && pullRequest !== undefined)
     output = { ...output, text: recordPlan(report, pullRequest) };

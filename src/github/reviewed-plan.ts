@@ -8,6 +8,7 @@ import type { ClusterPlan } from '../plan/plan.js';
 import type { RunReport } from '../report/run-report.js';
 import type { Review } from '../state/cluster-state.js';
 import { needing } from './api-errors.js';
+import { createCheckRunReader, type ListCheckRuns } from './check-run.js';
 import type { GitHub } from './client.js';
 import { digest } from './hashes.js';
 import { findMergedPullRequest, type MergeQuery } from './merged-pull-request.js';
@@ -71,15 +72,17 @@ export interface PullRequestReview extends Review {
  * Reads what the plan showed of the pull request that brought in the first commit. If that cannot be determined, no
  * change counts as reviewed.
  */
-export async function findReview(github: GitHub, query: ReviewQuery): Promise<PullRequestReview> {
-  const { owner, repo, inventory, appId } = query;
+export async function findReview(
+  github: GitHub,
+  query: ReviewQuery,
+  listCheckRuns: ListCheckRuns = createCheckRunReader(github, query),
+): Promise<PullRequestReview> {
+  const { inventory, appId } = query;
   try {
     const pull = await findMergedPullRequest(github, query);
     if ('reason' in pull) return { ...unreviewed(pull.reason), isDirectPush: pull.isDirectPush };
 
-    const runs = await github
-      .paginate(github.rest.checks.listForRef, { owner, repo, ref: pull.headRefOid, filter: 'all', per_page: 100 })
-      .catch(needing('checks: write'));
+    const runs = await listCheckRuns(pull.headRefOid).catch(needing('checks: write'));
     const plans: { readonly name: string; readonly changes: string }[] = [];
     for (const { app, name, output } of runs.toSorted((a, b) => b.id - a.id)) {
       const [, pullNumber, inventoryDigest, changes = ''] = RECORD.exec(output.text ?? '') ?? [];

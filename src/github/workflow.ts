@@ -10,10 +10,10 @@ import type { Failure, RunReport } from '../report/run-report.js';
 import { isUnchanged } from '../report/select-findings.js';
 import type { Settings } from '../settings/settings.js';
 import { describeApiError } from './api-errors.js';
-import { checkRunId, defaultCheckName, type FindApplyOutcome, readApplyOutcome } from './apply-outcome.js';
-import { CheckRun, type OpenCheckRun } from './check-run.js';
+import { CheckRun, createCheckRunReader, type OpenCheckRun } from './check-run.js';
 import { connectGitHub } from './client.js';
 import { type Drift, type DriftIssueOptions, reviewDriftIssues, syncDriftIssue } from './drift-issue.js';
+import { checkRunId, defaultCheckName, type ListEarlierRuns, readEarlierRuns } from './earlier-runs.js';
 import type { RunContext } from './events.js';
 import { shortHash } from './hashes.js';
 import { syncPlanComment } from './plan-comment.js';
@@ -29,7 +29,7 @@ export interface Workflow {
   readonly checkRun: CheckRun | null;
   /** What the pull request showed that brought in the first of these commits. The others follow it, up to the head. */
   readonly findReview: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
-  readonly findApplyOutcome: FindApplyOutcome;
+  readonly listEarlierRuns: ListEarlierRuns;
   /** Opens, updates or closes the drift issue after a drift check. */
   updateDriftIssue(report: RunReport): Promise<void>;
   /** Updates or closes the open drift issues after a repair. `check` runs a drift check, and gives null if cancelled. */
@@ -73,6 +73,7 @@ export function connectWorkflow(
 
   // An apply asks about the same commit for each host, and again in each assessment.
   const reviews = new Map<string | undefined, Promise<PullRequestReview>>();
+  const listCheckRuns = createCheckRunReader(github, context.repo);
 
   return {
     checkRun,
@@ -86,18 +87,14 @@ export function connectWorkflow(
       comment(() => escapeProse(`The latest commit could not be planned. ${cause}`), false),
     findReview(commits, inventory) {
       const query = { ...context.repo, commits, branch: branchName(context.ref), inventory, logger, signal };
-      const review = reviews.get(commits[0]) ?? findReview(github, { ...query, appId: checkRun?.appId ?? null });
+      const review =
+        reviews.get(commits[0]) ?? findReview(github, { ...query, appId: checkRun?.appId ?? null }, listCheckRuns);
       reviews.set(commits[0], review);
       return review;
     },
-    async findApplyOutcome(ref, { before } = {}) {
+    async listEarlierRuns(ref) {
       try {
-        const request = { ...context.repo, ref, filter: 'all', per_page: 100 } as const;
-        return readApplyOutcome(
-          await github.paginate(github.rest.checks.listForRef, request),
-          [settings.inventory],
-          before,
-        );
+        return readEarlierRuns(await listCheckRuns(ref), [settings.inventory]);
       } catch (error) {
         logger.notice(
           `Cannot tell whether commit ${ref.slice(0, 12)} has been applied. ${describeApiError(error, 'checks: write')}`,

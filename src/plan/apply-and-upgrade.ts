@@ -43,7 +43,7 @@ export function forecastUpgrade(
   if (!cluster.valid || !cluster.settings?.upgradesOnApply || input.preview) return null;
   if (apply.refusals.length > 0 || (isOffline && base === null)) return null;
 
-  const state = settle(planSteps(startingState(input, intent, observed)).end, input.baseCommit);
+  const state = settle(planSteps(startingState(input, intent, observed)).end, input);
   if (!isUpgradeDue(new Facts(state))) return null;
   const plan = makePlan({ ...input, desired: state.desired, changes: [], notes: [] }, state.intent, state.observed);
   const scope = new Scope(state, plan);
@@ -52,16 +52,16 @@ export function forecastUpgrade(
 }
 
 /** The state in which the upgrade finds the cluster: the apply has ended, and has recorded its commit. */
-function settle(end: ClusterState, baseCommit: string | null): ClusterState {
+function settle(end: ClusterState, input: PlanInput): ClusterState {
   const facts = new Facts(end);
   const { cluster } = end.desired;
   const { record } = facts.members;
   const { head: commit, repository } = end.intent;
   const isRecorded = unguardedServers(end).length === 0;
   const recorded = isRecorded
-    ? { ...record, commit, repository, pending: workAfterSuccess(facts, baseCommit) }
+    ? { ...record, commit, repository, pending: workAfterSuccess(facts, input.baseCommit) }
     : record;
-  const servers = changeApiResponses(facts, { record: known(recorded), ...assumeVersions(facts) });
+  const servers = changeApiResponses(facts, { record: known(recorded), ...assumeVersions(facts, input) });
   const pairs = new Map(cluster.hosts.map((host) => [host.name, host]));
   return {
     desired: desiredState(cluster, cluster, pairs, [], () => null),
@@ -71,15 +71,17 @@ function settle(end: ClusterState, baseCommit: string | null): ClusterState {
 }
 
 /**
- * A Node that was not observed has no version. It is assumed to run the one of the base commit, and a host that is new
- * to have been installed with the declared one.
+ * A Node that was not observed may have no version. Without a state record, it is assumed to run the one of the base
+ * commit, and a host that is new to have been installed with the declared one.
  */
-function assumeVersions({ hosts, members, state }: Facts): Partial<ServerObservation> {
+function assumeVersions({ hosts, members, state }: Facts, { recorded }: PlanInput): Partial<ServerObservation> {
   if (members.nodes === null) return {};
   const nodes = new Map(members.nodes);
   for (const { host, node, entry } of hosts) {
     if (node === null || node.version !== null) continue;
-    const before = state.observed.isLive ? null : parseK3sVersion(entry.before?.k3sVersion?.text ?? '');
+    const before = state.observed.isLive
+      ? null
+      : parseK3sVersion(recorded?.nodes.get(host.name)?.release ?? entry.before?.k3sVersion?.text ?? '');
     nodes.set(assumedNodeName(host), { ...node, version: before?.text ?? host.k3sVersion?.text ?? null });
   }
   return { nodes: known(nodes) };

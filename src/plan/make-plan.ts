@@ -76,8 +76,13 @@ export function makePlan(input: PlanInput, intent: Intent, observed: Observation
 }
 
 /** What the first round is planned from. */
-export function startingState({ desired }: PlanInput, intent: Intent, observed: Observation | null): ClusterState {
-  return { desired, intent, observed: observed ?? assumeBase(desired, rolloutScope({ desired, intent }) !== 'none') };
+export function startingState(
+  { desired, recorded }: PlanInput,
+  intent: Intent,
+  observed: Observation | null,
+): ClusterState {
+  const rollsOut = rolloutScope({ desired, intent }) !== 'none';
+  return { desired, intent, observed: observed ?? assumeBase(desired, rollsOut, recorded) };
 }
 
 /** An apply that is stopped for lack of a review still lists its steps, which the operator is asked to accept. */

@@ -62,6 +62,19 @@ export interface ClusterPlan {
   readonly parts?: PlanParts;
   /** Set if the run has failed on a node after it began to install a k3s release there. */
   readonly failedUpgrade?: FailedUpgrade | undefined;
+  /** Set if this is the offline plan of a merge that starts an apply. */
+  readonly basis?: MergeBasis | undefined;
+}
+
+export interface MergeBasis {
+  /** The time of the state record, in milliseconds since 1970. Absent if there is none. */
+  readonly takenAt?: number;
+  /** The hosts that no step restarts, but whose release is not on record, or on which a run has left work. */
+  readonly mayRestart: readonly string[];
+  /** The plan upgrades nodes to a release that an earlier commit has declared. */
+  readonly isCatchingUp?: boolean;
+  /** Set if the recorded state is why the plan is refused. With `part-of-repair`, the edit is needed to end that state. */
+  readonly refusal?: 'recorded' | 'part-of-repair' | undefined;
 }
 
 export interface FailedUpgrade {

@@ -6,6 +6,7 @@ import type { ClusterApi } from '../cluster/cluster.js';
 import type { Host } from '../fleet/fleet.js';
 import type { Hosts } from '../hosts/hosts.js';
 import type { StepResult } from '../operations/step-result.js';
+import type { ClusterState } from '../state/cluster-state.js';
 import type { WaitOptions } from '../system/wait.js';
 
 /** A run's access to the hosts, the cluster and the clock. */
@@ -18,6 +19,8 @@ export interface Clients extends WaitOptions {
   readonly parallelism?: number;
   /** Receives a description of slow work, to show it to the user. */
   readonly onWait?: (text: string, limitSeconds?: number) => void;
+  /** Set if the run leaves a state record. It receives each assessment, and the state in which a run has ended. */
+  readonly onObserved?: ((state: ClusterState) => void) | undefined;
   /** Writes a line to the debug log. */
   readonly debug?: (text: string) => void;
 }

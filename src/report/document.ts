@@ -4,6 +4,7 @@
 import type { ClusterPlan } from '../plan/plan.js';
 import { formatList } from '../text/lists.js';
 import { count } from '../text/sentences.js';
+import { formatTime } from '../text/time.js';
 import { type Block, type Item, type Line, listBlocks, omitShownItems, textBlocks } from './block.js';
 import { lacksReview } from './commands/apply.js';
 import { driftHeadlineBlocks, findWorstCluster } from './commands/drift.js';
@@ -54,8 +55,8 @@ function describeMainCluster(report: RunReport): string {
   const chosen = findWorstCluster(plan) ?? refused ?? withSteps ?? changed[0] ?? plan.clusters[0];
   if (chosen === undefined) return 'No cluster was found.';
   const [notice] = listMergeNotices(report);
-  if (notice !== undefined && refused === undefined) return notice[0];
-  // Such a check is green, although its title is an error.
+  if (notice !== undefined && (refused === undefined || refused.basis?.refusal === 'part-of-repair')) return notice[0];
+  // The title must not read as if the edit had caused the error.
   const isInherited = refused !== undefined && report.isPullRequest && report.sameInventory && !plan.observed;
   const result = `${isInherited ? 'Already on the base branch: ' : ''}${describeResult(report, chosen)}`;
   if (changed.length <= 1) return result;
@@ -169,8 +170,15 @@ function describeComparison(report: RunReport): string {
     : 'the base commit';
   return (
     `${comparison} This plan is offline: hosts were not contacted, ` +
-    `and are assumed to be healthy and to match ${assumed}.`
+    `and are assumed to be healthy and to match ${assumed}.${describeStateRecords(report)}`
   );
+}
+
+function describeStateRecords({ plan: { clusters } }: RunReport): string {
+  const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
+  const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : formatTime(takenAt / 1000)));
+  if (times.length > 0) return ` It starts from the state that was recorded at ${formatList([...new Set(times)])}.`;
+  return bases.length === 0 ? '' : ' No record of their state was found, so their k3s version is assumed too.';
 }
 
 function describeBase({ plan: { base, clusters } }: RunReport): string {

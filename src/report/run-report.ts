@@ -43,7 +43,7 @@ export interface RunReport {
   /** The base of the edit, if an offline plan starts from an earlier commit because this one has not been applied. */
   readonly skippedBase?: string | null;
   /** An unapplied change that this pull request's merge would retry or revert; `unknown` if GitHub did not answer. */
-  readonly unapplied?: UnappliedChange | 'unknown' | null;
+  readonly unapplied?: UnappliedChange | 'unknown' | null | undefined;
   /** By cluster name, for the clusters that were assessed. */
   readonly fitness: ReadonlyMap<string, readonly Fitness[]>;
   /** The result of explain mode, which is shown instead of the plan. */

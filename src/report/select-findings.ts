@@ -192,7 +192,7 @@ export function isUnchanged(plan: ClusterPlan): boolean {
   // A drift check puts its worst finding into a headline, such as "A committed change has not been applied."
   const hasDriftHeadline = Boolean(plan.drift?.headline);
   if (!plan.cluster.valid || hasDriftHeadline) return false;
-  const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies];
+  const lists = [plan.steps, plan.changes, plan.refusals, situation, warnings, remedies, plan.basis?.mayRestart ?? []];
   return lists.every((list) => list.length === 0);
 }
 

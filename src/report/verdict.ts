@@ -26,6 +26,7 @@ export function computeVerdict(report: RunReport): Verdict {
   }
   const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
+  if (awaitsManualApply(report)) results.add('refused');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
   const steps = plan.clusters.flatMap((cluster) => cluster.steps);
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
@@ -35,10 +36,12 @@ export function computeVerdict(report: RunReport): Verdict {
 }
 
 function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
-  const { cluster, refusals, steps, notes } = plan;
+  const { cluster, refusals, steps, notes, basis } = plan;
   const { mode } = report.plan;
   if (COMMANDS[mode].report === 'explanation') return 'unchanged';
   if (!cluster.valid) return toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
+  if (basis?.refusal === 'recorded') return 'refused';
+  if (basis?.refusal === 'part-of-repair') return 'planned';
   // A pull request that leaves the inventory alone may be the repair of the workflow, which a required check must admit.
   if (refusals.length > 0)
     return report.skippedBase && toleratesInventoryErrors(report, plan) ? 'unchanged' : 'refused';
@@ -47,6 +50,15 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
   if (!executesSteps(report)) return 'planned';
   // An apply that leaves steps unfinished without a refusal has failed.
   return steps.every(({ state }) => state === 'done') ? 'applied' : 'failed';
+}
+
+/**
+ * Whether a stop for review makes a check red. It does not if the edit may be what the manual apply needs: the repair of
+ * the workflow or of an invalid inventory.
+ */
+export function awaitsManualApply({ unapplied, sameInventory, isDraft }: RunReport): boolean {
+  if (!unapplied || unapplied === 'unknown' || isDraft) return false;
+  return unapplied.awaitsReview && unapplied.isBaseValid && !sameInventory;
 }
 
 /** An inventory error that existed before fails neither an unrelated pull request nor a run on an unmanaged cluster. */

@@ -1,6 +1,20 @@
 /** Caches a function of an immutable object for as long as that object exists. */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
-  const results = new WeakMap<K, V>();
+  return cacheIn(new WeakMap<K, V>(), compute);
+}
+
+/** Caches a function of a text for as long as the returned function exists. */
+export function memoizeByText<V>(compute: (key: string) => V): (key: string) => V {
+  return cacheIn(new Map<string, V>(), compute);
+}
+
+interface Cache<K, V> {
+  has(key: K): boolean;
+  get(key: K): V | undefined;
+  set(key: K, value: V): unknown;
+}
+
+function cacheIn<K, V>(results: Cache<K, V>, compute: (key: K) => V): (key: K) => V {
   return (key) => {
     if (!results.has(key)) results.set(key, compute(key));
     return results.get(key) as V;

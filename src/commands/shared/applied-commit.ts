@@ -1,9 +1,15 @@
-// An offline plan cannot ask the cluster which commit it has applied. It infers that from the check runs of the base
-// branch. Without them, it is only known that an invalid inventory has not been applied.
+// An offline plan cannot ask the cluster what it has applied, so it looks for the newest state record in the check runs
+// of the base branch. Earlier releases left none, and check runs expire. The last applied commit is then taken to be the
+// newest one with a green run. Without any run, it is only known that an invalid inventory has not been applied.
 
 import type { Cluster } from '../../fleet/fleet.js';
+import { type EarlierRun, inferOutcome } from '../../github/earlier-runs.js';
+import { isRecordOf, withHostNames } from '../../github/state-record.js';
 import type { Fleets } from '../../loading/read-fleets.js';
+import { changesHosts } from '../../operations/command-properties.js';
 import { findClusterAtBase } from '../../plan/inputs/plan-inputs.js';
+import type { Desired } from '../../state/desired.js';
+import { listMarked, type RecordedState } from '../../state/state-record.js';
 import type { CommandContext } from './context.js';
 
 /** Each commit costs a request, and a job's token may make 1,000 in an hour. */
@@ -13,37 +19,95 @@ const MAX_COMMITS_WITHOUT_CHECK = 50;
 /** Reading the inventory of a commit costs a fetch. */
 export const MAX_COMMITS_READ = 30;
 
+/** What the check runs of a branch say about one cluster. */
 export interface LastApplies {
-  readonly applied: string;
+  /** Null if no check run tells. */
+  readonly applied: string | null;
+  /** The branch has changed the inventory since that commit. */
+  readonly isBehind?: boolean;
   /** The later commits whose apply has not succeeded, newest first. */
   readonly unfinished: readonly string[];
   /** Those of them that were refused for lack of a reviewed plan. */
   readonly stopped: readonly string[];
+  readonly recorded?: RecordedState | undefined;
+  /** A run that changes hosts has left no record since, because it was cancelled, lost the API or is still at work. */
+  readonly isOutdated?: boolean;
+  /** GitHub has not answered. */
+  readonly isUnknown?: boolean;
 }
 
-/** Null if no check run tells, and `unknown` if GitHub does not answer. */
-export async function findLastApplies(
-  { repository, fleets, io }: CommandContext,
-  tip: string,
-): Promise<LastApplies | 'unknown' | null> {
-  if (io.findApplyOutcome === undefined) return null;
+export async function findLastApplies(context: CommandContext, desired: Desired, tip: string): Promise<LastApplies> {
+  const { repository, fleets, io } = context;
+  if (io.listEarlierRuns === undefined) return { applied: null, unfinished: [], stopped: [] };
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
-  const unfinished: string[] = [];
-  const stopped: string[] = [];
+  const runsOf = new Map<string, readonly EarlierRun[]>();
+  let recorded: RecordedState | undefined;
+  let green: string | undefined;
   let withoutCheck = 0;
   for (const commit of commits.slice(0, MAX_COMMITS)) {
-    const outcome = await io.findApplyOutcome(commit, { inventory: fleets.head.inventory });
-    if (outcome === null) return 'unknown';
-    if (outcome === 'applied' && (await isApplicable(fleets, commit))) return { applied: commit, unfinished, stopped };
-    if (outcome === 'unfinished' || outcome === 'stopped') unfinished.push(commit);
-    if (outcome === 'stopped') stopped.push(commit);
+    const runs = await io.listEarlierRuns(commit, fleets.head.inventory);
+    if (runs === null) return { applied: null, unfinished: [], stopped: [], isUnknown: true };
+    runsOf.set(commit, runs);
+    recorded = findNewestRecord(runs, desired, recorded);
+    const outcome = inferOutcome(runs);
+    if (recorded?.applied) {
+      if (commit === recorded.applied || (await isConclusive(context, recorded.applied, recorded, tip))) break;
+    } else if (outcome === 'applied' && (await isApplicable(fleets, commit))) {
+      green ??= commit;
+      // While fleet-role is off, its runs are green and observe nothing. Turning it on again needs the last record.
+      if (recorded || !desired.cluster.isEnabled || runs.every(({ records }) => records === null)) break;
+    }
     withoutCheck = ['none', 'applied'].includes(outcome) ? withoutCheck + 1 : 0;
     if (withoutCheck === MAX_COMMITS_WITHOUT_CHECK) break;
   }
-  // No run on GitHub has succeeded, so the hosts are taken to be as they were before the first one that failed.
+
+  // A terminal may have applied a commit of another branch.
+  const isOnBranch = recorded?.applied && (await repository.isAncestor(recorded.applied, tip)) === 'yes';
+  const known = green ?? (isOnBranch ? recorded?.applied : null);
+  const later = known && commits.includes(known) ? commits.slice(0, commits.indexOf(known)) : commits;
+  const unfinished = later.filter(
+    (commit) => inferOutcome(runsOf.get(commit) ?? []) === 'unfinished' || recorded?.begun.includes(commit),
+  );
+  const stopped = unfinished.filter((commit) => runsOf.get(commit)?.some(({ isStopped }) => isStopped));
+  // If no run on GitHub has succeeded, the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);
-  const parent = oldest === undefined ? undefined : commits[commits.indexOf(oldest) + 1];
-  return parent === undefined ? null : { applied: parent, unfinished, stopped };
+  const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
+  const isOutdated = [...runsOf.values()]
+    .flat()
+    .some(
+      (run) => changesHosts(run.mode) && run.conclusion !== 'success' && run.time > (recorded?.takenAt ?? Infinity),
+    );
+  const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
+  return { applied, isBehind, unfinished, stopped, recorded, isOutdated };
+}
+
+function findNewestRecord(
+  runs: readonly EarlierRun[],
+  { cluster, base, hosts }: Desired,
+  newest: RecordedState | undefined,
+): RecordedState | undefined {
+  for (const { records, time } of runs.toSorted((a, b) => b.time - a.time)) {
+    const stored = records?.find((each) => isRecordOf(each, [cluster.name, base?.name ?? cluster.name]));
+    if (stored === undefined || time <= (newest?.takenAt ?? 0)) continue;
+    const names = hosts.map(({ host }) => host.name);
+    return { ...withHostNames(stored, names), takenAt: time, readAt: Date.now() };
+  }
+  return newest;
+}
+
+/**
+ * Whether the runs of earlier commits can add nothing to the record. They may have tried an unapplied edit. And a status
+ * may have seen a run at work, which has ended later, and has left its record on an earlier commit.
+ */
+async function isConclusive(
+  { fleets, repository }: CommandContext,
+  applied: string,
+  record: RecordedState,
+  tip: string,
+): Promise<boolean> {
+  const mayBeAtWork = listMarked(record, 'active').length + listMarked(record, 'cordoned').length > 0;
+  if (mayBeAtWork || (await repository.isAncestor(applied, tip)) !== 'yes') return false;
+  return (await fleets.changedFilesAt(applied, tip)).length === 0;
 }
 
 /** A syntax error can hide `fleet_role_enabled`. A run on such a commit may be green although it has applied nothing. */

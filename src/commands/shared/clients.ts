@@ -88,6 +88,7 @@ function createAccess(context: CommandContext, hosts: Hosts, waiting: WaitOption
       hosts,
       cluster: openClusterApi(context, hosts, waiting, onWait),
       onWait,
+      onObserved: io.onObserved,
       debug: (text) => io.logger.debug(text),
       ...waiting,
       parallelism: settings.parallelism,

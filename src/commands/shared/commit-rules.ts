@@ -22,6 +22,6 @@ export function chooseCommitRules(settings: Settings, event: RunContext, io: Io,
   const isExempt = isOnlyForMerges && io.env.GITHUB_EVENT_NAME === 'workflow_dispatch';
   if (!isApply || !settings.requireReviewedPlan || isExempt) return { mayBeSuperseded };
   const findPullRequest = io.findReview ?? (async () => OUTSIDE_WORKFLOW);
-  const findApplyOutcome = io.env.GITHUB_EVENT_NAME === 'push' ? io.findApplyOutcome : undefined;
-  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, findApplyOutcome } };
+  const listEarlierRuns = io.env.GITHUB_EVENT_NAME === 'push' ? io.listEarlierRuns : undefined;
+  return { mayBeSuperseded, reviewRequirement: { isOnlyForMerges, findPullRequest, listEarlierRuns } };
 }

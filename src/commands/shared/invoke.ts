@@ -9,6 +9,7 @@ import {
   publishReport,
   publishSkipped,
 } from '../../github/publish.js';
+import { formatStateRecords } from '../../github/state-record.js';
 import type { Workflow } from '../../github/workflow.js';
 import { messageOf, UserError } from '../../messages/errors.js';
 import type { Logger } from '../../messages/logger.js';
@@ -20,6 +21,7 @@ import type { Failure, RunReport } from '../../report/run-report.js';
 import type { Verdict } from '../../report/verdict.js';
 import { deprecationNotices } from '../../settings/deprecated-inputs.js';
 import { listSecretInputs, readSettings } from '../../settings/settings.js';
+import type { ClusterState } from '../../state/cluster-state.js';
 import { run } from './dispatch.js';
 import { followDrift } from './follow-drift.js';
 import { INTERRUPTS, type Io, type Operator } from './io.js';
@@ -77,6 +79,9 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       await checkRun?.open({ title: 'Reading the fleet repository', summary: 'The run has started.' });
     }
     const progress = new Progress(terminal?.progress ?? createStepLog(logger, process.stderr.columns), settings);
+    // Plans read only the check runs of their own repository's fleet branch.
+    const recordsState = checkRun !== null && event.contactsHosts && event.isOwnRepository && pullRequest === undefined;
+    const states = new Map<string, ClusterState>();
     const io: Io = {
       ...operator,
       env: process.env,
@@ -85,7 +90,8 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
       temp: process.env.RUNNER_TEMP || tmpdir(),
       mask: maskSecret,
       ...(workflow !== null &&
-        event.isOwnRepository && { findReview: workflow.findReview, findApplyOutcome: workflow.findApplyOutcome }),
+        event.isOwnRepository && { findReview: workflow.findReview, listEarlierRuns: workflow.listEarlierRuns }),
+      onObserved: recordsState ? (state) => void states.set(state.desired.cluster.name, state) : undefined,
       onSecretFiles,
       during: (...args) => progress.during(...args),
       wait: (...args) => progress.wait(...args),
@@ -96,7 +102,8 @@ export async function invoke(frontEnd: FrontEnd): Promise<number> {
     };
     const report = await run(settings, event, io);
     logger.group(null);
-    const verdict = await publishReport(report, event.isOwnRepository, destinations());
+    const stateRecords = recordsState ? formatStateRecords(states.values(), report) : undefined;
+    const verdict = await publishReport(report, event.isOwnRepository, { ...destinations(), stateRecords });
     if (!signal.aborted) await workflow?.commentPlan(report);
     if (workflow !== null) await followDrift(workflow, report, settings, event, io);
     return finish?.(report, verdict) ?? verdict.exitCode;

@@ -5,6 +5,7 @@ import type { Workflow } from '../../github/workflow.js';
 import type { Workstation } from '../../hosts/ssh/options.js';
 import type { Audience } from '../../loading/secrets/confidential.js';
 import type { Logger } from '../../messages/logger.js';
+import type { Clients } from '../../reconcile/clients.js';
 import type { RunReport } from '../../report/run-report.js';
 
 /** The signals after which a run stops and cleans up. A terminal sends SIGHUP when it is closed. */
@@ -24,6 +25,8 @@ export interface Io extends Operator {
   readonly onSecretFiles: (paths: readonly string[]) => void;
   /** Absent outside a workflow of the fleet repository. */
   readonly findReview?: Workflow['findReview'];
+  /** Set if the run leaves a state record. The last call for a cluster has what the record says. */
+  readonly onObserved?: Clients['onObserved'];
   /** Shows `text` while `work` runs. `done` is the line that remains afterwards. */
   readonly during: <T>(text: string, work: () => Promise<T>, done?: string) => Promise<T>;
   /** Shows what the work of `during` is waiting for, in a command that has no report yet. */
@@ -41,7 +44,7 @@ export interface Operator {
   /** The command was started from a terminal. */
   readonly isInteractive?: boolean;
   /** Set on a terminal, and in a workflow of the fleet repository. */
-  readonly findApplyOutcome?: Workflow['findApplyOutcome'];
+  readonly listEarlierRuns?: Workflow['listEarlierRuns'] | undefined;
   /** Shows the plan and asks for `phrase`, or else for yes. Absent if no confirmation is needed. */
   readonly confirm?: (report: RunReport, question: string, signal: AbortSignal, phrase?: string) => Promise<boolean>;
 }

@@ -2,14 +2,15 @@
 // applied commit, as the apply will.
 //
 // For example, a move is merged while its Mac is asleep, and the apply is refused. The next merge, which may only update
-// the workflow, then drains two nodes. The revert of that move, in turn, has nothing to undo. But a check run does not
-// show how far a failed apply has got, so the report also names what the merge does if the move was made after all.
+// the workflow, then drains two nodes. The revert of that move, in turn, has nothing to undo. But no record shows which
+// roles a failed apply has left, so the report also names what the merge does if the move was made after all.
 
 import { findMergeEffect } from '../../github/merge-effect.js';
 import { countsAsReview } from '../../github/reviewed-plan.js';
 import { changedFiles } from '../../loading/fleet-reader.js';
 import { planApplyAndUpgrade } from '../../plan/apply-and-upgrade.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
+import { findBasis, type Planned } from '../../plan/merge-basis.js';
 import { changesRoles } from '../../plan/outline/goals.js';
 import type { ClusterPlan } from '../../plan/plan.js';
 import { readEditSince } from '../../reconcile/assess/base-commit.js';
@@ -24,12 +25,12 @@ export async function planMerge(context: CommandContext): Promise<RunReport> {
   const merge = await readMerge(context);
   // A base that the operator has named is used as it is.
   const base = settings.baseRef === null ? fleets.base.commit : null;
-  const own = await planFrom(context, base);
   // On a terminal, a clean working tree has nothing to merge.
   const startsApply = (event.mergeTarget !== undefined || !fleets.sameInventory) && merge?.effect === 'applies';
-  const last = base !== null && startsApply ? await findLastApplies(context, base) : null;
   const { plans, unapplied } =
-    last === null || last === 'unknown' ? { plans: own, unapplied: last } : await planSinceApplied(context, own, last);
+    base !== null && startsApply
+      ? await planSinceApplied(context, base)
+      : { plans: plansOf(await planFrom(context, () => base)), unapplied: null };
   const skipsBase = plans.some((plan) => plan.base !== null && plan.base !== base);
   return { ...createReport(context, plans), isFinished: true, merge, unapplied, skippedBase: skipsBase ? base : null };
 }
@@ -53,15 +54,27 @@ export async function readMerge({
   return { effect, branch: target.branch };
 }
 
-/** Plans each cluster from `commit`, or from before it if the cluster is invalid there. Null keeps the run's base. */
-async function planFrom(context: CommandContext, commit: string | null): Promise<readonly ClusterPlan[]> {
-  const plans: ClusterPlan[] = [];
-  for (const input of context.inputs) {
-    plans.push(
-      planApplyAndUpgrade(commit === null ? input : await withValidBase(context, input, commit), context.intent),
-    );
+/**
+ * Plans each cluster from a commit, or from before it if the cluster is invalid there. Null keeps the run's base.
+ * @param history has an entry for each cluster, in the order of the inputs.
+ */
+async function planFrom(
+  context: CommandContext,
+  commitOf: (last: LastApplies | undefined) => string | null,
+  history: readonly LastApplies[] = [],
+): Promise<readonly Planned[]> {
+  const planned: Planned[] = [];
+  for (const [index, declared] of context.inputs.entries()) {
+    const commit = commitOf(history[index]);
+    const rebased = commit === null ? declared : await withValidBase(context, declared, commit);
+    const input = { ...rebased, recorded: history[index]?.recorded };
+    planned.push({ input, plan: planApplyAndUpgrade(input, context.intent) });
   }
-  return plans;
+  return planned;
+}
+
+function plansOf(planned: readonly Planned[]): readonly ClusterPlan[] {
+  return planned.map(({ plan }) => plan);
 }
 
 async function withValidBase(context: CommandContext, input: PlanInput, commit: string): Promise<PlanInput> {
@@ -73,31 +86,43 @@ async function withValidBase(context: CommandContext, input: PlanInput, commit: 
   return start === fleets.base.commit ? input : readEditSince(start, input, fleets, { preview: true });
 }
 
-/** @param own the plans of the pull request's own edit. */
 async function planSinceApplied(
   context: CommandContext,
-  own: readonly ClusterPlan[],
-  { applied, unfinished, stopped }: LastApplies,
-): Promise<{ readonly plans: readonly ClusterPlan[]; readonly unapplied: UnappliedChange | null }> {
-  const { fleets } = context;
+  base: string,
+): Promise<{ readonly plans: readonly ClusterPlan[]; readonly unapplied: RunReport['unapplied'] }> {
+  const history: LastApplies[] = [];
+  for (const { desired } of context.inputs) history.push(await findLastApplies(context, desired, base));
+  const own = await planFrom(context, () => base, history);
   // Most commits change no inventory file, and start no apply. The plan then keeps the base that scripts expect.
-  const isBaseApplied = (await fleets.changedFilesAt(applied, fleets.base.commit)).length === 0;
-  const sinceApplied = isBaseApplied ? own : await planFrom(context, applied);
-  // A preview is of a cluster that no merge applies.
-  const plans = own.map((plan, index) => {
+  const startOf = (last: LastApplies | undefined): string => (last?.isBehind && last.applied) || base;
+  const sinceApplied = history.some(({ isBehind }) => isBehind) ? await planFrom(context, startOf, history) : own;
+  const plans = own.map((edit, index): ClusterPlan => {
     const other = sinceApplied[index];
-    if (!other?.base || other.preview) return plan;
-    // After a failed upgrade, some nodes have the new release. Only the revert's own plan says that they keep it.
-    const onlyChangesVersion = plan.steps.length === 0 && (plan.cluster.versionChanges ?? []).length > 0;
-    // If only agents go back, the servers have their upgrade behind them, although the apply has failed.
-    const { versionChanges = [], servers } = plan.cluster;
-    const sparesServers = !versionChanges.some(({ hosts }) => hosts.some((name) => servers.includes(name)));
-    const unapplied = (sparesServers && other.parts?.apply) || other;
-    return onlyChangesVersion && haveSameWork([plan], [unapplied]) ? plan : other;
+    // A preview is of a cluster that no merge applies.
+    const merge = other?.plan.base && !other.plan.preview ? other : edit;
+    const isOutdated = history[index]?.isOutdated === true;
+    return {
+      ...merge.plan,
+      basis: findBasis(merge, { ...edit.input, recorded: undefined }, context.intent, isOutdated),
+    };
   });
+  if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };
+  return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };
+}
 
+/** @param own the plans of the pull request's own edit. */
+async function findUnapplied(
+  context: CommandContext,
+  base: string,
+  history: readonly LastApplies[],
+  own: readonly ClusterPlan[],
+  plans: readonly ClusterPlan[],
+): Promise<UnappliedChange | null> {
+  const planAt = async (commit: string): Promise<readonly ClusterPlan[]> =>
+    plansOf(await planFrom(context, () => commit, history));
+  const unfinished = [...new Set(history.flatMap((each) => each.unfinished))];
   const candidates = [...own];
-  for (const commit of unfinished.slice(0, MAX_COMMITS_READ)) candidates.push(...(await planFrom(context, commit)));
+  for (const commit of unfinished.slice(0, MAX_COMMITS_READ)) candidates.push(...(await planAt(commit)));
   const alternatives: ClusterPlan[] = [];
   for (const plan of candidates) {
     const changesHosts = plan.steps.length > 0 && !plan.preview;
@@ -105,19 +130,22 @@ async function planSinceApplied(
   }
 
   const retried = plans.filter((plan) => hasOtherWork(plan, own));
-  if (retried.length === 0 && alternatives.length === 0) return { plans, unapplied: null };
+  if (retried.length === 0 && alternatives.length === 0) return null;
 
-  const base = fleets.base.commit ?? applied;
-  const matchesBase = async (commit: string): Promise<boolean> => haveSameWork(await planFrom(context, commit), own);
+  const { name } = (retried[0] ?? alternatives[0])?.cluster ?? {};
+  const applied = history[plans.findIndex(({ cluster }) => cluster.name === name)]?.applied ?? base;
+  const matchesBase = async (commit: string): Promise<boolean> => haveSameWork(await planAt(commit), own);
   const sinceOrigin = await findOrigin(base, applied, matchesBase, context);
-  const wasStopped = sinceOrigin.some((commit) => stopped.includes(commit));
-  const unapplied = {
+  const wasStopped = history.some(({ stopped }) => stopped.some((commit) => sinceOrigin.includes(commit)));
+  return {
     origin: sinceOrigin[0] ?? base,
     wasTried: sinceOrigin.some((commit) => unfinished.includes(commit)),
     awaitsReview: wasStopped && !countsAsReview(own) && retried.some(({ purpose }) => purpose.some(changesRoles)),
     isBaseValid: own.every((plan) => plan.base === base),
+    own,
+    retried,
+    alternatives,
   };
-  return { plans, unapplied: { ...unapplied, own, retried, alternatives } };
 }
 
 function haveSameWork(plans: readonly ClusterPlan[], others: readonly ClusterPlan[]): boolean {
@@ -132,10 +160,7 @@ function hasOtherWork(plan: ClusterPlan, others: readonly ClusterPlan[]): boolea
 /** Keys for what a plan does or refuses, by which two plans can be compared. */
 function listWork({ cluster, purpose, refusals }: ClusterPlan): readonly string[] {
   const findings = [...cluster.problems, ...refusals].map(({ code, hosts }) => ({ kind: code, hosts }));
-  const releases = purpose.flatMap((goal) =>
-    goal.kind === 'upgrade' ? { kind: `from ${goal.previousVersions}`, hosts: [] } : [],
-  );
-  return [...purpose, ...releases, ...findings].flatMap(({ kind, hosts }) =>
+  return [...purpose, ...findings].flatMap(({ kind, hosts }) =>
     (hosts.length === 0 ? [''] : hosts).map((host) => JSON.stringify([cluster.name, kind, host])),
   );
 }

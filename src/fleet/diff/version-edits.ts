@@ -93,6 +93,7 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
     : `fleet-role apply does not upgrade k3s. After the apply, run ${commandFor('upgrade')} before your playbook.`;
   const manual = pairs.some(({ host }) => host.hostsHeadscale) ? findManuallyRestartedServer(after) : undefined;
   if (manual !== undefined) order = `Until the nodes run that version, run your playbook only for ${manual.name}.`;
+  if (!after.isEnabled) order = 'fleet-role upgrades no node while fleet_role_enabled is not true.';
   const unchecked = describeUncheckedRelease(version);
   if (unchecked !== null) return `${order} ${unchecked.cause} ${unchecked.fix}`;
   const hasKnownIssue = pairs.some(({ host }) => issuesIn(version, listExposures(host, undefined)).length > 0);
@@ -100,17 +101,24 @@ function adviseOnVersion({ after }: Edit, pairs: Edit['kept'], version: string, 
   return `${order} ${version} has a known issue with vpn-auth, so read ${manualLink(KNOWN_ISSUES_GUIDE)} first.`;
 }
 
-/** The edit that sets `fleet_role_upgrade` changes no version, but the nodes may be behind the one that is declared. */
+function upgradesOnApply({ isEnabled, settings }: Edit['after']): boolean {
+  return isEnabled === true && settings?.upgradesOnApply === true;
+}
+
+/**
+ * The edit that sets `fleet_role_upgrade`, or turns fleet-role on with it, changes no version. But the nodes may be
+ * behind the one that is declared.
+ */
 function newSettingWarnings({ before, after }: Edit): readonly Warning[] {
   const [first] = after.hosts;
-  if (first === undefined || before.settings?.upgradesOnApply || !after.settings?.upgradesOnApply) return [];
+  if (first === undefined || upgradesOnApply(before) || !upgradesOnApply(after)) return [];
   const { file, line } = first.sources.get(UPGRADE) ?? NO_LOCATION;
   const unpinned = after.hosts.find(({ k3sVersion }) => parseK3sVersion(k3sVersion?.text ?? '') === null);
   if (unpinned !== undefined) {
     const message = `${UPGRADE} has no effect, because the inventory declares no exact release for ${unpinned.name}. ${declareVersion(unpinned, 'v1.34.1+k3s1')}`;
     return [{ code: 'no-target-version', message, file, line, hosts: [unpinned.name] }];
   }
-  const message = `${UPGRADE} is now true, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${commandFor('status')}.`;
+  const message = `${UPGRADE} now takes effect, so the apply upgrades any node that runs an older release than ${first.k3sVersion?.text}.${describeOutage(after)} To see the running versions, run ${commandFor('status')}.`;
   return [{ code: 'version-change', message, file, line, hosts: namesOf(after.hosts), isOfflineOnly: true }];
 }
 

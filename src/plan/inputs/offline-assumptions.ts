@@ -7,23 +7,27 @@ import { assumedNodeName } from '../../state/node-names/host-to-node-mapping.js'
 import { type Member, type NodeObservation, PLAIN_NODE, type ServerObservation } from '../../state/observed/cluster.js';
 import type { ReachedHost, ServiceObservation, Unreachable } from '../../state/observed/host.js';
 import { known, unknown } from '../../state/observed/known.js';
+import type { LastAppliedRecord } from '../../state/observed/last-applied-record.js';
 import type { Observation } from '../../state/observed/observation.js';
+import { listMarked, type NodeRecord, type RecordedState } from '../../state/state-record.js';
 import { assumedSettings } from '../apply/container-settings.js';
 import { correctsDatastore } from '../etcd/assumed-datastore.js';
 
 // An offline plan contacts no host, so it plans from an assumed observation: the base commit was applied, every host is
 // reachable and runs its role with active guards, and every server is a healthy member. The hosts that the edit
-// declares lost are off.
+// declares lost are off. A state record adds the k3s releases, and what a restart, an upgrade or a drain has left.
 
 /** A placeholder for values that only the servers can provide. Reports never show it. */
 const ASSUMED = 'the cluster';
 
 const LOST = { kind: 'unreachable', message: 'The edit declares it lost.' } as const;
+const CRASHING = { state: 'starting', isCrashLooping: true } as const;
+const STOPPED = { state: 'stopped' } as const;
 
 const memberNameOf = (host: Host): string => `${assumedNodeName(host)}-assumed`;
 
 /** For a run that `rollsOut`, the observation also tells which containers are outdated. */
-export function assumeBase(desired: Desired, rollsOut = false): Observation {
+export function assumeBase(desired: Desired, rollsOut = false, recorded?: RecordedState): Observation {
   const { base, hosts } = desired;
   // The hosts keep the base commit's order, but have the names that the plan uses.
   const byConnection = new Map(hosts.map(({ before }) => [before?.connection, before]));
@@ -34,27 +38,33 @@ export function assumeBase(desired: Desired, rollsOut = false): Observation {
   // The machine of a deleted host is gone if another host has its address.
   const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
   const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name);
+  const recordOf = ({ name }: Host): NodeRecord => recorded?.nodes.get(name) ?? { marks: [] };
+  const works = (host: Host): boolean => isUp(host) && !recordOf(host).marks.includes('down');
 
   const isEtcd = base?.datastore !== 'sqlite' || correctsDatastore(desired);
   const isManaged = base?.isEnabled === true;
-  const nodes = baseHosts.map((host) => [assumedNodeName(host), assumeNode(host.role, isUp(host))] as const);
+  const nodes = baseHosts.map(
+    (host) => [assumedNodeName(host), assumeNode(host.role, works(host), recordOf(host))] as const,
+  );
   const response: ServerObservation = {
     identity: known(ASSUMED),
     members: isEtcd ? known(assumeMembers(baseServers, lost)) : unknown('a SQLite cluster has no etcd members'),
     ready: known(true),
     nodes: known(new Map(nodes)),
     // A cluster has no apply record until fleet-role is enabled.
-    record: known(isManaged ? { commit: ASSUMED, repository: '' } : null),
+    record: known(isManaged ? assumeApplyRecord(baseHosts, isEtcd, recorded) : null),
   };
 
   const observe = (entry: DesiredHost): ReachedHost | Unreachable =>
-    observationIfAddressTaken(entry) ?? (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }) : LOST);
-  const responding = hosts.filter(({ host, before }) => before?.role === 'server' && isUp(host));
+    observationIfAddressTaken(entry) ??
+    (isUp(entry.host) ? assumeHost(entry, { isEtcd, isManaged, rollsOut }, recordOf(entry.host)) : LOST);
+  const responding = hosts.filter(({ host, before }) => before?.role === 'server' && works(host));
   return {
     isLive: false,
+    time: recorded?.readAt ?? 0,
     hosts: new Map(hosts.map((entry) => [entry.host.name, observe(entry)])),
     servers: new Map(responding.map(({ host }) => [host.name, response])),
-    activity: new Map(baseServers.map((host) => [memberNameOf(host), isUp(host) ? 'active' : 'silent'])),
+    activity: new Map(baseServers.map((host) => [memberNameOf(host), works(host) ? 'active' : 'silent'])),
     done: [],
   };
 }
@@ -71,8 +81,42 @@ function assumeMembers(servers: readonly Host[], lost: ReadonlySet<string>): rea
   }));
 }
 
-function assumeNode(role: Role, ready: boolean): NodeObservation {
-  const node = { ...PLAIN_NODE, ready };
+function assumeApplyRecord(hosts: readonly Host[], isEtcd: boolean, recorded?: RecordedState): LastAppliedRecord {
+  const { halted, maintenance, wayBack } = recorded ?? {};
+  const [holder] = listMarked(recorded, 'backup');
+  const [current] = listMarked(recorded, 'active');
+  const host = hosts.find(({ name }) => name === current);
+  const member = host?.role === 'server' && isEtcd ? memberNameOf(host) : null;
+  // The node in progress may have restarted already. Assuming that it has not keeps it among those that the plan names.
+  const attempt = { instance: '', member, guarded: true, deadline: null, failed: true };
+  return {
+    commit: ASSUMED,
+    repository: '',
+    haltedUpgrade: halted,
+    wayBack: wayBack && { ...wayBack, backup: holder === undefined ? null : `${holder}:/…` },
+    maintenance: maintenance && {
+      ...maintenance,
+      host: listMarked(recorded, 'named')[0] ?? null,
+      clusters: [],
+      snapshot: null,
+      pending: listMarked(recorded, 'pending'),
+      finished: listMarked(recorded, 'finished'),
+      active: current === undefined ? null : { ...attempt, host: current },
+    },
+  };
+}
+
+function assumeNode(role: Role, ready: boolean, { release, tried, marks }: NodeRecord): NodeObservation {
+  const [isCordoned, isTakenOut] = [marks.includes('cordoned'), marks.includes('taken-out')];
+  const node: NodeObservation = {
+    ...PLAIN_NODE,
+    ready,
+    version: release ?? null,
+    unschedulable: isCordoned || isTakenOut,
+    cordonedBy: isCordoned ? ASSUMED : null,
+    takenOut: isTakenOut ? { since: null, keepsCordon: false } : undefined,
+    beforeRestart: tried === undefined ? undefined : { version: release, target: tried },
+  };
   return role === 'server' ? { ...node, isVoter: true, hasServerMetadata: true } : node;
 }
 
@@ -83,7 +127,11 @@ interface Assumptions {
   readonly rollsOut: boolean;
 }
 
-function assumeHost({ host, before }: DesiredHost, { isEtcd, isManaged, rollsOut }: Assumptions): ReachedHost {
+function assumeHost(
+  { host, before }: DesiredHost,
+  { isEtcd, isManaged, rollsOut }: Assumptions,
+  { marks }: NodeRecord,
+): ReachedHost {
   const runningRole = before?.role ?? null;
   const joinUrl = before?.joinUrlFile ?? before?.joinUrl ?? '';
   // Only a rollout acts on an outdated container, so any other plan assumes that it is current.
@@ -98,6 +146,7 @@ function assumeHost({ host, before }: DesiredHost, { isEtcd, isManaged, rollsOut
     guarded: !(lacksGuards && role === runningRole),
     restarts: 0,
     instance: '',
+    ...(role === runningRole && marks.includes('down') && (marks.includes('crashing') ? CRASHING : STOPPED)),
   });
   const settings = container === null ? { joinUrl } : assumedSettings(host, container, joinUrl);
   const serverDatastore = isEtcd ? 'etcd' : 'sqlite';

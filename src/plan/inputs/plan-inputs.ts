@@ -8,6 +8,7 @@ import { isExample } from '../../inventory/paths.js';
 import type { Problem } from '../../messages/problem.js';
 import type { Note } from '../../operations/refusal.js';
 import { type Desired, desiredState } from '../../state/desired.js';
+import type { RecordedState } from '../../state/state-record.js';
 import { makesServersEven, validateEdit } from './validate-edit.js';
 
 /** The commit that the head is compared with. */
@@ -32,6 +33,8 @@ export interface PlanInput {
   readonly isUncommitted?: boolean;
   /** Why an apply would reject the edit. Set only by a status, which observes the hosts regardless. */
   readonly editProblem?: Problem;
+  /** Set only for an offline plan, which takes it in place of an observation. */
+  readonly recorded?: RecordedState | undefined;
 }
 
 export const NO_BASE: Base = { commit: null, fleet: null, unreadable: null };

@@ -22,7 +22,7 @@ export function headscaleNotes(facts: Facts): readonly Note[] {
   }
 
   const declared = host.host.k3sVersion?.text ?? '';
-  const running = observed.isLive ? host.node?.version : host.entry.before?.k3sVersion?.text;
+  const running = host.node?.version ?? (observed.isLive ? null : host.entry.before?.k3sVersion?.text);
   if (!isOlderThan(running ?? '', declared))
     return headscaleServer(facts).map((found) => findingToNotice('hosts-headscale', found));
   const command = commandFor(upgradesOnApply(facts) ? 'apply' : 'upgrade');

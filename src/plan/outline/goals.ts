@@ -40,6 +40,8 @@ export interface MaintenanceGoal extends GoalOf<'restart' | 'upgrade' | 'abandon
   readonly previousVersions: readonly string[];
   /** The releases of an unfinished upgrade, if the inventory no longer declares them. */
   readonly replacedTarget: string | null;
+  /** False offline, where the etcd leader is unknown. It goes after the other servers. */
+  readonly isOrdered: boolean;
   readonly outcome: Outcome;
 }
 

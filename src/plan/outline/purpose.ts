@@ -71,6 +71,7 @@ function maintenanceGoal(facts: Facts, request: MaintenanceRequest, steps: reado
     versions: [...new Set(versions)],
     previousVersions: [...new Set(hosts.flatMap((name) => facts.host(name)?.node?.version ?? []))],
     replacedTarget: record !== null && retargetsRecord(facts, request, record) ? record.target : null,
+    isOrdered: facts.state.observed.isLive,
     outcome: computeOutcome(facts, steps),
   };
 }

@@ -12,15 +12,16 @@ import { formatList, namesOf } from '../../text/lists.js';
 
 /**
  * Corrects the cluster's `versionChanges` and version warnings. An edit compares two declared versions, of which the
- * first may never have run and the second may already be running. Where the Nodes were observed, their versions decide
- * instead.
+ * first may never have run and the second may already be running. Where the Nodes were observed or are on record, their
+ * versions decide instead.
  */
 export function withRunningVersions(cluster: Cluster, facts: Facts): Cluster {
   const { observed, intent } = facts.state;
   const otherWarnings = cluster.warnings.filter((each) => !isAboutVersions(each));
   // An upgrade makes the version change, and has a preflight check for the path, so it needs neither warning.
   if (COMMANDS[intent.mode].upgrades) return { ...cluster, warnings: otherWarnings };
-  if (!observed.isLive || facts.members.nodes === null) return cluster;
+  const areKnown = observed.isLive ? facts.members.nodes !== null : facts.hosts.some(({ node }) => node?.version);
+  if (!areKnown) return cluster;
 
   const edits = new Map(cluster.versionChanges?.flatMap((change) => change.hosts.map((name) => [name, change])));
   const pending = facts.hosts.flatMap((host) => pendingChange(facts, host, edits.get(host.name)) ?? []);

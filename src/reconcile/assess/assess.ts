@@ -86,6 +86,7 @@ export async function assess(
 
   // 4. Look up where this run stands: in git history, and on the cluster's nodes.
   const facts = factsOf({ input, intent, observed });
+  options.onObserved?.(facts.state);
   const { apiServers } = facts.members;
   const isRecordUnreadable =
     record === null && apiServers.some(({ name }) => observed.servers.get(name)?.record.kind === 'unknown');

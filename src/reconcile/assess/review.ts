@@ -8,7 +8,7 @@
 
 import { countInLostHosts } from '../../fleet/diff/lost-hosts.js';
 import type { Cluster, Host, Role } from '../../fleet/fleet.js';
-import type { FindApplyOutcome } from '../../github/apply-outcome.js';
+import { inferOutcome, type ListEarlierRuns } from '../../github/earlier-runs.js';
 import type { PullRequestReview } from '../../github/reviewed-plan.js';
 import { UserError } from '../../messages/errors.js';
 import type { PlanInput } from '../../plan/inputs/plan-inputs.js';
@@ -22,7 +22,7 @@ export interface ReviewRequirement {
   /** Finds the pull request that brought in the first of these commits. The others follow it, up to the head. */
   readonly findPullRequest: (commits: readonly string[], inventory: string | null) => Promise<PullRequestReview>;
   /** Absent in a manual run, which the operator starts in order to retry. */
-  readonly findApplyOutcome?: FindApplyOutcome | undefined;
+  readonly listEarlierRuns?: ListEarlierRuns | undefined;
 }
 
 interface OriginReview extends PullRequestReview {
@@ -45,7 +45,7 @@ const declaredAddress: Declaration = (cluster, host) => hostIn(cluster, host)?.c
 export async function findReviewedChanges(
   input: PlanInput,
   record: LastAppliedRecord | null,
-  { isOnlyForMerges, findPullRequest, findApplyOutcome }: ReviewRequirement,
+  { isOnlyForMerges, findPullRequest, listEarlierRuns }: ReviewRequirement,
   { fleets, repository }: History,
 ): Promise<Review> {
   const { cluster, hosts } = input.desired;
@@ -59,13 +59,20 @@ export async function findReviewedChanges(
 
   // If merges follow each other closely, the last job applies them all. That is no retry, so a job that was superseded or
   // still running at the time of this merge does not count.
-  const hadFailed = async (commits: readonly string[]): Promise<boolean> => {
-    if (findApplyOutcome === undefined || ofHead.mergedAt === undefined) return false;
-    for (const commit of commits.filter((each) => each !== head)) {
-      const outcome = await findApplyOutcome(commit, { before: ofHead.mergedAt });
+  const hadFailed = async ({ commits, isDirectPush = false }: OriginReview): Promise<boolean> => {
+    const earlier = commits.filter((each) => each !== head);
+    if (listEarlierRuns === undefined || ofHead.mergedAt === undefined || earlier.length === 0) return false;
+    const mergedAt = Date.parse(ofHead.mergedAt);
+    let hasRuns = false;
+    for (const commit of earlier) {
+      const runs = await listEarlierRuns(commit);
+      if (runs === null) return true;
+      const outcome = inferOutcome(runs.filter(({ conclusion, time }) => conclusion !== null && time < mergedAt));
       if (outcome !== 'none') return outcome !== 'applied';
+      hasRuns ||= inferOutcome(runs) !== 'none';
     }
-    return false;
+    // The check run of a failed apply may have expired. That of a pull request's plan would have expired before it.
+    return isDirectPush && !hasRuns;
   };
 
   const check = async (host: string, change: Role | 'nobody' | 'lost', declarations: readonly Declaration[]) => {
@@ -80,7 +87,7 @@ export async function findReviewedChanges(
     const isExpected = ofHead.includes(cluster.name, host, change) || ofHead.announces?.(cluster.name, host, change);
     if (!isReviewed) {
       if (ofOrigin !== null) reasons.add(ofOrigin.reason);
-    } else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin.commits))) {
+    } else if (ofOrigin !== null && !isExpected && (await hadFailed(ofOrigin))) {
       reasons.add(
         `${ofHead.reason} The change is from commit ${ofOrigin.commits[0]?.slice(0, 12)}, whose apply has not succeeded.`,
       );

@@ -43,7 +43,7 @@ import {
 } from './run-cleanup.js';
 import { noteFailureLogs, noteNodeStates, noteRemainingWork } from './run-notes.js';
 import { buildFinalPlan, reportProgress } from './run-progress.js';
-import { recordHaltedUpgrade, recordOutcome, recordRestore } from './run-record.js';
+import { observeFinalState, recordHaltedUpgrade, recordOutcome, recordRestore } from './run-record.js';
 
 const REFUSAL_POLL_MILLISECONDS = 5000;
 
@@ -60,6 +60,7 @@ export async function applyCluster(first: Assessment, options: ApplyOptions): Pr
   } finally {
     await releaseLock(run);
   }
+  await observeFinalState(run);
   return { plan, failures: run.outcome.failures };
 }
 

@@ -12,6 +12,7 @@ import { storedWork } from '../../state/lost-hosts/deferred-work.js';
 import { isSameWork, type PendingWork } from '../../state/observed/last-applied-record.js';
 import { currentMaintenance } from '../../state/restart/maintenance-progress.js';
 import { findFailedNode, formatHalted } from '../../state/upgrade/progress.js';
+import { observe } from '../observe/observe-cluster.js';
 import { replaceRestoredRecord } from '../recovery/restored-record.js';
 import { adviseOnDivergence, verifyReplication } from '../recovery/verify-replication.js';
 import { acquireLock, type ClusterRun } from './cluster-run.js';
@@ -28,6 +29,20 @@ export async function recordOutcome(run: ClusterRun): Promise<void> {
   } else if (outcome.allowed.continues) {
     await recordPendingWork(run, workAfterPartialRun(view.facts(), outcome.failedHosts));
   }
+}
+
+/**
+ * The last writes of a run follow its last observation, so the API is read once more for the state record. A cancelled
+ * job has no time for that, and passes on a state in which nothing is known about the cluster.
+ */
+export async function observeFinalState({ view, options }: ClusterRun): Promise<void> {
+  if (options.onObserved === undefined) return;
+  const { desired, observed } = view.state;
+  const mayRead = !options.signal.aborted && view.facts().members.isApiUp;
+  const last = mayRead
+    ? await observe(desired, options, observed, observed.hosts)
+    : { ...observed, servers: new Map() };
+  options.onObserved({ ...view.state, observed: last });
 }
 
 /** A server can diverge whenever it joins after a recovery has reset the cluster, so every later run checks. */

@@ -1,6 +1,6 @@
 // The summary of an apply that ends with an upgrade, because of `fleet_role_upgrade`, and of its plan. For example:
 //
-//   Upgrade n1, n2, n3 and n4 to k3s v1.34.2+k3s1, in that order.
+//   Upgrade n1, n2, n3 and n4 to k3s v1.34.2+k3s1.
 //   k3s changes from v1.34.1+k3s1 to v1.34.2+k3s1.
 //   Release notes: https://github.com/k3s-io/k3s/releases/tag/v1.34.2+k3s1
 //   4 nodes are drained and restarted, one at a time: n1, n2, n3 and n4. Running GitHub Actions jobs finish first.
@@ -13,7 +13,7 @@ import { formatList } from '../../text/lists.js';
 import { count } from '../../text/sentences.js';
 import type { Line } from '../block.js';
 import type { RunReport } from '../run-report.js';
-import { describeAvailability, describeDisruption } from '../summary/impact.js';
+import { describeAvailability, describeDisruption, describePossibleRestarts } from '../summary/impact.js';
 import type { FindingLines, Summary } from '../summary/parts.js';
 import { describePurpose } from '../summary/purpose.js';
 import { countDoneSteps, isUnfinished } from '../summary/unfinished-run.js';
@@ -34,7 +34,8 @@ export function summarizeApplyAndUpgrade(
     return { body };
   }
   if (executesSteps(report) || isUnfinished(report)) return summarizeApply(report, plan, findings);
-  return summarizePlanned(report, plan, findings, describeImpact(report, parts));
+  const possible = report.plan.observed ? [] : describePossibleRestarts(plan);
+  return summarizePlanned(report, plan, findings, [...possible, ...describeImpact(report, parts)]);
 }
 
 function describeRefused(upgrade: ClusterPlan): string {

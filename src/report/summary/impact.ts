@@ -15,12 +15,24 @@ import { typicalSecondsOf } from '../step-descriptions.js';
 
 /** Describes in one line what happens to the nodes and their jobs. */
 export function describeDisruption(plan: ClusterPlan, isObserved = true): string {
-  // An offline plan cannot see whether the playbook has created a new host's container with active guards.
-  const added = isObserved ? [] : listHostsWithGoal(plan, 'add-agent');
-  const containers = plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose');
-  if (containers.length === 0) return describeKnownDisruption(plan, 'Nothing');
-  const restart = `${formatList(namesOf(containers))} may be drained and restarted once, to activate the guards.`;
-  return `${restart} ${describeKnownDisruption(plan, 'Nothing else')}`;
+  const possible = isObserved ? [] : describePossibleRestarts(plan);
+  return [...possible, describeKnownDisruption(plan, possible.length > 0 ? 'Nothing else' : 'Nothing')].join(' ');
+}
+
+/** The sentences on the nodes that the apply may restart, although an offline plan has no step for that. */
+export function describePossibleRestarts(plan: ClusterPlan): readonly string[] {
+  // The plan cannot see whether the playbook has created a new host's container with active guards.
+  const added = listHostsWithGoal(plan, 'add-agent');
+  const containers = namesOf(
+    plan.cluster.hosts.filter(({ name, runtime }) => added.includes(name) && runtime === 'compose'),
+  );
+  const others = plan.basis?.mayRestart.filter((name) => !containers.includes(name)) ?? [];
+  const sentences: string[] = [];
+  if (containers.length > 0)
+    sentences.push(`${formatList(containers)} may be drained and restarted once, to activate the guards.`);
+  if (others.length > 0)
+    sentences.push(`The apply may restart ${formatList(others)}, where an upgrade or other work may be outstanding.`);
+  return sentences;
 }
 
 function describeKnownDisruption(plan: ClusterPlan, nothing: string): string {

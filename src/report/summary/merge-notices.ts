@@ -1,18 +1,43 @@
 // What the merge of a pull request does besides the plan that its check shows. These notices precede the plan, and the
 // first of them becomes the title, because a reviewer may read nothing else.
 
-import { byFrontEnd, optionValue } from '../../messages/option-names.js';
+import { byFrontEnd, commandFor, optionValue } from '../../messages/option-names.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
 import { formatList } from '../../text/lists.js';
+import { formatTime } from '../../text/time.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
+import { awaitsManualApply } from '../verdict.js';
 import { describePurpose } from './purpose.js';
 
 /** Each notice is a headline and its explanation. */
 export function listMergeNotices(report: RunReport): readonly (readonly [string, string])[] {
-  return [describeOtherBranch(report), describeMovedBase(report), describeUnapplied(report)].filter(
-    (notice) => notice !== null,
-  );
+  const notices = [describeOtherBranch, describeMovedBase, describeUnapplied, describeRecordedState];
+  return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
+}
+
+/** Says why the plan does or refuses more than the edit suggests. */
+function describeRecordedState({ plan: { clusters } }: RunReport): readonly [string, string] | null {
+  const again = byFrontEnd({ action: 'this check', cli: 'this command' });
+  const refresh = `If the cluster has changed since, ${byFrontEnd({ action: `run ${commandFor('status')}`, cli: 'run the workflow on GitHub in the mode status' })}, and then ${again} again.`;
+  for (const plan of clusters) {
+    const { takenAt, refusal, isCatchingUp } = plan.basis ?? {};
+    if (takenAt === undefined) continue;
+    const source = `The run of ${formatTime(takenAt / 1000)}`;
+    if (refusal === 'part-of-repair')
+      return [
+        'The merge alone does not finish the repair.',
+        'Its apply is refused as shown below. Merge, and then follow that advice.',
+      ];
+    if (refusal === 'recorded')
+      return ['The apply of this merge would be refused.', `${source} has recorded the cause. ${refresh}`];
+    if (isCatchingUp && plan.refusals.length === 0)
+      return [
+        `Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`,
+        `${source} has found nodes without that release. ${refresh}`,
+      ];
+  }
+  return null;
 }
 
 function describeOtherBranch({ merge, plan }: RunReport): readonly [string, string] | null {
@@ -32,14 +57,11 @@ function describeMovedBase({ movedBase }: RunReport): readonly [string, string] 
   ];
 }
 
-function describeUnapplied({
-  unapplied,
-  skippedBase,
-  plan: { clusters },
-}: RunReport): readonly [string, string] | null {
+function describeUnapplied(report: RunReport): readonly [string, string] | null {
+  const { unapplied, skippedBase } = report;
   if (!unapplied || unapplied === 'unknown') return null;
   const { retried, alternatives, origin, wasTried, awaitsReview, isBaseValid } = unapplied;
-  const state = wasTried ? 'whose apply has not succeeded' : 'whose apply has not started on GitHub';
+  const state = wasTried ? 'whose apply has not succeeded' : 'for which GitHub shows no apply';
   const cause = `That change is from commit ${origin.slice(0, 12)}, ${state}.`;
   if (retried.some(({ cluster, refusals }) => !cluster.valid || refusals.length > 0)) {
     // An apply from a terminal leaves no check run, so a later plan would be refused again.
@@ -53,9 +75,10 @@ function describeUnapplied({
     ];
   }
   if (awaitsReview) {
+    const accept = awaitsManualApply(report) ? ', and then this check again' : ' after the merge';
     return [
       `Merging does not apply a change that awaits review: ${retried.map(describePurpose).join(' ')}`,
-      `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)} after the merge. Otherwise, revert that commit.`,
+      `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)}${accept}. Otherwise, revert that commit.`,
     ];
   }
   const otherwise = alternatives
@@ -65,7 +88,7 @@ function describeUnapplied({
     )
     .join('');
   if (retried.length === 0) {
-    const otherWork = clusters.filter(({ steps }) => steps.length > 0).map(describePurpose);
+    const otherWork = report.plan.clusters.filter(({ steps }) => steps.length > 0).map(describePurpose);
     return [
       ['Merging takes back a change that has not been applied completely.', ...otherWork].join(' '),
       `${cause}${otherwise}`,
@@ -77,8 +100,8 @@ function describeUnapplied({
 
 function describeRetry({ own, retried, isBaseValid }: UnappliedChange): readonly [string, ...string[]] {
   const purpose = retried.map(describePurpose).join(' ');
-  // The check runs do not show whether an upgrade was refused before it began, or has failed on a node.
-  const upgrades = retried.some(({ parts }) => parts !== undefined);
+  // Only a state record shows whether an upgrade was refused before it began, or has failed on a node.
+  const upgrades = retried.some(({ parts, basis }) => parts !== undefined && basis?.takenAt === undefined);
   const advice = upgrades
     ? ['An upgrade that has failed on a node is not retried: follow the report of that apply.']
     : [];

@@ -11,6 +11,7 @@ import { count } from '../../text/sentences.js';
 import type { RunReport } from '../run-report.js';
 import { describeTopology } from '../sections/topology.js';
 import { isHostNote } from '../select-findings.js';
+import { describePossibleRestarts } from './impact.js';
 import { describePurpose, describeUnfinishedAdoption } from './purpose.js';
 
 /** Returns its explanation, or null if it does not apply. */
@@ -32,6 +33,10 @@ const REASONS: readonly Reason[] = [
 ];
 
 export function explainNoSteps(report: RunReport, plan: ClusterPlan): string {
+  return [findReason(report, plan), ...(plan.basis ? describePossibleRestarts(plan) : [])].join(' ');
+}
+
+function findReason(report: RunReport, plan: ClusterPlan): string {
   for (const reason of REASONS) {
     const explanation = reason(report, plan);
     if (explanation !== null) return explanation;
@@ -94,7 +99,7 @@ function explainVersionChange(report: RunReport, plan: ClusterPlan): string | nu
 }
 
 function describeVersionChanges(
-  { cluster: { settings }, notes }: ClusterPlan,
+  { cluster: { settings, isEnabled }, notes, basis }: ClusterPlan,
   changes: readonly VersionChange[],
   versions: string,
   isObserved: boolean,
@@ -104,10 +109,12 @@ function describeVersionChanges(
   if (changes.every(({ from, to }) => isOlderThan(to ?? '', from ?? ''))) {
     // The nodes may not have reached the release before the reverted one, as when two were merged in a row.
     const others =
-      settings?.upgradesOnApply && !isObserved ? ' It drains and upgrades any node that runs an older release.' : '';
+      settings?.upgradesOnApply && !isObserved && !basis
+        ? ' It drains and upgrades any node that runs an older release.'
+        : '';
     return `The declared k3s version goes back (${versions}), but an apply downgrades no working node.${others}`;
   }
-  if (changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
+  if (!isEnabled || changes.some(({ from }) => isOlderThan(from ?? '', OLDEST_SUPPORTED)))
     return `The k3s version (${versions}) is left to your playbook.`;
   const [manual] = notes.find(({ code }) => code === 'hosts-headscale')?.hosts ?? [];
   if (manual !== undefined && changes.some(({ hosts }) => hosts.includes(manual)))
@@ -117,12 +124,12 @@ function describeVersionChanges(
   return `The k3s version (${versions}) is left to ${commandFor('upgrade')}.`;
 }
 
-function explainPossibleAdoption({ merge }: RunReport, { cluster, mayAdopt }: ClusterPlan): string | null {
+function explainPossibleAdoption({ merge }: RunReport, { cluster, mayAdopt, basis }: ClusterPlan): string | null {
   if (!mayAdopt) return null;
   const isAppliedLater = merge?.effect === 'none' || merge?.effect === 'other-branch';
   return (
     `No role changes. Unless an apply has run before, the ${isAppliedLater ? 'next one' : 'merge'} adopts ${cluster.name}: ` +
-    'it installs the guards, and restarts nothing.'
+    `it installs the guards${basis?.mayRestart.length ? '' : ', and restarts nothing'}.`
   );
 }
 
@@ -171,6 +178,7 @@ function describeSameInventory({ plan: { inventory, head } }: RunReport, { base 
 
 /** `why` is a clause without a full stop. */
 function describeNothingToDo(report: RunReport, plan: ClusterPlan, why: string, result = 'Nothing to do:'): string {
+  if (plan.basis?.mayRestart.length) return 'No role changes.';
   // A notice above says what the merge does.
   if (report.unapplied && report.unapplied !== 'unknown') return `Otherwise there is nothing to do: ${why}.`;
   const lead = comparesNothing(report, plan) ? 'No hosts were compared, and' : result;

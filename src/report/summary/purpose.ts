@@ -102,7 +102,7 @@ function describeMaintenance(goal: MaintenanceGoal, cluster: string): string {
   const { kind, hosts, versions, replacedTarget, request } = goal;
   if (hosts.length === 0)
     return replacedTarget ? `Give up the upgrade to k3s ${replacedTarget}.` : `Finish the ${kind} of ${cluster}.`;
-  const order = hosts.length > 1 ? ', in that order' : '';
+  const order = hosts.length > 1 && goal.isOrdered ? ', in that order' : '';
   if (request.allowsUnchanged) return `Run your command for ${formatList(hosts)}${order}.`;
   const action =
     kind === 'upgrade'

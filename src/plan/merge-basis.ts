@@ -1,0 +1,61 @@
+// What the offline plan of a merge owes to the state record, and what it cannot know without one.
+//
+// For example, a release has broken the workloads of n2. The merge of an unrelated edit is then refused, so its check is
+// red. The merge of the revert is refused too, because only the operator may downgrade n2. But that downgrade needs the
+// revert, so its check is green.
+
+import { isOlderThan, versionsDiffer } from '../fleet/k3s-version.js';
+import { isBlocked } from '../preflight/check.js';
+import type { Intent } from '../state/cluster-state.js';
+import { listMarked, type StateRecord } from '../state/state-record.js';
+import { namesOf } from '../text/lists.js';
+import { planApplyAndUpgrade } from './apply-and-upgrade.js';
+import type { PlanInput } from './inputs/plan-inputs.js';
+import type { ClusterPlan, MergeBasis } from './plan.js';
+
+/** The offline plan of one cluster, with its input. */
+export interface Planned {
+  readonly input: PlanInput;
+  readonly plan: ClusterPlan;
+}
+
+/**
+ * @param edit has only the pull request's own edit, and no state record.
+ * @param isOutdated a run may have changed the hosts since the record.
+ */
+export function findBasis(merge: Planned, edit: PlanInput, intent: Intent, isOutdated: boolean): MergeBasis {
+  const { recorded } = merge.input;
+  const { cluster, impact, parts } = merge.plan;
+  const planned = new Set([...impact.restarted, ...impact.started]);
+  const isInDoubt = (name: string): boolean => {
+    const node = recorded?.nodes.get(name);
+    if (isOutdated || node?.marks.includes('unsettled')) return true;
+    return cluster.settings?.upgradesOnApply === true && node?.release === undefined;
+  };
+  const mayRestart = namesOf(cluster.hosts).filter(
+    (name) => cluster.isEnabled && !planned.has(name) && isInDoubt(name),
+  );
+  if (recorded === undefined) return { mayRestart };
+
+  const keepsVersions = (edit.desired.cluster.versionChanges ?? []).length === 0;
+  const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
+  return { mayRestart, takenAt: recorded.takenAt, isCatchingUp, refusal: explainRefusal(merge, edit, intent) };
+}
+
+function explainRefusal({ input, plan }: Planned, edit: PlanInput, intent: Intent): MergeBasis['refusal'] {
+  const isAccepted = (other: PlanInput): boolean => planApplyAndUpgrade(other, intent).refusals.length === 0;
+  if (input.recorded === undefined || plan.refusals.length === 0) return undefined;
+  if (isPartOfRepair(edit, input.recorded) && !isBlocked(plan.preflight) && isAccepted(edit)) return 'part-of-repair';
+  return isAccepted({ ...input, recorded: undefined }) ? 'recorded' : undefined;
+}
+
+/** The edit takes an unfinished upgrade back to a release that has not failed, or changes the node at which it stopped. */
+function isPartOfRepair({ desired, changes }: PlanInput, record: StateRecord): boolean {
+  const stoppedAt = [...listMarked(record, 'active'), ...listMarked(record, 'down')];
+  if (changes.some(({ host }) => stoppedAt.includes(host))) return true;
+  if (!record.maintenance?.target && stoppedAt.length === 0) return false;
+  const halted = record.halted?.split(', ') ?? [];
+  return (desired.cluster.versionChanges ?? []).some(
+    ({ from, to }) => isOlderThan(to ?? '', from ?? '') && halted.every((each) => versionsDiffer(each, to ?? '')),
+  );
+}

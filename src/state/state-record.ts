@@ -1,0 +1,89 @@
+// The job of a pull request has no SSH key. So each run that observes a cluster leaves a *state record* in its check
+// run, and an offline plan starts from the newest one. No run changes a host on the word of such a record.
+//
+// For example, an upgrade stops because an image is missing. The record has the old release for every node, so the check
+// of the next pull request shows that its merge upgrades them, whatever that pull request changes.
+
+import type { MaintenanceRecord, WayBack } from '../operations/restart-record.js';
+import type { Facts } from './facts.js';
+import type { HostFacts } from './host-facts.js';
+import { storedWork } from './lost-hosts/deferred-work.js';
+import { isDown, listTriedReleases } from './upgrade/progress.js';
+
+/** What one run has seen of one cluster. These types are a stored format, so their keys must not change. */
+export interface StateRecord {
+  /** The last applied commit; null unless the cluster is adopted. */
+  readonly applied: string | null;
+  /** The commits that have begun to change hosts since. */
+  readonly begun: readonly string[];
+  readonly halted?: string | undefined;
+  readonly maintenance?: Pick<MaintenanceRecord, 'mode' | 'target' | 'usesCommand'> | undefined;
+  /** The path of the backup is left out, because it may come from an encrypted variable. */
+  readonly wayBack?: Omit<WayBack, 'backup'> | undefined;
+  /** By inventory name. */
+  readonly nodes: ReadonlyMap<string, NodeRecord>;
+}
+
+export interface NodeRecord {
+  readonly release?: string | undefined;
+  /** The release that an unverified repair, or an upgrade out of turn, has installed. */
+  readonly tried?: string | undefined;
+  readonly marks: readonly NodeMark[];
+}
+
+/** The first four give the node's part in the unfinished maintenance. docs/development/stored-formats.md has them all. */
+export type NodeMark =
+  | ('named' | 'pending' | 'active' | 'finished')
+  | ('cordoned' | 'taken-out' | 'down' | 'crashing' | 'unsettled' | 'backup');
+
+/** A state record as a plan reads it. Both times are in milliseconds since 1970. */
+export interface RecordedState extends StateRecord {
+  readonly takenAt: number;
+  readonly readAt: number;
+}
+
+/** Null unless the API has shown both the Nodes and the apply record, or that there is none. */
+export function recordState(facts: Facts): StateRecord | null {
+  const { apiServers, nodes, record } = facts.members;
+  const isRead = apiServers.some(({ name }) => facts.state.observed.servers.get(name)?.record.kind === 'known');
+  if (nodes === null || !isRead) return null;
+  const { maintenance, wayBack, haltedUpgrade } = record ?? {};
+  return {
+    applied: record?.commit ?? null,
+    begun: storedWork(facts).commits,
+    halted: haltedUpgrade,
+    maintenance: maintenance && {
+      mode: maintenance.mode,
+      target: maintenance.target,
+      usesCommand: maintenance.usesCommand,
+    },
+    wayBack: wayBack && { release: wayBack.release, savedAt: wayBack.savedAt },
+    nodes: new Map(facts.hosts.map((host) => [host.name, recordNode(facts, host)])),
+  };
+}
+
+function recordNode(facts: Facts, host: HostFacts): NodeRecord {
+  const { name, node } = host;
+  const { maintenance, wayBack } = facts.members.record ?? {};
+  const { deferred, unverified } = storedWork(facts);
+  const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
+  const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
+  const conditions: Readonly<Record<NodeMark, boolean | undefined>> = {
+    named: maintenance?.host === name,
+    pending: maintenance?.pending.includes(name),
+    active: maintenance?.active?.host === name,
+    finished: maintenance?.finished.includes(name),
+    cordoned: host.isCordonedByUs,
+    'taken-out': host.isTakenOut,
+    down: isLeftDown,
+    crashing: isLeftDown && host.keepsExiting,
+    unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
+    backup: wayBack?.backup?.startsWith(`${name}:/`),
+  };
+  const marks = (Object.keys(conditions) as NodeMark[]).filter((mark) => conditions[mark]);
+  return { release: node?.version ?? undefined, tried: node?.beforeRestart?.target, marks };
+}
+
+export function listMarked(record: StateRecord | undefined, mark: NodeMark): readonly string[] {
+  return [...(record?.nodes ?? [])].flatMap(([name, { marks }]) => (marks.includes(mark) ? name : []));
+}

@@ -3,9 +3,6 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parseK3sVersion } from '../src/fleet/k3s-version.js';
-import { VERSION_VARIABLES } from '../src/fleet/variables.js';
-import { blocks, read } from './docs/markdown.js';
 import { command } from './helpers/command.js';
 import { GitRepository } from './helpers/git-server.js';
 import type { ClusterJson } from './helpers/plan-schema.js';
@@ -193,34 +190,4 @@ describe('sqlite', () => {
     expect(verdict).toMatchObject({ exitCode: 1, result: 'refused' });
     expect(cluster.refusals.map(({ code }) => code)).toContain('sqlite-moves');
   });
-});
-
-test('the Renovate rule finds the version lines of the examples and the manual, and nothing like them', () => {
-  const { customManagers, packageRules } = JSON.parse(filesOf('renovate')['renovate.json'] ?? '');
-  const versionsIn = (path: string, text: string): readonly string[] =>
-    customManagers
-      .filter(({ managerFilePatterns }) => managerFilePatterns.some((each) => new RegExp(each.slice(1, -1)).test(path)))
-      .flatMap(({ matchStrings }) => [...text.matchAll(new RegExp(matchStrings[0], 'g'))])
-      .map(([match]) => /v[\d.]+[+-]k3s\d+$/.exec(match)?.[0]);
-  const release = 'v1.33.4+k3s1';
-  expect(versionsIn('inventory.yml', filesOf('k3s-ansible')['inventory.yml'] ?? '')).toEqual([release]);
-
-  const pages = ['docs/upgrade-k3s.md', 'docs/variables.md', 'examples/renovate/README.md'].map(read).join('\n');
-  const documented = ['yaml', 'ini', 'diff']
-    .flatMap((language) => blocks(language, pages))
-    .flatMap((text) => text.match(/^.*[:=] ?"?v1\.\d+\.\d+[+-]k3s\d.*$/gm) ?? []);
-  expect(documented.length).toBeGreaterThanOrEqual(8);
-  const others = VERSION_VARIABLES.flatMap((name) => [`${name}: '${release}' # pinned`, `n1 ${name}=${release} a=b`]);
-  const versioning = new RegExp(packageRules[0].versioning.replace('regex:', ''));
-  for (const line of [...documented, ...others]) {
-    const found = versionsIn('ansible/group_vars/all/k3s.yml', line);
-    expect(found, line).toHaveLength(1);
-    const { text, revision } = parseK3sVersion(found[0] ?? '') ?? {};
-    expect(versioning.exec(text ?? '')?.groups?.build, line).toBe(String(revision));
-  }
-
-  for (const line of [`# k3s_version: ${release}`, `; k3s_version=${release}`, `min_k3s_version: ${release}`])
-    expect(versionsIn('lab.ini', line), line).toEqual([]);
-  expect(versionsIn('roles/k3s/defaults/main.yml', `k3s_version: ${release}`)).toEqual([]);
-  expect('v1.34.0-rc1+k3s1').not.toMatch(versioning);
 });

@@ -39,7 +39,24 @@ export function findBasis(merge: Planned, edit: PlanInput, intent: Intent, isOut
 
   const keepsVersions = (edit.desired.cluster.versionChanges ?? []).length === 0;
   const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
-  return { mayRestart, takenAt: recorded.takenAt, isCatchingUp, refusal: explainRefusal(merge, edit, intent) };
+  const refusal = explainRefusal(merge, edit, intent);
+  return { mayRestart, takenAt: recorded.takenAt, isCatchingUp, refusal, awaited: findAwaited(merge, edit, intent) };
+}
+
+/** Undefined unless the merge is refused if the hosts that did not answer are still away. */
+function findAwaited({ input, plan }: Planned, edit: PlanInput, intent: Intent): MergeBasis['awaited'] {
+  const { recorded } = input;
+  const away = listMarked(recorded, 'unreachable');
+  if (recorded === undefined || away.length === 0 || plan.refusals.length > 0) return undefined;
+  const { refusals } = planApplyAndUpgrade({ ...input, recorded: { ...recorded, away } }, intent);
+  if (refusals.length === 0) return undefined;
+  const named = away.filter((name) => refusals.some(({ hosts }) => hosts.includes(name)));
+  // A host may have a new address. And the replacement of a dead server can take several edits, of any host.
+  const hasDeadServer = edit.desired.base?.servers.some((name) => away.includes(name));
+  const mayBeRepair = edit.changes.some(
+    ({ kind }) => kind === 'connection' || (hasDeadServer && kind !== 'controller-off'),
+  );
+  return { hosts: named.length > 0 ? named : away, mayBeRepair };
 }
 
 function explainRefusal({ input, plan }: Planned, edit: PlanInput, intent: Intent): MergeBasis['refusal'] {

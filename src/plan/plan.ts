@@ -69,10 +69,16 @@ export interface ClusterPlan {
 export interface MergeBasis {
   /** The time of the state record, in milliseconds since 1970. Absent if there is none. */
   readonly takenAt?: number;
+  /** The cluster is invalid at the base of the pull request. */
+  readonly repairsInventory?: boolean;
+  /** A run that changes hosts has not ended. */
+  readonly isAtWork?: boolean | undefined;
   /** The hosts that no step restarts, but whose release is not on record, or on which a run has left work. */
   readonly mayRestart: readonly string[];
   /** The plan upgrades nodes to a release that an earlier commit has declared. */
   readonly isCatchingUp?: boolean;
+  /** Set if the merge is refused unless these hosts are back, which did not answer. The edit may be what they need. */
+  readonly awaited?: { readonly hosts: readonly string[]; readonly mayBeRepair: boolean } | undefined;
   /** Set if the recorded state is why the plan is refused. With `part-of-repair`, the edit is needed to end that state. */
   readonly refusal?: 'recorded' | 'part-of-repair' | undefined;
 }

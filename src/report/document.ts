@@ -178,6 +178,7 @@ function describeStateRecords({ plan: { clusters } }: RunReport): string {
   const bases = clusters.flatMap(({ basis, cluster }) => (cluster.isEnabled && basis) || []);
   const times = bases.flatMap(({ takenAt }) => (takenAt === undefined ? [] : formatTime(takenAt / 1000)));
   if (times.length > 0) return ` It starts from the state that was recorded at ${formatList([...new Set(times)])}.`;
+  if (bases.some(({ isAtWork }) => isAtWork)) return ' A run is still at work on them.';
   return bases.length === 0 ? '' : ' No record of their state was found, so their k3s version is assumed too.';
 }
 

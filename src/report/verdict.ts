@@ -26,7 +26,7 @@ export function computeVerdict(report: RunReport): Verdict {
   }
   const results = new Set(plan.clusters.map((cluster) => computeClusterResult(report, cluster)));
   if (failures.length > 0 || cancelled) results.add('failed');
-  if (awaitsManualApply(report)) results.add('refused');
+  if (awaitsOperator(report)) results.add('refused');
   const result = RESULTS.find((one) => results.has(one)) ?? 'unchanged';
   const steps = plan.clusters.flatMap((cluster) => cluster.steps);
   const isSuccess = result === 'applied' || result === 'planned' || result === 'unchanged';
@@ -53,12 +53,13 @@ function computeClusterResult(report: RunReport, plan: ClusterPlan): Result {
 }
 
 /**
- * Whether a stop for review makes a check red. It does not if the edit may be what the manual apply needs: the repair of
- * the workflow or of an invalid inventory.
+ * Whether a plan is red although it has no refusal, because a change awaits review or a host did not answer. It is not if
+ * the edit may be what a manual run needs first: the repair of the workflow, or of an invalid inventory.
  */
-export function awaitsManualApply({ unapplied, sameInventory, isDraft }: RunReport): boolean {
-  if (!unapplied || unapplied === 'unknown' || isDraft) return false;
-  return unapplied.awaitsReview && unapplied.isBaseValid && !sameInventory;
+export function awaitsOperator({ unapplied, sameInventory, isDraft, plan }: RunReport): boolean {
+  if (sameInventory || isDraft || plan.clusters.some(({ basis }) => basis?.repairsInventory)) return false;
+  const awaitsHost = plan.clusters.some(({ basis }) => basis?.awaited?.mayBeRepair === false);
+  return awaitsHost || (unapplied !== 'unknown' && unapplied?.awaitsReview === true);
 }
 
 /** An inventory error that existed before fails neither an unrelated pull request nor a run on an unmanaged cluster. */

@@ -31,15 +31,15 @@ export interface NodeRecord {
   readonly marks: readonly NodeMark[];
 }
 
-/** The first four give the node's part in the unfinished maintenance. docs/development/stored-formats.md has them all. */
-export type NodeMark =
-  | ('named' | 'pending' | 'active' | 'finished')
-  | ('cordoned' | 'taken-out' | 'down' | 'crashing' | 'unsettled' | 'backup');
+/** docs/development/stored-formats.md says what each means. */
+export type NodeMark = keyof ReturnType<typeof testMarks>;
 
 /** A state record as a plan reads it. Both times are in milliseconds since 1970. */
 export interface RecordedState extends StateRecord {
   readonly takenAt: number;
   readonly readAt: number;
+  /** The hosts that the plan takes to be unreachable. By default it expects all to be back, so that it shows their steps. */
+  readonly away?: readonly string[];
 }
 
 /** Null unless the API has shown both the Nodes and the apply record, or that there is none. */
@@ -63,12 +63,19 @@ export function recordState(facts: Facts): StateRecord | null {
 }
 
 function recordNode(facts: Facts, host: HostFacts): NodeRecord {
-  const { name, node } = host;
+  const marks = Object.entries(testMarks(facts, host)).flatMap(([mark, applies]) =>
+    applies ? (mark as NodeMark) : [],
+  );
+  return { release: host.node?.version ?? undefined, tried: host.node?.beforeRestart?.target, marks };
+}
+
+function testMarks(facts: Facts, host: HostFacts) {
+  const { name } = host;
   const { maintenance, wayBack } = facts.members.record ?? {};
   const { deferred, unverified } = storedWork(facts);
   const isLeftDown = listTriedReleases(facts, host).length > 0 && isDown(facts, host);
   const needsWork = host.isCordonedByUs || (host.current !== null && !host.isInService && !host.isTakenOut);
-  const conditions: Readonly<Record<NodeMark, boolean | undefined>> = {
+  return {
     named: maintenance?.host === name,
     pending: maintenance?.pending.includes(name),
     active: maintenance?.active?.host === name,
@@ -77,11 +84,10 @@ function recordNode(facts: Facts, host: HostFacts): NodeRecord {
     'taken-out': host.isTakenOut,
     down: isLeftDown,
     crashing: isLeftDown && host.keepsExiting,
+    unreachable: host.observation?.kind === 'unreachable',
     unsettled: needsWork || deferred.includes(name) || unverified.includes(name),
     backup: wayBack?.backup?.startsWith(`${name}:/`),
   };
-  const marks = (Object.keys(conditions) as NodeMark[]).filter((mark) => conditions[mark]);
-  return { release: node?.version ?? undefined, tried: node?.beforeRestart?.target, marks };
 }
 
 export function listMarked(record: StateRecord | undefined, mark: NodeMark): readonly string[] {

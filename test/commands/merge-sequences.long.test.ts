@@ -9,6 +9,7 @@ import { powerOff, reconnect } from '../model/events.js';
 
 // Random sequences of pull requests, merges, direct pushes and failed applies. The role changes that a merge makes are
 // those of its last check, or it stops before any change. The check is read as a reviewer reads it, from its text.
+// `upgrade-sequences.long.test.ts` does the same for restarts and versions.
 //
 // FLEET_ROLE_RUNS=N plays the seeds 1 to N, and `-t 'seed 7$'` selects one of them.
 

@@ -152,6 +152,7 @@ describe('a merge whose role changes no pull request showed', () => {
 
 test('one run applies a queue of merges by every method, and a direct push among them', SLOW, async () => {
   const on = await macs();
+  await on.nightly();
   const edits = [move(on, 'mini3 mini4'), updateWorkflow(on), updateWorkflow(on)];
   let event: ActionEvent;
   for (const [index, method] of MERGE_METHODS.toReversed().entries()) {

@@ -32,13 +32,17 @@ export interface LastApplies {
   readonly recorded?: RecordedState | undefined;
   /** A run that changes hosts has left no record since, because it was cancelled, lost the API or is still at work. */
   readonly isOutdated?: boolean;
+  /** Such a run has not ended. */
+  readonly isAtWork?: boolean;
   /** GitHub has not answered. */
   readonly isUnknown?: boolean;
 }
 
+export const NO_APPLIES: LastApplies = { applied: null, unfinished: [], stopped: [] };
+
 export async function findLastApplies(context: CommandContext, desired: Desired, tip: string): Promise<LastApplies> {
   const { repository, fleets, io } = context;
-  if (io.listEarlierRuns === undefined) return { applied: null, unfinished: [], stopped: [] };
+  if (io.listEarlierRuns === undefined) return NO_APPLIES;
   const commits = await repository.firstParents(tip, MAX_COMMITS + 1);
   const runsOf = new Map<string, readonly EarlierRun[]>();
   let recorded: RecordedState | undefined;
@@ -46,7 +50,7 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   let withoutCheck = 0;
   for (const commit of commits.slice(0, MAX_COMMITS)) {
     const runs = await io.listEarlierRuns(commit, fleets.head.inventory);
-    if (runs === null) return { applied: null, unfinished: [], stopped: [], isUnknown: true };
+    if (runs === null) return { ...NO_APPLIES, isUnknown: true };
     runsOf.set(commit, runs);
     recorded = findNewestRecord(runs, desired, recorded);
     const outcome = inferOutcome(runs);
@@ -72,13 +76,15 @@ export async function findLastApplies(context: CommandContext, desired: Desired,
   // If no run on GitHub has succeeded, the hosts are taken to be as they were before the first one that failed.
   const oldest = unfinished.at(-1);
   const applied = known ?? (oldest && commits[commits.indexOf(oldest) + 1]) ?? null;
-  const isOutdated = [...runsOf.values()]
+  const unrecorded = [...runsOf.values()]
     .flat()
-    .some(
-      (run) => changesHosts(run.mode) && run.conclusion !== 'success' && run.time > (recorded?.takenAt ?? Infinity),
+    .filter(
+      ({ mode, conclusion, time }) => changesHosts(mode) && conclusion !== 'success' && time > (recorded?.takenAt ?? 0),
     );
+  const isAtWork = unrecorded.some(({ conclusion }) => conclusion === null);
+  const isOutdated = recorded !== undefined && unrecorded.length > 0;
   const isBehind = applied !== null && (await fleets.changedFilesAt(applied, tip)).length > 0;
-  return { applied, isBehind, unfinished, stopped, recorded, isOutdated };
+  return { applied, isBehind, unfinished, stopped, recorded, isOutdated, isAtWork };
 }
 
 function findNewestRecord(

@@ -16,8 +16,12 @@ import type { ClusterPlan } from '../../plan/plan.js';
 import { readEditSince } from '../../reconcile/assess/base-commit.js';
 import { findOrigin } from '../../reconcile/assess/origin.js';
 import type { RunReport, UnappliedChange } from '../../report/run-report.js';
-import { findLastApplies, findLastValid, type LastApplies, MAX_COMMITS_READ } from './applied-commit.js';
+import { findLastApplies, findLastValid, type LastApplies, MAX_COMMITS_READ, NO_APPLIES } from './applied-commit.js';
 import { type CommandContext, createReport } from './context.js';
+
+interface MergePlan extends Pick<RunReport, 'unapplied'> {
+  readonly plans: readonly ClusterPlan[];
+}
 
 /** Plans without contacting a host. */
 export async function planMerge(context: CommandContext): Promise<RunReport> {
@@ -86,12 +90,26 @@ async function withValidBase(context: CommandContext, input: PlanInput, commit: 
   return start === fleets.base.commit ? input : readEditSince(start, input, fleets, { preview: true });
 }
 
-async function planSinceApplied(
-  context: CommandContext,
-  base: string,
-): Promise<{ readonly plans: readonly ClusterPlan[]; readonly unapplied: RunReport['unapplied'] }> {
+async function planSinceApplied(context: CommandContext, base: string): Promise<MergePlan> {
   const history: LastApplies[] = [];
   for (const { desired } of context.inputs) history.push(await findLastApplies(context, desired, base));
+  const merge = await planFromHistory(context, base, history);
+  // A bot proposes the next release as soon as it has merged one. Nothing would repeat a check that was red because that
+  // upgrade had not ended yet.
+  if (!history.some(({ isAtWork }) => isAtWork) || merge.plans.every(({ refusals }) => refusals.length === 0))
+    return merge;
+  return planFromHistory(
+    context,
+    base,
+    history.map(() => ({ ...NO_APPLIES, isOutdated: true, isAtWork: true })),
+  );
+}
+
+async function planFromHistory(
+  context: CommandContext,
+  base: string,
+  history: readonly LastApplies[],
+): Promise<MergePlan> {
   const own = await planFrom(context, () => base, history);
   // Most commits change no inventory file, and start no apply. The plan then keeps the base that scripts expect.
   const startOf = (last: LastApplies | undefined): string => (last?.isBehind && last.applied) || base;
@@ -100,11 +118,9 @@ async function planSinceApplied(
     const other = sinceApplied[index];
     // A preview is of a cluster that no merge applies.
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
-    const isOutdated = history[index]?.isOutdated === true;
-    return {
-      ...merge.plan,
-      basis: findBasis(merge, { ...edit.input, recorded: undefined }, context.intent, isOutdated),
-    };
+    const { isOutdated = false, isAtWork } = history[index] ?? {};
+    const basis = findBasis(merge, { ...edit.input, recorded: undefined }, context.intent, isOutdated);
+    return { ...merge.plan, basis: { ...basis, isAtWork, repairsInventory: edit.plan.base !== base } };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };
   return { plans, unapplied: await findUnapplied(context, base, history, plansOf(own), plans) };

@@ -37,7 +37,7 @@ export function assumeBase(desired: Desired, rollsOut = false, recorded?: Record
   const lost = new Set(hosts.filter((entry) => isDeclaredLost(desired, entry)).map(({ host }) => host.name));
   // The machine of a deleted host is gone if another host has its address.
   const gone = new Set(hosts.filter((entry) => entry.addressTakenBy !== undefined).map(({ host }) => host.name));
-  const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name);
+  const isUp = ({ name }: Host): boolean => !lost.has(name) && !gone.has(name) && !recorded?.away?.includes(name);
   const recordOf = ({ name }: Host): NodeRecord => recorded?.nodes.get(name) ?? { marks: [] };
   const works = (host: Host): boolean => isUp(host) && !recordOf(host).marks.includes('down');
 

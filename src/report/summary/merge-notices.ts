@@ -3,11 +3,12 @@
 
 import { byFrontEnd, commandFor, optionValue } from '../../messages/option-names.js';
 import { APPLY, quoteCommands } from '../../operations/remedy.js';
+import type { ClusterPlan } from '../../plan/plan.js';
 import { formatList } from '../../text/lists.js';
 import { formatTime } from '../../text/time.js';
 import type { RunReport, UnappliedChange } from '../run-report.js';
 import { isUnchanged } from '../select-findings.js';
-import { awaitsManualApply } from '../verdict.js';
+import { awaitsOperator } from '../verdict.js';
 import { describePurpose } from './purpose.js';
 
 /** Each notice is a headline and its explanation. */
@@ -16,28 +17,26 @@ export function listMergeNotices(report: RunReport): readonly (readonly [string,
   return notices.map((describe) => describe(report)).filter((notice) => notice !== null);
 }
 
-/** Says why the plan does or refuses more than the edit suggests. */
 function describeRecordedState({ plan: { clusters } }: RunReport): readonly [string, string] | null {
-  const again = byFrontEnd({ action: 'this check', cli: 'this command' });
-  const refresh = `If the cluster has changed since, ${byFrontEnd({ action: `run ${commandFor('status')}`, cli: 'run the workflow on GitHub in the mode status' })}, and then ${again} again.`;
-  for (const plan of clusters) {
-    const { takenAt, refusal, isCatchingUp } = plan.basis ?? {};
-    if (takenAt === undefined) continue;
-    const source = `The run of ${formatTime(takenAt / 1000)}`;
-    if (refusal === 'part-of-repair')
-      return [
-        'The merge alone does not finish the repair.',
-        'Its apply is refused as shown below. Merge, and then follow that advice.',
-      ];
-    if (refusal === 'recorded')
-      return ['The apply of this merge would be refused.', `${source} has recorded the cause. ${refresh}`];
-    if (isCatchingUp && plan.refusals.length === 0)
-      return [
-        `Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`,
-        `${source} has found nodes without that release. ${refresh}`,
-      ];
+  if (clusters.some(({ basis }) => basis?.refusal === 'part-of-repair'))
+    return ['The merge alone does not finish the repair.', 'Merge this, and then follow the advice below.'];
+  const waiting = clusters.find(({ basis }) => basis?.awaited);
+  if (waiting !== undefined) {
+    const hosts = formatList(waiting.basis?.awaited?.hosts ?? []);
+    return [`The apply of this merge is refused while ${hosts} cannot be reached.`, adviseNewRecord(waiting)];
   }
-  return null;
+  const plan = clusters.find(({ basis, refusals }) => basis?.isCatchingUp && refusals.length === 0);
+  if (plan === undefined) return null;
+  return [`Merging installs a k3s release that was declared earlier: ${describePurpose(plan)}`, adviseNewRecord(plan)];
+}
+
+/** A run from a terminal leaves no state record, so the newest one may be out of date. */
+export function adviseNewRecord({ basis }: ClusterPlan): string {
+  const fix = byFrontEnd({
+    action: `run ${commandFor('status')}, and then this check again`,
+    cli: "run the workflow's mode status on GitHub, and then this command again",
+  });
+  return `That follows from the state at ${formatTime((basis?.takenAt ?? 0) / 1000)}. If the cluster has changed since, ${fix}.`;
 }
 
 function describeOtherBranch({ merge, plan }: RunReport): readonly [string, string] | null {
@@ -75,7 +74,7 @@ function describeUnapplied(report: RunReport): readonly [string, string] | null 
     ];
   }
   if (awaitsReview) {
-    const accept = awaitsManualApply(report) ? ', and then this check again' : ' after the merge';
+    const accept = awaitsOperator(report) ? ', and then this check again' : ' after the merge';
     return [
       `Merging does not apply a change that awaits review: ${retried.map(describePurpose).join(' ')}`,
       `${cause} While the workflow requires a reviewed plan, the apply of this merge stops too. To accept the plan, run ${quoteCommands(APPLY)}${accept}. Otherwise, revert that commit.`,

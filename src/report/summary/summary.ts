@@ -26,6 +26,7 @@ import type { RunReport } from '../run-report.js';
 import { summarizePreflight } from '../sections/preflight.js';
 import { selectFindings } from '../select-findings.js';
 import { requestAgentFirst } from './how-to-apply.js';
+import { adviseNewRecord } from './merge-notices.js';
 import { explainNoSteps } from './no-steps.js';
 import { describeNodesOutOfService } from './node-states.js';
 import { type FindingLines, joinSummary, type Summary } from './parts.js';
@@ -93,7 +94,9 @@ function summarize(report: RunReport, plan: ClusterPlan, findings: FindingLines)
   // These lines state `plan.situation` and its fix. There are none if a refusal states that situation already.
   const situationLines = selectFindings(plan).situation;
   if (situationLines.length > 0) return summarizeSituation(report, plan, situationLines);
-  return { ...summarizeByGoal(report, plan, findings), despiteRefusals: describeChangesDespiteRefusals(report, plan) };
+  const summary = summarizeByGoal(report, plan, findings);
+  const body = plan.basis?.refusal === 'recorded' ? [...summary.body, adviseNewRecord(plan)] : summary.body;
+  return { ...summary, body, despiteRefusals: describeChangesDespiteRefusals(report, plan) };
 }
 
 function summarizeSituation(report: RunReport, plan: ClusterPlan, situationLines: readonly Line[]): Summary {

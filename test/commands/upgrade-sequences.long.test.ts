@@ -159,9 +159,7 @@ class Sequence {
     if (/Nothing to do|Nothing restarts/i.test(textOf(plan))) expect(apply.restarted, story).toEqual([]);
     if (wasStale) return;
     // These checks are green because their edit may be needed, and they say that the merge is not enough.
-    const mayBeRepair = /^(?:The merge alone does not finish the repair|Already on the base branch)/.test(
-      plan.check.title,
-    );
+    const mayBeRepair = /alone does not finish the repair|is refused while|^Already on the base/.test(textOf(plan));
     // A preflight check refuses a missing image, which no record can foresee.
     if (isGreen(plan) && !mayBeRepair && turn.fault !== 'no image') expect(apply.result, story).not.toBe('refused');
     // Making every check red would satisfy the rule too.

@@ -20,10 +20,10 @@ export interface Planned {
 }
 
 /**
- * @param edit has only the pull request's own edit, and no state record.
+ * @param merge starts from the last applied commit, and `own` from the base of the pull request.
  * @param isOutdated a run may have changed the hosts since the record.
  */
-export function findBasis(merge: Planned, edit: PlanInput, intent: Intent, isOutdated: boolean): MergeBasis {
+export function findBasis(merge: Planned, own: Planned, intent: Intent, isOutdated: boolean): MergeBasis {
   const { recorded } = merge.input;
   const { cluster, impact, parts } = merge.plan;
   const planned = new Set([...impact.restarted, ...impact.started]);
@@ -37,10 +37,16 @@ export function findBasis(merge: Planned, edit: PlanInput, intent: Intent, isOut
   );
   if (recorded === undefined) return { mayRestart };
 
-  const keepsVersions = (edit.desired.cluster.versionChanges ?? []).length === 0;
+  const keepsVersions = (own.input.desired.cluster.versionChanges ?? []).length === 0;
   const isCatchingUp = keepsVersions && parts !== undefined && parts.upgrade.impact.restarted.length > 0;
-  const refusal = explainRefusal(merge, edit, intent);
-  return { mayRestart, takenAt: recorded.takenAt, isCatchingUp, refusal, awaited: findAwaited(merge, edit, intent) };
+  const refusal = explainRefusal(merge, own, intent);
+  return {
+    mayRestart,
+    takenAt: recorded.takenAt,
+    isCatchingUp,
+    refusal,
+    awaited: findAwaited(merge, own.input, intent),
+  };
 }
 
 /** Undefined unless the merge is refused if the hosts that did not answer are still away. */
@@ -59,11 +65,12 @@ function findAwaited({ input, plan }: Planned, edit: PlanInput, intent: Intent):
   return { hosts: named.length > 0 ? named : away, mayBeRepair };
 }
 
-function explainRefusal({ input, plan }: Planned, edit: PlanInput, intent: Intent): MergeBasis['refusal'] {
-  const isAccepted = (other: PlanInput): boolean => planApplyAndUpgrade(other, intent).refusals.length === 0;
-  if (input.recorded === undefined || plan.refusals.length === 0) return undefined;
-  if (isPartOfRepair(edit, input.recorded) && !isBlocked(plan.preflight) && isAccepted(edit)) return 'part-of-repair';
-  return isAccepted({ ...input, recorded: undefined }) ? 'recorded' : undefined;
+/** Undefined if the cause lies in the edit, or in an earlier one that has not been applied. */
+function explainRefusal({ plan }: Planned, own: Planned, intent: Intent): MergeBasis['refusal'] {
+  const { recorded, ...edit } = own.input;
+  if (recorded === undefined || plan.refusals.length === 0 || own.plan.refusals.length === 0) return undefined;
+  if (planApplyAndUpgrade(edit, intent).refusals.length > 0) return undefined;
+  return isPartOfRepair(edit, recorded) && !isBlocked(plan.preflight) ? 'part-of-repair' : 'recorded';
 }
 
 /** The edit takes an unfinished upgrade back to a release that has not failed, or changes the node at which it stopped. */

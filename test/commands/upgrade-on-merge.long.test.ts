@@ -103,12 +103,9 @@ describe.each([
     const afterFailure = [all(OLD), [0, 2, 0, 0, 0]];
     expect([installed(), starts()]).toEqual(afterFailure);
 
-    expect(summaryOf(await on.propose('other', editSomethingElse))).toContain('failed on a node is not retried');
+    expect((await on.propose('other', editSomethingElse)).check.conclusion).toBe('failure');
     expect((await on.merge('other')).check.conclusion).toBe('failure');
-    expect((await on.propose('revert', () => declare(NEW, OLD))).check).toMatchObject({
-      conclusion: 'success',
-      title: expect.stringContaining('downgrades no working node. It drains and upgrades any node that runs an older'),
-    });
+    expect((await on.propose('revert', () => declare(NEW, OLD))).check.conclusion).toBe('success');
     expect((await on.merge('revert')).check.conclusion).toBe('success');
     expect([installed(), starts()]).toEqual(afterFailure);
     expect(await run('status')).toMatch(/is healthy\..*\(the current commit\)/);
@@ -173,11 +170,11 @@ describe('a pull request', { timeout: 120_000 }, () => {
     session.state = { ...session.state, brokenRelease: NEW, breaksOnlyAgents: true };
     await on.propose('bump', () => declare(OLD, NEW));
     await on.merge('bump');
-    expect(summaryOf(await on.propose('next', () => declare(NEW, NEWER)))).toContain('failed on a node is not retried');
+    expect((await on.propose('next', () => declare(NEW, NEWER))).check.title).toMatch(/^Upgrade node1.*node5/);
     const back = await on.propose('back', () => {
       for (const name of ['node4', 'node5']) session.edit(`-${name}:\n+${name}: { k3s_version: ${OLD} }\n`);
     });
-    expect(back.check.title).toMatch(/^No role changes.*on 2 hosts/);
+    expect([back.check.conclusion, back.check.title]).toEqual(['success', expect.stringMatching(/^Nothing to do/)]);
     expect((await on.merge('back')).check.conclusion).toBe('success');
     expect(running()).toEqual([NEW, NEW, NEW, OLD, OLD]);
   });

@@ -435,6 +435,10 @@ test('after a failed apply, plan and move read its check run through gh, and agr
   expect(title).toMatch(/^Merging applies .*Promote e to server and demote c to agent/);
   for (const screen of [moved, await run('plan')]) expect(screen).toContain(title);
 
+  const requests = github.requests.length;
+  expect(await run('explain e')).toContain('server');
+  expect(github.requests).toHaveLength(requests);
+
   await commit('a b d', 'c e', false);
   const [, option] = /would be refused.* add "?(--base-ref \w+)/.exec(await run('plan'));
   expect(await run(`plan ${option}`)).toContain('Stop managing');

@@ -12,6 +12,7 @@ import {
   expectAgentToCatchUp,
   expectMergeToUpgrade,
   expectWayBackFromCrash,
+  stallUpgrade,
   type UpgradingFleet,
 } from './version-merges.js';
 
@@ -114,10 +115,11 @@ if (NEXT_IMAGE === undefined) {
     );
   });
 
-  stage('a merged release recreates each container once, and leaves the playbook nothing to do', async () => {
+  stage('a release that has stalled recreates each container once, and leaves the playbook nothing to do', async () => {
     const version = 'v1.33.6+k3s4';
+    const proposal = await stallUpgrade(upgrading, version);
     for (const machine of fleet.machines.values()) await publishBaseImage(machine, asTag(version));
-    await expectMergeToUpgrade(upgrading, version);
+    await expectMergeToUpgrade(upgrading, proposal, version);
     await expectPlaybookToChangeNothing();
     if (tool === 'collection-mac') expect(await rejectedOptions(fleet.machines.values())).toEqual([]);
   });

@@ -17,6 +17,7 @@ import {
   expectAgentToCatchUp,
   expectMergeToUpgrade,
   expectWayBackFromCrash,
+  stallUpgrade,
   type UpgradingFleet,
 } from './version-merges.js';
 
@@ -197,10 +198,11 @@ if (!real) {
   });
 }
 
-stage('a merged release restarts each node once, keeps a replica ready and lets a job finish', async () => {
+stage('a release that has stalled restarts each node once, keeps a replica ready and lets a job finish', async () => {
+  const proposal = await stallUpgrade(upgrading, version, { 'k3s-mirror': `${mirror.url}/empty` });
   await fleet.create(DEPLOYMENTS, slowDeployment('web', 20));
   const fewest = await withJobAndReplicas('job', async (onOutput) => {
-    const run = await expectMergeToUpgrade(upgrading, version, { onOutput });
+    const run = await expectMergeToUpgrade(upgrading, proposal, version, { onOutput });
     expect(run.leftInTemp).toEqual([]);
   });
   expect(fewest).toBe(1);

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { ActionResult, RunActionOptions } from '../helpers/action.js';
 import { until } from '../helpers/command.js';
-import { plainEvent } from '../helpers/events.js';
+import { plainEvent, scheduleEvent } from '../helpers/events.js';
 import { validStatus } from '../helpers/status-schema.js';
 import { servers } from '../test-fleet/tools/tool.js';
 import { listOutagesWhileWriting, nodeStates, whileWriting } from './api-writer.js';
@@ -26,15 +26,35 @@ export interface UpgradingFleet {
 
 type Workflow = Pick<UpgradingFleet, 'managed' | 'inputs'>;
 
-/** Merges a release that works. `options` are those of the push's run, which is returned. */
+/**
+ * Merges a release that the hosts cannot get with these `inputs`, and lets a night pass. Returns an unrelated pull
+ * request, whose check shows the upgrade too.
+ */
+export async function stallUpgrade(subject: UpgradingFleet, version: string, inputs = {}): Promise<Proposal> {
+  const { managed, declare } = subject;
+  const bump = await proposeUpgrade(managed, version, () => declare(version));
+  const refused = await merge({ managed, inputs: { ...subject.inputs, ...inputs } }, bump);
+  expect([refused.exitCode, refused.outputs.result], describeRun(refused)).toEqual([1, 'refused']);
+  const nightly = await managed.run(scheduleEvent(await managed.git('rev-parse', 'main')), { inputs: subject.inputs });
+  expect(nightly.exitCode, describeRun(nightly)).toBe(0);
+  const recordedAt = managed.lastCheckRun.completedAt.replace('T', ' ').replace('Z', ' UTC');
+
+  const edit = () => managed.shell("echo 'locale: C.UTF-8' >>inventory/group_vars/all.yml");
+  const unrelated = await proposeUpgrade(managed, version, edit);
+  expect(managed.lastCheckRun.title).toMatch(/^Merging installs a k3s release that was declared earlier/);
+  expect(managed.lastCheckRun.summary.replaceAll('`', '')).toContain(recordedAt);
+  return unrelated;
+}
+
+/** Merges a pull request whose check shows an upgrade that works. `options` are those of the push's run. */
 export async function expectMergeToUpgrade(
   subject: UpgradingFleet,
+  proposal: Proposal,
   version: string,
   options: RunActionOptions = {},
 ): Promise<ActionResult> {
   const { fleet } = subject.managed;
   const listStarts = await watchStarts(subject);
-  const proposal = await proposeUpgrade(subject, version);
   let run!: ActionResult;
   await whileWriting(fleet, async () => {
     run = await merge(subject, proposal, options);
@@ -73,6 +93,7 @@ export async function expectCrashToBeRolledBack(subject: Omit<UpgradingFleet, 'c
     .toMatch(/logged: panic: \S+ cannot start.*The cluster works.*- To retry.*- To give this release up, revert/s);
 
   const unrelated = await managed.propose(() => managed.shell("echo 'timezone: UTC' >>inventory/group_vars/all.yml"));
+  expect([unrelated.run.outputs.result, managed.lastCheckRun.conclusion]).toEqual(['refused', 'failure']);
   const refused = await merge(subject, unrelated);
   expect([refused.outputs.result, stepsOf(refused)], describeRun(refused)).toEqual(['refused', []]);
 
@@ -121,10 +142,10 @@ export async function expectWayBackFromCrash(subject: UpgradingFleet, crashing: 
 }
 
 /** Opens the pull request, and asserts that its check run shows the upgrade from the running version. */
-async function proposeUpgrade({ managed, declare }: UpgradingFleet, version: string): Promise<Proposal> {
+async function proposeUpgrade(managed: ManagedFleet, version: string, edit: () => Promise<unknown>): Promise<Proposal> {
   const { fleet } = managed;
   const [{ version: running }] = await nodeStates(fleet);
-  const proposal = await managed.propose(() => declare(version));
+  const proposal = await managed.propose(edit);
   expectResult(proposal.run, 'planned');
 
   const agents = fleet.cluster.nodes.filter(({ role }) => role === 'agent');
@@ -132,9 +153,7 @@ async function proposeUpgrade({ managed, declare }: UpgradingFleet, version: str
   const restarts = stepsOf(proposal.run).filter((step) => step.startsWith('restart-service '));
   expect.soft(restarts).toEqual(order.map((name) => `restart-service ${name}`));
   const { conclusion, title, summary } = managed.lastCheckRun;
-  expect
-    .soft([conclusion, title])
-    .toEqual(['success', expect.stringMatching(`^Upgrade ${order.join('.+')} .*in that order`)]);
+  expect.soft([conclusion, title]).toEqual(['success', expect.stringMatching(`Upgrade ${order.join('.+')} to k3s`)]);
   expect.soft(summary.replace(/[`[]/g, '')).toContain(`from ${running} to ${version}`);
   expect.soft(summary).toContain('any server failure makes the API unavailable');
   expect.soft(summary).toContain(`(https://github.com/k3s-io/k3s/releases/tag/${version})`);

@@ -119,7 +119,7 @@ async function planFromHistory(
     // A preview is of a cluster that no merge applies.
     const merge = other?.plan.base && !other.plan.preview ? other : edit;
     const { isOutdated = false, isAtWork } = history[index] ?? {};
-    const basis = findBasis(merge, { ...edit.input, recorded: undefined }, context.intent, isOutdated);
+    const basis = findBasis(merge, edit, context.intent, isOutdated);
     return { ...merge.plan, basis: { ...basis, isAtWork, repairsInventory: edit.plan.base !== base } };
   });
   if (history.some(({ isUnknown }) => isUnknown)) return { plans, unapplied: 'unknown' };

@@ -188,7 +188,8 @@ function classifyUpkeep(steps: readonly PlannedStep[]): HostGoalKind {
 
 /** One goal for the hosts of these steps, or none if there are no steps. */
 function goalOfSteps(kind: ApplyGoal['kind'], steps: readonly PlannedStep[]): readonly ApplyGoal[] {
-  return mergeGoals(steps.map((step) => ({ kind, hosts: [step.host], release: releaseOf(step) })));
+  const byHost = [...Map.groupBy(steps, ({ host }) => host)];
+  return mergeGoals(byHost.map(([host, own]) => ({ kind, hosts: [host], release: own.map(releaseOf).find(Boolean) })));
 }
 
 function releaseOf(step: PlannedStep): string | undefined {

@@ -1,0 +1,320 @@
+import { describe, expect, test } from 'vitest';
+import { minis } from '../docs/samples/operator.js';
+import { onSqlite, powerOff, reconnect, startEngine, stopEngine } from '../model/events.js';
+import {
+  FIX,
+  failing,
+  isGreen,
+  listAnnounced,
+  MINOR,
+  NEXT_MINOR,
+  NO_IMAGE,
+  NO_ROLLBACK,
+  OLD,
+  PATCH,
+  textOf,
+  type UpgradingOwner,
+  upgradingOwner,
+} from './upgrading-owner.js';
+
+// The check of a pull request starts from what the last run has seen.
+
+const SLOW = { timeout: 240_000 };
+const ALL = minis(1, 2, 3, 4, 5);
+
+/** GitHub deletes check runs at the end of the retention period. */
+function expireChecks({ on }: UpgradingOwner): void {
+  for (const run of on.github.checkRuns) Object.assign(run, { headSha: 'expired' });
+}
+
+/** Makes the check runs so far look like those of a release without state records. */
+function dropRecords({ on }: UpgradingOwner): void {
+  for (const { history } of on.github.checkRuns)
+    if (history.at(-1).output.text?.includes('fleet-role state')) history.at(-1).output.text = null;
+}
+
+describe('after a bump has stalled', SLOW, () => {
+  test('and a night has passed, an update of the workflow shows the upgrade that its merge makes', async () => {
+    const { on, push, merge, propose, declare, updateWorkflow } = await upgradingOwner();
+    await push(declare(MINOR), NO_IMAGE);
+    const nightly = await on.nightly();
+    const next = await propose(declare(NEXT_MINOR));
+    expect([isGreen(next), next.check.summary]).toEqual([false, expect.stringContaining('skips a minor release')]);
+
+    const { plan, apply } = await merge(updateWorkflow);
+    expect(plan.check.title).toBe(
+      `Merging installs a k3s release that was declared earlier: Upgrade mini1, mini2, mini3, mini4 and mini5 to k3s ${MINOR}.`,
+    );
+    expect(textOf(plan)).toContain(`the state at ${nightly.check.completedAt.replace(/T(.*)Z/, ' $1 UTC')}`);
+    expect([isGreen(plan), apply.restarted]).toEqual([true, ALL]);
+    expect((await propose(updateWorkflow)).check.title).toMatch(/^Nothing to do/);
+  });
+
+  test('for lack of a job, the next one is red until a run has seen the upgrade from a terminal', async () => {
+    const { on, session, declare } = await upgradingOwner({ macs: false });
+    await on.propose('first', declare(MINOR));
+    on.mergeWithoutJob('first', 'squash');
+    await on.nightly();
+    await session.run('apply');
+    const red = await on.propose('second', declare(NEXT_MINOR));
+    expect([isGreen(red), textOf(red)]).toEqual([
+      false,
+      expect.stringContaining('(mode: status), and then this check again'),
+    ]);
+    await on.manual({ mode: 'status' });
+    expect([isGreen(await on.pullRequest('second')), isGreen(await on.merge('second'))]).toEqual([true, true]);
+  });
+
+  test('the pin of an agent shows the upgrade of the other nodes', async () => {
+    const { operator, push, merge, declare, pin } = await upgradingOwner();
+    operator.happen(stopEngine, 'mini5');
+    await push(declare(PATCH));
+    operator.happen(startEngine, 'mini5');
+    const { plan, apply } = await merge(pin(OLD, 'mini5'));
+    expect(plan.check.title).toBe(`Upgrade mini1, mini2, mini3 and mini4 to k3s ${PATCH}.`);
+    expect(apply.restarted).toEqual(minis(1, 2, 3, 4));
+  });
+});
+
+test(
+  'the next bump is green while the apply of the last one is at work, and red once that has failed',
+  SLOW,
+  async () => {
+    const { on, push, declare } = await upgradingOwner();
+    await on.nightly();
+    const { check } = await push(declare(MINOR), NO_IMAGE);
+    const ended = structuredClone(check);
+    Object.assign(check, {
+      status: 'in_progress',
+      conclusion: null,
+      completedAt: null,
+      history: check.history.slice(0, 1),
+    });
+    const early = await on.propose('next', declare(NEXT_MINOR));
+    expect([isGreen(early), listAnnounced(early)]).toEqual([true, ALL]);
+    expect(early.check.summary).toContain('A run is still at work');
+    Object.assign(check, ended);
+    expect(isGreen(await on.pullRequest('next'))).toBe(false);
+  },
+);
+
+describe('after a release has failed', SLOW, () => {
+  test('other pull requests are red until a manual upgrade has succeeded', async () => {
+    const { on, push, propose, declare, breakRelease, unrelated, updateWorkflow } = await upgradingOwner();
+    breakRelease(PATCH);
+    await push(declare(PATCH));
+    for (const edit of [unrelated, updateWorkflow]) {
+      const job = await propose(edit);
+      expect([isGreen(job), job.check.title]).toEqual([
+        false,
+        expect.stringContaining(`upgrade to ${PATCH} has failed`),
+      ]);
+    }
+    const [fix, revert] = [await propose(declare(FIX)), await propose(declare(OLD))];
+    expect([isGreen(fix), listAnnounced(fix)]).toEqual([true, ALL]);
+    expect([isGreen(revert), revert.check.title]).toEqual([true, expect.stringMatching(/^Nothing to do/)]);
+
+    breakRelease(undefined);
+    await on.manual({ mode: 'upgrade' });
+    expect((await propose(unrelated)).check.title).toMatch(/^Nothing to do/);
+  });
+
+  test('the revert shows the repair of the server that is down, and mentions no restore', async () => {
+    const { on, push, merge, propose, declare, breakRelease, updateWorkflow } = await upgradingOwner();
+    breakRelease(MINOR);
+    await push(declare(MINOR));
+    await on.nightly();
+    expect(isGreen(await propose(updateWorkflow))).toBe(false);
+    const { plan, apply } = await merge(declare(OLD));
+    expect(plan.check).toMatchObject({ conclusion: 'success', title: `Repair mini2 with k3s ${OLD}.` });
+    expect(textOf(plan)).not.toMatch(/restore/);
+    expect([apply.result, apply.restarted]).toEqual(['applied', ['mini2']]);
+  });
+
+  test('a revert that only a manual run can finish is green, and says so', async () => {
+    const { on, push, merge, declare, running } = await upgradingOwner({ macs: false });
+    await push(declare(PATCH), failing('await-workloads', 'mini2'));
+    const { plan, apply } = await merge(declare(OLD));
+    expect(plan.check).toMatchObject({ conclusion: 'success', title: 'The merge alone does not finish the repair.' });
+    expect(apply.result).toBe('refused');
+    expect(textOf(plan)).toContain('(mode: upgrade, ignore-preflight: upgrade-path)');
+    await on.manual({ mode: 'upgrade', 'ignore-preflight': 'upgrade-path' });
+    expect(running()).toEqual(Array(5).fill(OLD));
+  });
+
+  test('on an only server, which leaves no record, the revert still names that server', async () => {
+    const owner = await upgradingOwner({ servers: 1, setUp: (state) => onSqlite(state, 'mini1') });
+    await owner.on.nightly();
+    owner.breakRelease(PATCH);
+    await owner.push(owner.declare(PATCH), NO_ROLLBACK);
+    const { plan, apply } = await owner.merge(owner.declare(OLD));
+    expect([isGreen(plan), apply.result, apply.restarted]).toEqual([true, 'applied', ['mini1']]);
+    expect(listAnnounced(plan)).toContain('mini1');
+  });
+});
+
+describe('a laptop that sleeps', SLOW, () => {
+  test('through an upgrade is named by the next check', async () => {
+    const { operator, push, merge, declare, unrelated } = await upgradingOwner();
+    operator.happen(powerOff, 'mini5');
+    await push(declare(PATCH));
+    operator.happen(reconnect, 'mini5');
+    const { plan, apply } = await merge(unrelated);
+    expect([isGreen(plan), listAnnounced(plan), apply.restarted]).toEqual([true, ['mini5'], ['mini5']]);
+  });
+
+  test('through the merge that adds it is named too', async () => {
+    const { operator, push, merge, addAgent, unrelated } = await upgradingOwner();
+    await push(() => {
+      addAgent(OLD)();
+      operator.happen(powerOff, 'mini6');
+    });
+    operator.happen(reconnect, 'mini6');
+    const { plan, apply } = await merge(unrelated);
+    expect([listAnnounced(plan), apply.restarted]).toEqual([['mini6'], ['mini6']]);
+  });
+
+  test('makes only the checks red whose merge needs it, until a run has reached it', async () => {
+    const { on, operator, propose, enable, unrelated } = await upgradingOwner();
+    operator.happen(powerOff, 'mini5');
+    await on.nightly();
+    expect(isGreen(await propose(unrelated))).toBe(true);
+    expect((await on.propose('off', enable(false))).check).toMatchObject({
+      conclusion: 'failure',
+      title: 'The apply of this merge is refused while mini5 cannot be reached.',
+    });
+    operator.happen(reconnect, 'mini5');
+    await on.manual({ mode: 'status' });
+    expect([isGreen(await on.pullRequest('off')), isGreen(await on.merge('off'))]).toEqual([true, true]);
+  });
+});
+
+test('a dead server makes a bump red, but not its replacement or an update of the workflow', SLOW, async () => {
+  const { on, operator, session, merge, propose, declare, updateWorkflow } = await upgradingOwner();
+  operator.happen(powerOff, 'mini3');
+  await on.nightly();
+  expect([isGreen(await propose(declare(PATCH))), isGreen(await propose(updateWorkflow))]).toEqual([false, true]);
+  const { plan, apply } = await merge(() => session.run('move mini3 mini4 --lost', { answer: () => 'yes' }));
+  expect([isGreen(plan), plan.check.title, apply.result]).toEqual([
+    true,
+    expect.stringMatching(/promote mini4/i),
+    'applied',
+  ]);
+});
+
+test('a server that is taken out makes a bump red until it is back in service', SLOW, async () => {
+  const { on, declare } = await upgradingOwner();
+  await on.manual({ mode: 'drain', host: 'mini3' });
+  const red = await on.propose('bump', declare(PATCH));
+  expect([isGreen(red), textOf(red)]).toEqual([false, expect.stringContaining('(mode: uncordon, host: mini3)')]);
+  await on.manual({ mode: 'uncordon', host: 'mini3' });
+  expect(isGreen(await on.pullRequest('bump'))).toBe(true);
+});
+
+test('a bump while fleet-role is off promises no upgrade, and turning it on shows one', SLOW, async () => {
+  const { push, merge, declare, enable } = await upgradingOwner({ macs: false });
+  await push(enable(false));
+  const off = await merge(declare(PATCH));
+  expect([off.plan.check.title, off.apply.restarted]).toEqual([
+    expect.stringMatching(/is left to your playbook\.$/),
+    [],
+  ]);
+  expect(textOf(off.plan)).not.toMatch(/apply (?:ends by )?upgrad/);
+  const { plan, apply } = await merge(enable(true));
+  expect([listAnnounced(plan), apply.restarted]).toEqual([ALL, ALL]);
+});
+
+test('a bump names a new Mac, and promises no order', SLOW, async () => {
+  const { on, merge, declare, addAgent } = await upgradingOwner();
+  await on.nightly();
+  const { plan, apply } = await merge(() => {
+    addAgent(OLD)();
+    declare(PATCH)();
+  });
+  expect([listAnnounced(plan), apply.restarted]).toEqual(Array(2).fill([...ALL, 'mini6']));
+  expect(textOf(plan)).not.toContain('in that order');
+});
+
+describe('a stop for review', SLOW, () => {
+  test('outlasts a nightly check, and makes other edits red until the advised run', async () => {
+    const { on, session, unrelated } = await upgradingOwner();
+    for (const host of ['mini4', 'mini5']) await on.propose(host, () => session.run(`move mini3 ${host}`));
+    await on.merge('mini4');
+    // The stop is a field of the record, so the report's words do not matter.
+    (await on.merge('mini5')).check.history.at(-1).output.summary = 'Stopped.';
+    await on.nightly();
+    const red = await on.propose('other', unrelated);
+    expect([isGreen(red), textOf(red)]).toEqual([
+      false,
+      expect.stringMatching(/awaits review.*mode: apply\), and then this check again/s),
+    ]);
+    await on.manual({ mode: 'apply' });
+    expect([isGreen(await on.pullRequest('other')), isGreen(await on.merge('other'))]).toEqual([true, true]);
+  });
+
+  test('is still read from the report of an earlier release', async () => {
+    const owner = await upgradingOwner();
+    const { on, session } = owner;
+    for (const host of ['mini4', 'mini5']) await on.propose(host, () => session.run(`move mini3 ${host}`));
+    for (const host of ['mini4', 'mini5']) await on.merge(host);
+    dropRecords(owner);
+    expect((await owner.propose(owner.unrelated)).check.title).toMatch(
+      /^Merging does not apply a change that awaits review/,
+    );
+  });
+});
+
+describe('without a record', SLOW, () => {
+  test.each([dropRecords, expireChecks])('a check says what it assumes, and names every node: %o', async (lose) => {
+    const owner = await upgradingOwner();
+    await owner.push(owner.declare(MINOR), NO_IMAGE);
+    await owner.on.nightly();
+    lose(owner);
+    const { plan, apply } = await owner.merge(owner.unrelated);
+    expect([listAnnounced(plan), apply.restarted]).toEqual([ALL, ALL]);
+    expect(textOf(plan)).toMatch(/^No role changes\..*No record of their state was found/s);
+  });
+
+  test('the refused move of a direct push is not retried', async () => {
+    const owner = await upgradingOwner({ macs: false });
+    const { operator } = owner;
+    operator.happen(powerOff, 'mini5');
+    await owner.push(() =>
+      owner.session.shell("sed -i 's/mini2:/x:/; s/mini5:/mini2:/; s/ x:/ mini5:/' inventory.yml"),
+    );
+    operator.happen(reconnect, 'mini5');
+    expireChecks(owner);
+    const { apply } = await owner.merge(owner.unrelated);
+    expect([apply.check.title, apply.restarted]).toEqual([expect.stringMatching(/^Stopped before any change/), []]);
+  });
+});
+
+test('an apply goes by the cluster, whatever a record says', SLOW, async () => {
+  const { on, merge, unrelated } = await upgradingOwner();
+  const { output } = (await on.nightly()).check.history.at(-1);
+  output.text = output.text.replace(OLD, 'v1.34.1+k3s1');
+  const { plan, apply } = await merge(unrelated);
+  expect([listAnnounced(plan), apply.result, apply.restarted]).toEqual([ALL, 'unchanged', []]);
+});
+
+test('the record of a run that has ended last counts, although its commit is older', SLOW, async () => {
+  const { on, session, push, propose, declare, unrelated } = await upgradingOwner();
+  const { check } = await push(declare(PATCH), failing('await-workloads', 'mini2'));
+  session.shell('echo text >README.md');
+  session.commit();
+  await on.manual({ mode: 'status' });
+  // The status has seen mini2 in its turn, and the run of the earlier commit then finishes.
+  const last = (await on.manual({ mode: 'upgrade' })).check;
+  Object.assign(last, { headSha: check.headSha });
+  expect((await propose(unrelated)).check.title).toMatch(/^Nothing to do/);
+});
+
+test('an apply asks for the check runs of an earlier commit once, for all of its hosts', SLOW, async () => {
+  const { on, session, push, unrelated } = await upgradingOwner();
+  await on.propose('older', unrelated);
+  const swap = () => session.shell("sed -i 's/mini3:/x:/; s/mini4:/mini3:/; s/ x:/ mini4:/' inventory.yml");
+  const { check } = await push(swap, { inject: () => 'fail' });
+  on.github.requests.length = 0;
+  expect((await on.merge('older')).check.summary).toContain('whose apply has not succeeded');
+  expect(on.github.requests.filter(({ path }) => path.endsWith(`${check.headSha}/check-runs`))).toHaveLength(1);
+});
